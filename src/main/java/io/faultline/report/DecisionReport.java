@@ -13,10 +13,12 @@ import io.faultline.assessment.Threshold;
 import io.faultline.assessment.check.DesignFinding;
 import io.faultline.design.Origin;
 import io.faultline.design.StorageDemand;
+import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.proof.DesignProof;
 import io.faultline.proof.Proof;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.report.summary.TopicSummary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.DesignValueRow;
@@ -100,7 +102,9 @@ public final class DecisionReport {
         appendix.participation(notes);
         report.design();
         new PurchaseSections(bill, report.out).notes();
-        report.requirements(proof, seed);
+        List<FailureResult> sweep =
+                findings.map(EnvironmentFindings::designFailures).orElse(List.of());
+        report.requirements(proof, sweep, seed);
         findings.ifPresent(found -> {
             EnvironmentSections.write(found, design, report.out);
             FailureSections.write(found, report.out);
@@ -115,7 +119,7 @@ public final class DecisionReport {
         report.assumptions();
         report.weakestPoints(weakPoints);
 
-        new OptionSections(report.out, report.advice, report::cite).write(options, selected);
+        new OptionSections(report.out, report.advice, report::cite).write(options, selected, sweep);
         new RuleTrace(design, report.out, report::cite).write();
         report.appendix();
         String subject = (name.isBlank() ? "" : name.strip() + " · ") + "Decision record, "
@@ -148,11 +152,13 @@ public final class DecisionReport {
     }
 
     static List<String> topics(AssessedDesign design, String qualifier) {
+        String quorum = design.quorum().state().isPresent()
+                ? TopicSummary.ofQuorum(design).state().title()
+                : VerdictText.topic(design.quorum());
         return List.of(
                 "CPU compatibility" + qualifier + ": " + VerdictText.topic(design.cpuCompatibility()) + ". "
                         + design.cpuCompatibility().text(),
-                "Quorum" + qualifier + ": " + VerdictText.topic(design.quorum()) + ". "
-                        + design.quorum().text());
+                "Quorum" + qualifier + ": " + quorum + ". " + design.quorum().text());
     }
 
     private void design() {
@@ -175,13 +181,13 @@ public final class DecisionReport {
                         .toList());
     }
 
-    private void requirements(Optional<DesignProof> proof, long seed) {
+    private void requirements(Optional<DesignProof> proof, List<FailureResult> sweep, long seed) {
         out.section("Requirements and results");
         out.prose(proof.map(finished -> finished.problem().isEmpty()
                         ? "The simulation is repeatable: the failures were drawn with the random seed " + seed + "."
                         : "Not simulated: " + finished.problem())
                 .orElse("The verdicts are calculated; this record has no simulated runs for them."));
-        RequirementRows.write(design, proof.isPresent(), DecisionReport::recoveryPhases, out);
+        RequirementRows.write(design, sweep, proof.isPresent(), DecisionReport::recoveryPhases, out);
     }
 
     private static List<String> recoveryPhases(RequirementVerdict verdict) {

@@ -5,6 +5,7 @@ import io.faultline.environment.Environment;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.Inventory;
+import io.faultline.inventory.reader.RoutineNotes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -98,7 +99,14 @@ public record EnvironmentFindings(
 
     /// Returns the warnings from reading the files and from building the environment.
     List<String> importWarnings() {
-        return Stream.concat(environment.warnings().stream(), inventory.stream().flatMap(read -> read.notes().stream()))
+        return inventory.map(read -> importWarnings(read, environment)).orElse(environment.warnings());
+    }
+
+    /// Returns the warnings that screens and records count. Routine notes on the files are not among them.
+    public static List<String> importWarnings(Inventory inventory, Environment environment) {
+        return Stream.concat(
+                        environment.warnings().stream(),
+                        inventory.notes().stream().filter(note -> !RoutineNotes.isRoutine(note)))
                 .distinct()
                 .toList();
     }

@@ -7,6 +7,7 @@ import io.faultline.design.DesignVm;
 import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentHost;
 import io.faultline.environment.analysis.SizingFigure;
+import io.faultline.inventory.reader.RoutineNotes;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.text.VerdictText;
 import io.faultline.units.Units;
@@ -38,11 +39,16 @@ final class EnvironmentSections {
                         .toList());
         findings.current().ifPresent(today -> {
             out.subsection("Verdicts on the current state");
-            RequirementRows.write(today, false, VerdictText::details, out);
+            RequirementRows.write(today, List.of(), false, VerdictText::details, out);
             out.bullets(DecisionReport.topics(today, " today"));
         });
         out.subsection("Import warnings");
         out.bullets(findings.importWarnings());
+        out.subsection("Notes on the files");
+        out.bullets(findings.inventory().stream()
+                .flatMap(read -> read.notes().stream())
+                .filter(RoutineNotes::isRoutine)
+                .toList());
         out.subsection("Assumed for the inventory");
         out.bullets(environment.assumptions());
         out.subsection("VMs left out");

@@ -5,8 +5,10 @@ import io.faultline.advisor.Option;
 import io.faultline.advisor.Sentence;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.check.Change;
+import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.ReportBlock.Bullet;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.VerdictText;
@@ -22,12 +24,12 @@ import java.util.stream.Stream;
 ///
 /// @param cite returns a sentence with its rule, and records its source
 record OptionSections(SectionWriter out, Advice advice, Function<Sentence, String> cite) {
-    void write(List<AssessedDesign> designs, int selected) {
+    void write(List<AssessedDesign> designs, int selected, List<FailureResult> sweep) {
         out.section("Options");
         out.table(
-                List.of("Design", "Best for", "Cost", "Requirements"),
+                List.of("Design", "Best for", "Requirements"),
                 IntStream.range(0, designs.size())
-                        .mapToObj(index -> option(designs.get(index), designs.get(selected), index == selected))
+                        .mapToObj(index -> option(designs.get(index), designs.get(selected), index == selected, sweep))
                         .toList());
         out.subsection("Alternatives to the recommendation");
         out.bullets(ArchitectureText.alternatives(designs).stream()
@@ -55,7 +57,11 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
                         .toList());
     }
 
-    private static TableRow option(AssessedDesign option, AssessedDesign chosen, boolean selected) {
+    private static TableRow option(
+            AssessedDesign option, AssessedDesign chosen, boolean selected, List<FailureResult> sweep) {
+        DesignSummary summary = DesignSummary.of(option, option.title(), selected ? sweep : List.of());
+        boolean calculated = option.requirements().stream()
+                .anyMatch(verdict -> verdict.simulated().isEmpty());
         String none = option.questions().isEmpty() ? "none" : "none so far";
         List<String> shared = chosen.changes().stream().map(Change::text).toList();
         List<String> own = option.changes().stream()
@@ -69,10 +75,9 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
         return new TableRow(
                 List.of(
                         option.title() + (selected ? " (selected)" : ""),
-                        VerdictText.aims(option),
-                        VerdictText.cost(option),
-                        VerdictText.summary(option)),
-                Optional.of(option.state()),
+                        VerdictText.aims(option) + VerdictText.leastCostNote(option),
+                        summary.status() + (calculated ? " (calculated)" : "")),
+                Optional.of(summary.state()),
                 selected ? "" : "Required changes: " + changes + ".");
     }
 }

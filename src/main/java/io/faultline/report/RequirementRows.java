@@ -4,7 +4,10 @@ import io.faultline.advisor.Need;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.SimulatedResult;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
 import java.util.ArrayList;
@@ -19,6 +22,9 @@ import java.util.stream.Stream;
 /// Writes the table of requirements against results. Workloads whose rows would read the same share one.
 final class RequirementRows {
 
+    static final String MISSED_IN_SWEEP =
+            "Some VMs missed this target in a simulated failure; see Failure results in the appendix.";
+
     /// A longer note is not repeated in the next row.
     private static final int SHORT_NOTE = 100;
 
@@ -30,6 +36,7 @@ final class RequirementRows {
     /// @param details the sentences below the row of a verdict
     static void write(
             AssessedDesign design,
+            List<FailureResult> sweep,
             boolean simulated,
             Function<RequirementVerdict, List<String>> details,
             SectionWriter out) {
@@ -40,7 +47,11 @@ final class RequirementRows {
                             new Outcome(
                                     verdict.need(),
                                     VerdictText.technology(verdict),
-                                    results(verdict, simulated, details.apply(verdict))),
+                                    results(
+                                            design,
+                                            WorstCaseResult.of(verdict, sweep),
+                                            simulated,
+                                            details.apply(verdict))),
                             _ -> new ArrayList<>())
                     .add(verdict.workload());
         }
@@ -71,15 +82,21 @@ final class RequirementRows {
                 + ")";
     }
 
-    private static TableRow results(RequirementVerdict verdict, boolean simulated, List<String> details) {
+    private static TableRow results(
+            AssessedDesign design, WorstCaseResult worst, boolean simulated, List<String> details) {
+        RequirementVerdict verdict = worst.verdict();
+        VerdictState state = worst.stateIn(design);
         List<String> cells = new ArrayList<>(List.of(VerdictText.target(verdict), VerdictText.expected(verdict)));
         if (simulated) {
             String runs = VerdictText.runs(verdict);
             cells.add(VerdictText.simulated(verdict) + (runs.isEmpty() ? "" : ". " + runs));
         }
-        cells.add(VerdictText.verdict(verdict));
+        cells.add(state.title() + (verdict.isSimulated() || worst.isMissedInSweep() ? "" : " (calculated)"));
         String note = Stream.concat(details.stream(), verdict.simulated().map(SimulatedResult::note).stream())
                 .collect(Collectors.joining(" "));
-        return new TableRow(cells, Optional.of(verdict.state()), note.strip());
+        return new TableRow(
+                cells,
+                Optional.of(state),
+                (note.strip() + (worst.isMissedInSweep() ? " " + MISSED_IN_SWEEP : "")).strip());
     }
 }

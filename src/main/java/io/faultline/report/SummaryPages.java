@@ -15,6 +15,7 @@ import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
 import io.faultline.report.summary.DesignCondition;
+import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.units.Plural;
 import java.util.List;
@@ -44,7 +45,7 @@ record SummaryPages(
         out.bullets(design.questions().stream().map(Check::text).toList());
         out.section("Conditions");
         out.bullets(conditions());
-        if (design.state() == VerdictState.MET_IF
+        if (DesignSummary.of(design, design.title(), sweep()).state() == VerdictState.MET_IF
                 && conditions().isEmpty()
                 && !bill.items().isEmpty()) {
             out.prose("The only condition of “Met if” is that the purchases below are made.");
@@ -92,9 +93,8 @@ record SummaryPages(
                         bill.items().isEmpty() ? "" : "purchases", conditions().isEmpty() ? "" : "conditions")
                 .filter(term -> !term.isEmpty())
                 .toList();
-        List<FailureResult> sweep =
-                findings.map(EnvironmentFindings::designFailures).orElse(List.of());
-        long failed = needs(verdict -> WorstCaseResult.of(verdict, sweep).state() == VerdictState.NOT_MET);
+
+        long failed = needs(verdict -> WorstCaseResult.of(verdict, sweep()).state() == VerdictState.NOT_MET);
         return switch (failed > 0 ? VerdictState.NOT_MET : design.state()) {
             case MET, MET_IF ->
                 "This design meets " + every
@@ -175,5 +175,9 @@ record SummaryPages(
                 ? Optional.empty()
                 : Optional.of("Unsupported guests: Microsoft does not list " + Plural.grouped(count, "guest")
                         + " for this Hyper-V version. Upgrade, reconfigure or retire each before the conversion.");
+    }
+
+    private List<FailureResult> sweep() {
+        return findings.map(EnvironmentFindings::designFailures).orElse(List.of());
     }
 }

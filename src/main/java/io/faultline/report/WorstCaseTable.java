@@ -109,13 +109,11 @@ record WorstCaseTable(AssessedDesign design, Optional<EnvironmentFindings> findi
         boolean open =
                 verdict.state() == VerdictState.UNKNOWN && verdict.expected().isPresent();
         cells.add(worst.text() + (open ? " (provisional)" : ""));
-        cells.add(worst.state().title());
+        cells.add(worst.stateIn(design).title());
         return new TableRow(
                 cells,
-                Optional.of(worst.state()),
-                worst.isMissedInSweep()
-                        ? "Some VMs missed this target in a simulated failure; see Failure results in the appendix."
-                        : "");
+                Optional.of(worst.stateIn(design)),
+                worst.isMissedInSweep() ? RequirementRows.MISSED_IN_SWEEP : "");
     }
 
     /// Returns the result that the screens show too.

@@ -20,9 +20,10 @@ import java.util.stream.Stream;
 
 /// A running or powered-off VM of the selected cluster, with its scope, group and guest support.
 ///
+/// @param sized whether it counts as running; otherwise it needs only disk space
 /// @param group empty if the workshop has no groups
 /// @param readiness empty unless the VM is in scope and must be converted from VMware
-public record ScopedVm(ListedVm listed, boolean inScope, String group, Optional<VmReadiness> readiness) {
+public record ScopedVm(ListedVm listed, boolean inScope, boolean sized, String group, Optional<VmReadiness> readiness) {
 
     /// Returns the VMs ordered by name; none without an environment.
     public static List<ScopedVm> allOf(WorkshopInputs inputs) {
@@ -34,12 +35,20 @@ public record ScopedVm(ListedVm listed, boolean inScope, String group, Optional<
                 .ifPresent(plan -> plan.vms().forEach(vm -> readiness.put(vm.name(), vm)));
         Function<ListedVm, String> groups =
                 inputs.given().workloads().isEmpty() ? _ -> "" : ListedVm.tiersIn(inputs.given());
+        Set<String> sized = inputs.environment().stream()
+                .flatMap(environment -> environment.vms().stream())
+                .map(DesignVm::name)
+                .collect(Collectors.toSet());
         return inputs.environment().stream()
                 .flatMap(environment -> VmScope.of(environment).members().stream())
                 .map(member -> {
                     ListedVm vm = Objects.requireNonNull(listed.get(member.name()));
                     return new ScopedVm(
-                            vm, member.inScope(), groups.apply(vm), Optional.ofNullable(readiness.get(vm.name())));
+                            vm,
+                            member.inScope(),
+                            sized.contains(vm.name()),
+                            groups.apply(vm),
+                            Optional.ofNullable(readiness.get(vm.name())));
                 })
                 .toList();
     }
@@ -66,7 +75,7 @@ public record ScopedVm(ListedVm listed, boolean inScope, String group, Optional<
     }
 
     public String scope() {
-        return inScope ? "In scope" : Environment.OmittedVm.OUT_OF_SCOPE;
+        return inScope ? (sized ? "In scope" : "Disk space only") : Environment.OmittedVm.OUT_OF_SCOPE;
     }
 
     /// Returns whether a filter selects the VM. A status must match as a whole, or `Supported` would also select

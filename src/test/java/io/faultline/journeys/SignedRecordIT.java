@@ -124,6 +124,13 @@ class SignedRecordIT extends Journey {
         page.evaluate("() => { window.print = () => document.body.dataset.printed = 'yes'; }");
         JoinIT.button(page, "Print or save as PDF").click();
         assertThat(page.locator("body")).hasAttribute("data-printed", "yes");
+        JoinIT.button(page, "Print without appendix").click();
+        page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+        assertThat(page.locator(".signed-part + div")).isHidden();
+        assertThat(page.locator(".approval")).isVisible();
+        page.evaluate("dispatchEvent(new Event('afterprint'))");
+        assertThat(page.locator(".signed-part + div")).isVisible();
+        page.emulateMedia(new Page.EmulateMediaOptions().setMedia(null));
         JoinIT.button(page, "Share").click();
         page.navigate(page.getByLabel("Link to this record").inputValue());
         assertThat(page.locator(".since")).containsText("the decision is unchanged.", patiently());

@@ -86,8 +86,8 @@ class ConsistentRecordTest {
                 .extracting(Threshold::limit)
                 .contains("at most 16% (20% with more storage)");
         assertThat(ReportMarkdown.write(report(office)))
-                .contains("The only condition")
-                .doesNotContain("heartbeats: 2");
+                .contains("meets the requirement, with the purchases below")
+                .doesNotContain("Met if", "heartbeats: 2");
     }
 
     @Test

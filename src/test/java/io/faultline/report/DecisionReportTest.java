@@ -51,7 +51,7 @@ class DecisionReportTest {
 
         assertThat(rows(report, "Results").getFirst().cells()).endsWith("Met if");
         assertThat(String.join("|", rows(report, "Options").getFirst().cells()))
-                .contains("Least cost", "(least among designs that cover the most requirements)", "1 met if changed");
+                .contains("Least cost", "(among designs that cover the most requirements)", "1 requirement met with");
     }
 
     @Test

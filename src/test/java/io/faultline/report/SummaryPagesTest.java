@@ -22,6 +22,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SummaryPagesTest {
@@ -107,7 +108,8 @@ class SummaryPagesTest {
                 plain.hosts(),
                 plain.vms(),
                 List.of(),
-                notes,
+                Stream.concat(notes.stream(), Stream.of("Storage is the capacity of the virtual disks."))
+                        .toList(),
                 List.of("lyon.xlsx", "turin.xlsx"),
                 LocalDate.of(2026, 11, 5))));
 
@@ -119,6 +121,7 @@ class SummaryPagesTest {
                         "40 import warnings",
                         "with 3 hosts and 6 VMs");
         assertThat(bullets(report, "Import warnings")).isEqualTo(notes);
+        assertThat(bullets(report, "Notes on the files")).hasSize(1);
     }
 
     @Test

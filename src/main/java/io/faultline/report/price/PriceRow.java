@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The lines of a bill that share one unit price, such as identical hosts at two sites.
 ///
@@ -95,6 +96,31 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
                 .distinct()
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST_SPECIFICATION ? all : "";
+    }
+
+    /// Returns where the quantity goes, such as `2 primary, 1 second site`; empty if the name says so.
+    private String sites() {
+        boolean counted = count(false) > 0;
+        Map<String, Long> bySite = items.stream()
+                .filter(item -> !counted || (!item.disputed() && item.quantity() > 0))
+                .collect(Collectors.groupingBy(
+                        item -> item.site().equals("Azure")
+                                ? item.site()
+                                : item.site().toLowerCase(Locale.ROOT),
+                        LinkedHashMap::new,
+                        Collectors.summingLong(BillOfMaterials.Item::quantity)));
+        String text = bySite.entrySet().stream()
+                .map(site -> (counted && bySite.size() > 1 ? Units.count(site.getValue()) + " " : "") + site.getKey())
+                .collect(Collectors.joining(", "))
+                .replace(" site, ", ", ");
+        return name.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)) ? "" : text;
+    }
+
+    /// Returns the remarks beside the name; may be empty.
+    public String remarks(boolean withSites) {
+        return Stream.of(withSites ? sites() : "", isRecurring() ? "recurring" : "", omission())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     public boolean isRecurring() {

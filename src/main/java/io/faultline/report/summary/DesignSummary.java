@@ -10,6 +10,7 @@ import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.VerdictState;
+import io.faultline.design.StorageLayout;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.BillOfMaterials;
 import io.faultline.units.Plural;
@@ -108,9 +109,20 @@ public record DesignSummary(
         return TopicSummary.ofQuorum(assessed);
     }
 
-    /// Returns the purchases in one line, such as `7 hosts, 31 drives, licenses`.
+    /// Returns the purchases in one line, such as `7 hosts, 31 S2D drives, licenses`.
     public String purchases() {
-        return PurchaseSummary.of(assessed);
+        return PurchaseSummary.of(assessed, false);
+    }
+
+    /// Returns the same line with the size of the hosts, such as `3 hosts (16 cores, 192 GB), licenses`.
+    public String purchasesWithSizes() {
+        return PurchaseSummary.of(assessed, true);
+    }
+
+    /// Returns the storage of the primary site as a sentence.
+    public String storage() {
+        StorageLayout.Kind kind = assessed.design().topology().storage();
+        return (kind == StorageLayout.Kind.SAN ? "SAN storage" : kind.title()) + ".";
     }
 
     /// Returns the total of the bill; empty if none of its lines has a price.

@@ -9,20 +9,29 @@ import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Writes the purchases of a design in one line. Boot drives count as part of their hosts.
 final class PurchaseSummary {
 
+    private static final Pattern CORES = Pattern.compile("(?:(\\d+) (?:sockets?[^,×]* )?× )?(\\d+) cores");
+
     private PurchaseSummary() {}
 
-    static String of(AssessedDesign design) {
+    static String of(AssessedDesign design, boolean withSizes) {
         List<Purchase> purchases = PurchaseList.of(design.design(), design.changes()).stream()
                 .filter(purchase -> !purchase.disputed())
                 .sorted(Comparator.comparing(Purchase::kind))
                 .toList();
         String line = purchases.stream()
-                .map(purchase -> describe(purchase, purchases))
+                .map(purchase -> describe(purchase, purchases)
+                        + (withSizes && purchase.kind() == PurchaseKind.HOST ? hostSizes(purchases) : ""))
                 .filter(text -> !text.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));
@@ -44,7 +53,7 @@ final class PurchaseSummary {
                 yield (gigabytes > 0 ? Units.count(gigabytes) + " GB " : "") + "memory";
             }
             case CAPACITY_DRIVE, CACHE_DRIVE ->
-                count("drive", all, PurchaseKind.CAPACITY_DRIVE, PurchaseKind.CACHE_DRIVE);
+                count("S2D drive", all, PurchaseKind.CAPACITY_DRIVE, PurchaseKind.CACHE_DRIVE);
             case NETWORK_ADAPTER -> "adapters";
             case SWITCH -> "switches";
             case SHARED_STORAGE, STORAGE, CONVERSION_STORAGE -> "storage";
@@ -70,5 +79,30 @@ final class PurchaseSummary {
         return lines.stream().allMatch(Purchase::isQuantified)
                 ? lines.stream().mapToLong(Purchase::quantity).sum()
                 : 0;
+    }
+
+    /// Returns the cores and memory of one host, as ranges if the hosts differ.
+    private static String hostSizes(List<Purchase> all) {
+        List<Purchase> hosts = all.stream()
+                .filter(purchase -> purchase.kind() == PurchaseKind.HOST)
+                .toList();
+        String sizes = Stream.of(
+                        range(hosts, PurchaseSummary::cores, "cores"), range(hosts, host -> host.size() >> 30, "GB"))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", "));
+        return sizes.isEmpty() ? "" : " (" + sizes + ")";
+    }
+
+    private static long cores(Purchase host) {
+        Matcher found = CORES.matcher(host.specification());
+        return found.find()
+                ? Long.parseLong(Objects.requireNonNullElse(found.group(1), "1")) * Long.parseLong(found.group(2))
+                : 0;
+    }
+
+    private static Optional<String> range(List<Purchase> hosts, ToLongFunction<Purchase> figure, String unit) {
+        var values = hosts.stream().mapToLong(figure).summaryStatistics();
+        String upper = values.getMax() > values.getMin() ? "–" + Units.count(values.getMax()) : "";
+        return values.getMin() == 0 ? Optional.empty() : Optional.of(Units.count(values.getMin()) + upper + " " + unit);
     }
 }

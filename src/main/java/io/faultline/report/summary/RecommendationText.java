@@ -5,7 +5,6 @@ import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.text.ScenarioTerms;
-import io.faultline.units.Plural;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -52,16 +51,16 @@ record RecommendationText(List<DesignSummary> designs) {
         if (first.state() == VerdictState.NOT_MET) {
             return failure(first);
         }
-        int open = first.questions().size();
+
         if (!first.isBuilt()) {
-            return "answer " + Plural.of(open, "open question") + " to get a recommendation";
+            return "answer the open questions to get a recommendation";
         }
         return advantage(first) + openQuestions(first);
     }
 
+    /// Gives no count, because one question can take several fields, and the form also offers optional ones.
     private static String openQuestions(DesignSummary design) {
-        int open = design.questions().size();
-        return open == 0 ? "" : "; " + Plural.of(open, "question is", "questions are") + " open";
+        return design.questions().isEmpty() ? "" : "; answers are missing";
     }
 
     /// Replaces a general reason. A policy, a custom rule, a reservation and the user's own choice keep theirs.

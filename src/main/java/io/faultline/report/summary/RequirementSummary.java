@@ -41,11 +41,7 @@ public record RequirementSummary(
 
     static RequirementSummary of(AssessedDesign design, WorstCaseResult worst) {
         RequirementVerdict verdict = worst.verdict();
-        boolean requested = verdict.limits().isEmpty()
-                && verdict.conditions().stream()
-                        .allMatch(change -> DesignCondition.isRequested(
-                                change, design.design().scenario()));
-        VerdictState state = worst.state() == VerdictState.MET_IF && requested ? VerdictState.MET : worst.state();
+        VerdictState state = worst.stateIn(design);
         String problem = switch (state) {
             case MET, MET_IF -> "";
             case UNKNOWN -> verdict.questions().getFirst().text();

@@ -41,7 +41,7 @@ public record TopicSummary(VerdictState state, String text) {
                 });
     }
 
-    static TopicSummary ofQuorum(AssessedDesign design) {
+    public static TopicSummary ofQuorum(AssessedDesign design) {
         VerdictState state = design.quorum().state().orElse(VerdictState.MET);
         String votes = findFact(design, QuorumVotes.class)
                 .map(quorum -> quorum.requiredVotes() + " of " + quorum.totalVotes()

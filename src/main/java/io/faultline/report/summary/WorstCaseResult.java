@@ -1,6 +1,7 @@
 package io.faultline.report.summary;
 
 import io.faultline.advisor.Need;
+import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.SimulatedResult;
 import io.faultline.assessment.check.RecoveryEstimate;
@@ -44,6 +45,15 @@ public record WorstCaseResult(RequirementVerdict verdict, List<VmOutcome> swept)
     /// Returns the verdict after the sweep. Unknown stays, because the sweep then used assumed values.
     public VerdictState state() {
         return isMissedInSweep() && verdict.state() != VerdictState.UNKNOWN ? VerdictState.NOT_MET : verdict.state();
+    }
+
+    /// Returns the verdict that screens and records show. A change that the user asked for is not a condition.
+    public VerdictState stateIn(AssessedDesign design) {
+        boolean requested = verdict.limits().isEmpty()
+                && verdict.conditions().stream()
+                        .allMatch(change -> DesignCondition.isRequested(
+                                change, design.design().scenario()));
+        return state() == VerdictState.MET_IF && requested ? VerdictState.MET : state();
     }
 
     /// Returns the data loss; empty if nothing is interrupted or the VMs do not recover.

@@ -2,6 +2,7 @@ package io.faultline.report.text;
 
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.check.Check;
+import io.faultline.design.StorageLayout;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,5 +51,14 @@ public final class ArchitectureText {
                         next,
                         (first, same) -> new Alternative(first.name() + " or " + same.name(), first.reason())));
         return List.copyOf(byReason.values());
+    }
+
+    /// Returns the name of the storage for a caption.
+    public static String storage(StorageLayout.Kind kind) {
+        return switch (kind) {
+            case POOL -> "S2D";
+            case SAN -> "SAN";
+            case LOCAL_DISKS, FILE_SHARE -> kind.title();
+        };
     }
 }

@@ -1,6 +1,5 @@
 package io.faultline.report.text;
 
-import io.faultline.advisor.Cost;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
@@ -25,8 +24,6 @@ import java.util.stream.Stream;
 /// The wording of verdicts, shared by the page and the decision record.
 public final class VerdictText {
 
-    private static final String[] COST_CLASSES = {"lowest", "low", "medium", "high", "highest"};
-
     private VerdictText() {}
 
     /// Returns `Least cost, least change`.
@@ -37,22 +34,11 @@ public final class VerdictText {
                 : aims.charAt(0) + aims.substring(1).toLowerCase(Locale.ROOT);
     }
 
-    private static String cost(Cost cost) {
-        return COST_CLASSES[cost.grade() - 1];
-    }
-
-    /// Returns the cost class, and explains "Least cost" where a design that covers less may be cheaper.
-    public static String cost(AssessedDesign design) {
+    /// Explains "Least cost" where a design that covers less may be cheaper.
+    public static String leastCostNote(AssessedDesign design) {
         boolean qualified =
                 design.aims().contains(DesignAim.LEAST_COST) && design.cost().grade() > 1;
-        return cost(design.cost()) + (qualified ? " (least among designs that cover the most requirements)" : "");
-    }
-
-    /// Returns `2 met, 1 unknown`, and says so while the simulation has not finished.
-    public static String summary(AssessedDesign design) {
-        boolean pending = design.requirements().stream()
-                .anyMatch(verdict -> verdict.simulated().isEmpty());
-        return counts(design.requirements()) + (pending ? " (calculated)" : "");
+        return qualified ? " (among designs that cover the most requirements)" : "";
     }
 
     /// Returns `2 met, 1 unknown`.
@@ -134,11 +120,6 @@ public final class VerdictText {
                         ? "Target missed in " + result.missed() + " of " + result.runs() + " runs"
                         : "Worst of " + result.runs() + " runs")
                 .orElse("");
-    }
-
-    /// Returns `Met (calculated)` until simulated runs support the verdict.
-    public static String verdict(RequirementVerdict verdict) {
-        return verdict.state().title() + (verdict.isSimulated() ? "" : " (calculated)");
     }
 
     /// Returns the reasons, the questions and the conditions of a verdict, as sentences.

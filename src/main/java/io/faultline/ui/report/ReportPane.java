@@ -12,6 +12,9 @@ public final class ReportPane extends Div {
     public ReportPane(Report report) {
         addClassNames("report-pane", "paper-ground");
         Div actions = Pieces.div("report-actions", new PrintButton(), new SaveMarkdown(report));
+        if (report.details().stream().anyMatch(section -> section.title().equals("Appendix"))) {
+            actions.addComponentAtIndex(1, PrintButton.withoutAppendix());
+        }
         report.vmTable()
                 .ifPresent(table ->
                         actions.add(new SaveWorkbook("Save VM table", "vms.xlsx", () -> VmWorkbook.write(table))));

@@ -10,6 +10,8 @@ import io.faultline.assessment.check.VerdictState;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.environment.analysis.VmOutcome;
+import io.faultline.report.BillOfMaterials;
+import io.faultline.report.price.PriceRow;
 import io.faultline.report.text.ArchitectureText;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +49,7 @@ class AssessmentSummaryTest {
         assertThat(impossible.hasRecommendation()).isFalse();
         assertThat(summarize(HOST_FAILURE + "have: {hosts: 3, sharedStorage: yes}")
                         .headline())
-                .endsWith("may meet the requirement; 1 question is open.");
+                .endsWith("may meet the requirement; answers are missing.");
         assertThat(AssessmentSummary.of(List.of()).headline()).startsWith("Select a requirement");
         assertThat(summarize("needs: {storageMoveWithoutDowntime: yes}\nhave: {secondVolume: yes}")
                         .headline())
@@ -86,6 +88,24 @@ class AssessmentSummaryTest {
                 .extracting(other -> AlternativeReasons.summarize(other.reason().text()))
                 .contains("Misses the RPO.");
         assertThat(AlternativeReasons.summarize("Contoso: no Replica.")).isEqualTo("Contoso: no Replica.");
+    }
+
+    @Test
+    void purchasesNameHostSizesStorageAndSites() {
+        DesignSummary design = summarize(
+                        "needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 2h}, noExternalSan: yes}\n"
+                                + SHORT_OF_MEMORY + "target: {strategy: replace, hosts: 4}")
+                .designs()
+                .getFirst();
+        PriceRow bootDrives = PriceRow.of(BillOfMaterials.of(design.assessed())).stream()
+                .filter(row -> row.name().startsWith("Boot drive"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(design.storage()).isEqualTo("Storage Spaces Direct.");
+        assertThat(design.purchasesWithSizes()).containsPattern("hosts [(]16 cores, [0-9,–]+ GB[)], [0-9]+ S2D drives");
+        assertThat(bootDrives.remarks(true)).matches("8 primary, [0-9]+ second site");
+        assertThat(bootDrives.remarks(false)).isEmpty();
     }
 
     @Test

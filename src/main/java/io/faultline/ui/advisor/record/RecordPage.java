@@ -67,7 +67,13 @@ public final class RecordPage extends Div {
                 back,
                 revisited,
                 form,
-                Pieces.div("actions", new PrintButton(), save, bill, new ShareButton("record")),
+                Pieces.div(
+                        "actions",
+                        new PrintButton(),
+                        PrintButton.withoutAppendix(),
+                        save,
+                        bill,
+                        new ShareButton("record")),
                 simulation);
         beside.getElement().setAttribute("aria-label", "Decision details");
         add(beside, sheet);

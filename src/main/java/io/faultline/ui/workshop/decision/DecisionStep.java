@@ -117,6 +117,7 @@ public final class DecisionStep extends StepPane {
                 ? "Cluster: " + state.inputs().cluster() + ". "
                 : "";
         figures.setText(cluster
+                + (design.isBuilt() ? design.storage() + " " : "")
                 + design.requirements().stream()
                         .filter(one -> one.rpo().isPresent())
                         .map(one -> one.title() + ": " + RecommendationPanel.figure(one) + ". ")

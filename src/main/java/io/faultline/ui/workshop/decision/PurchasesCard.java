@@ -85,6 +85,8 @@ final class PurchasesCard extends Div {
 
     private void show(BillOfMaterials current) {
         bill = current;
+        boolean twoSites =
+                state.selectedDesign().orElseThrow().design().topology().secondaryHosts() > 0;
         List<PriceRow> lines = PriceRow.of(bill);
         List<PriceKey> keys = lines.stream().map(PriceRow::key).toList();
         List.copyOf(rows.keySet()).stream()
@@ -98,10 +100,7 @@ final class PurchasesCard extends Div {
                 table.getBody().getElement().insertChild(index, row.element().getElement());
             }
             row.name().removeAll();
-            row.name()
-                    .add(
-                            new Span(line.name()),
-                            Pieces.span("dim", (line.isRecurring() ? " recurring " : " ") + line.omission()));
+            row.name().add(new Span(line.name()), Pieces.span("dim", " " + line.remarks(twoSites)));
             row.name().add(Controls.hint(lines.size() <= SHORT_BILL ? line.specification() : ""));
             row.quantity().setText(line.quantity());
             row.price().setAriaLabel("Unit price: " + line.name());

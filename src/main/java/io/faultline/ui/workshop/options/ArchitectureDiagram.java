@@ -12,6 +12,7 @@ import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.report.impact.FailedPart;
+import io.faultline.report.text.ArchitectureText;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
@@ -50,15 +51,17 @@ public final class ArchitectureDiagram extends Div {
         description.add(site + ": " + String.join(", ", facts));
         picture.add(drawing(SiteDrawing.site(topology.primaryHosts(), topology.storage(), failed, true)));
         addRecoverySites(transport(assessed), failedOver);
-        if (picture.getComponentCount() == 1) {
+        boolean oneSite = picture.getComponentCount() == 1;
+        if (oneSite) {
             picture.add(Pieces.div("diagram-facts", facts.stream().map(Div::new).toArray(Div[]::new)));
         }
         boolean drive = failed == FailedPart.STORAGE && topology.storage() == StorageLayout.Kind.POOL;
         String down = (failed == FailedPart.SITE ? site : drive ? "Drive" : failed.title()) + " down";
+        Span storage = Pieces.span("faint", oneSite ? "" : " · " + ArchitectureText.storage(topology.storage()));
         if (failed == FailedPart.NONE) {
-            names.addComponentAsFirst(new Span(caption(site, topology.primaryHosts())));
+            names.addComponentAsFirst(new Span(new Span(caption(site, topology.primaryHosts())), storage));
         } else {
-            names.addComponentAsFirst(Pieces.span("down", down));
+            names.addComponentAsFirst(new Span(Pieces.span("down", down), storage));
             description.add(down + (failedOver ? ", VMs failed over" : ""));
         }
         addClassName("architecture-diagram");

@@ -77,7 +77,7 @@ final class OptionCard extends Article {
                     platform.getComponentCount() == 0 ? topic.text() + "; " : StringUtils.uncapitalize(topic.text());
             platform.add(topic.state() == VerdictState.NOT_MET ? Pieces.span("down", text) : new Span(text));
         }
-        purchases.setText(design.purchases());
+        purchases.setText(design.purchasesWithSizes());
         drawback.setText(design.isBuilt() ? design.drawback() : "No protection");
         notCovered.setText(
                 design.notCovered().isEmpty()

@@ -14,6 +14,7 @@ import io.faultline.assessment.sizing.HostConfiguration;
 import io.faultline.assessment.sizing.PoolBreakdown;
 import io.faultline.design.Origin;
 import io.faultline.design.StorageLayout;
+import io.faultline.report.summary.TopicSummary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.DesignValueRow;
 import io.faultline.report.text.EvidenceText;
@@ -80,11 +81,13 @@ record DesignEvidence(AssessedDesign design, Explained rules) {
     }
 
     private Section topic(String title, TopicVerdict verdict, Component findings) {
+        boolean quorum = verdict.equals(design.quorum());
         Paragraph text = Pieces.prose(verdict.text() + " ");
         text.add(new TraceButton(title, verdict.trace(), rules));
         return section(
                 title,
                 verdict.state()
+                        .map(state -> quorum ? TopicSummary.ofQuorum(design).state() : state)
                         .<Component>map(state -> StatusIcon.of(state).line(text))
                         .orElse(text),
                 findings);

@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.environment.Environment;
+import io.faultline.report.EnvironmentFindings;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.inventory.InventoryUploadPane;
 import io.faultline.ui.workshop.ActionStatus;
@@ -59,8 +60,8 @@ final class InventoryActions extends Div {
             source.setText("Source: " + inventory.source().title()
                     + (inventory.collected() == null ? "" : ", " + inventory.collected()));
             int warnings = inputs.environment()
-                    .map(environment ->
-                            InventoryPreview.warnings(inventory, environment).size())
+                    .map(environment -> EnvironmentFindings.importWarnings(inventory, environment)
+                            .size())
                     .orElse(0);
             details.setText(warnings == 0 ? "Import details" : Plural.grouped(warnings, "import warning"));
             details.setClassName("isolated", warnings > 0);

@@ -9,6 +9,7 @@ import io.faultline.environment.Environment;
 import io.faultline.environment.Environment.OmittedVm;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.reader.RoutineNotes;
+import io.faultline.report.EnvironmentFindings;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
@@ -34,7 +35,7 @@ final class InventoryPreview extends Div {
                         + ", with " + Plural.grouped(inventory.vms().size(), "VM") + " in all. The workshop uses:"),
                 Pieces.in(Controls.values(ImportTotals.of(environment)), "workshop-totals"),
                 new NativeDetails("Hosts", hosts(environment))));
-        addList("Warnings", warnings(inventory, environment));
+        addList("Warnings", EnvironmentFindings.importWarnings(inventory, environment));
         addList(
                 "Notes on the files",
                 inventory.notes().stream().filter(RoutineNotes::isRoutine).toList());
@@ -42,13 +43,6 @@ final class InventoryPreview extends Div {
             add(omitted(environment.omitted()));
         }
         addList("Assumed", environment.assumptions());
-    }
-
-    static List<String> warnings(Inventory inventory, Environment environment) {
-        return Stream.concat(
-                        environment.warnings().stream(),
-                        inventory.notes().stream().filter(note -> !RoutineNotes.isRoutine(note)))
-                .toList();
     }
 
     private void addList(String title, List<String> items) {

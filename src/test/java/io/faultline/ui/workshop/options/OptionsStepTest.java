@@ -25,6 +25,7 @@ class OptionsStepTest extends FlowFixture {
     void oneSelectorDrivesAllCardsAndTheLinkKeepsTheDesign() {
         SimulatedBrowser browser = advisor("case=site-disaster", FlowStep.OPTIONS);
         assertThat(diagrams(browser)).hasSizeBetween(2, 3).allMatch(label -> label.contains("Primary down"));
+        assertThat(browser.texts(".diagram-names")).allMatch(text -> text.matches(".*· (S2D|SAN|Local disks).*"));
         assertThat(browser.texts(".recovery-bars").getFirst()).contains("RPO", "15 min", "RTO", "1 h");
 
         browser.press("Host");

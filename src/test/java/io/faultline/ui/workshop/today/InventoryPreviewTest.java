@@ -46,7 +46,8 @@ class InventoryPreviewTest {
     }
 
     private static String label(String name, String listed) {
-        return new ScopedVm(new ListedVm("", name, "", TestInventories.vm(listed, "", 1)), true, "", Optional.empty())
+        return new ScopedVm(
+                        new ListedVm("", name, "", TestInventories.vm(listed, "", 1)), true, true, "", Optional.empty())
                 .label();
     }
 }

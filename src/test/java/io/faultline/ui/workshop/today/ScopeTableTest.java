@@ -44,8 +44,10 @@ class ScopeTableTest extends TodayFixture {
                         .text())
                 .contains("At least one VM must stay in scope.");
         assertThat(check(owner, "Fax").press("Include 1 selected VM").text())
-                .contains("2 of 4 VMs in scope, plus 1 off");
-        assertThat(check(owner, "Size powered-off VMs as running").text()).contains("3 of 5 VMs in scope");
+                .contains("2 of 4 VMs in scope, plus 1 off", "Disk space only");
+        assertThat(check(owner, "Size powered-off VMs as running").text())
+                .contains("3 of 5 VMs in scope")
+                .doesNotContain("Disk space only");
     }
 
     @Test
