@@ -83,7 +83,9 @@ record RecommendationText(List<DesignSummary> designs) {
                         ? "meets "
                         : first.state() == VerdictState.MET_IF ? "can meet " : "may meet ")
                 + (count == 1
-                        ? "the requirement"
+                        ? "“"
+                                + ScenarioTerms.title(
+                                        first.requirements().getFirst().need()) + "”"
                         : count == 2 ? "both requirements" : "all " + count + " requirements");
         Optional<Check> decisive = first.assessed().choice().map(ArchitectureChoice::reason);
         if (isNamed() || decisive.isEmpty() || decisive.orElseThrow().result() != CheckOutcome.PASSED) {

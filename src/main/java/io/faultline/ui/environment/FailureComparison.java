@@ -175,7 +175,7 @@ public final class FailureComparison extends Section {
             rows.stream().filter(row -> row.first().kind() == Kind.HOST).forEach(this::addRow);
         }
         hostsToggle.setVisible(hosts > 1);
-        hostsToggle.setText(allHosts ? "Show only the worst host" : "Show all " + hosts + " hosts");
+        hostsToggle.setText(allHosts ? "Show only the worst host" : "Show each host");
     }
 
     private void addRow(EquivalentFailures row) {

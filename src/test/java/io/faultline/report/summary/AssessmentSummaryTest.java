@@ -33,7 +33,7 @@ class AssessmentSummaryTest {
         DesignSummary design = summary.designs().getFirst();
 
         assertThat(summary.headline())
-                .isEqualTo("Use a cluster on shared storage: the simplest design that meets the requirement.");
+                .isEqualTo("Use a cluster on shared storage: the simplest design that meets “Host failure”.");
         assertThat(design.requirements()).extracting(RequirementSummary::figure).containsExactly("RTO 4 min 55 s");
         assertThat(design.quorum().text()).isEqualTo("2 of 3 votes required");
         assertThat(design.cpu().text()).isEqualTo("CPUs not known");
@@ -49,7 +49,7 @@ class AssessmentSummaryTest {
         assertThat(impossible.hasRecommendation()).isFalse();
         assertThat(summarize(HOST_FAILURE + "have: {hosts: 3, sharedStorage: yes}")
                         .headline())
-                .endsWith("may meet the requirement; answers are missing.");
+                .endsWith("may meet “Host failure”; answers are missing.");
         assertThat(AssessmentSummary.of(List.of()).headline()).startsWith("Select a requirement");
         assertThat(summarize("needs: {storageMoveWithoutDowntime: yes}\nhave: {secondVolume: yes}")
                         .headline())

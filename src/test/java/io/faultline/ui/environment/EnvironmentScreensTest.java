@@ -89,7 +89,7 @@ class EnvironmentScreensTest extends BrowserlessTest {
         show(pane);
         assertThat(Screens.text(pane)).contains("Simulated 7 failures.", "60 VMs do not return", "12 VMs return");
         assertThat(Screens.all(pane, ResultCell.class)).hasSize(3);
-        press(pane, "Show all 5 hosts");
+        press(pane, "Show each host");
         assertThat(Screens.all(pane, ResultCell.class)).hasSize(8);
 
         Screens.click(Screens.all(Screens.all(pane, ResultCell.class).getFirst(), NativeButton.class)
