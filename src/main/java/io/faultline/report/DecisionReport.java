@@ -5,6 +5,7 @@ import io.faultline.advisor.Finding;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.assessment.AssessedDesign;
@@ -192,7 +193,11 @@ public final class DecisionReport {
 
     private static List<String> recoveryPhases(RequirementVerdict verdict) {
         String phases = VerdictText.phases(verdict);
-        return phases.isEmpty() ? List.of() : List.of("Expected RTO: " + phases + ".");
+        String dataLoss =
+                verdict.technology().filter(Technology.HYPER_V_REPLICA::equals).isPresent()
+                        ? " Expected RPO: the calculated worst case of one replication cycle plus its transfer time, which is assumed unless the link and the write rate are specified. A simulated loss depends on the moment of the failure."
+                        : "";
+        return phases.isEmpty() ? List.of() : List.of("Expected RTO: " + phases + "." + dataLoss);
     }
 
     private void sizing(List<AssessedDesign> designs) {

@@ -1,5 +1,6 @@
 package io.faultline.report;
 
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.AssessedDesign;
@@ -19,6 +20,9 @@ import java.util.stream.IntStream;
 /// Writes the sections about an imported environment: what it consists of, and how it is judged today.
 final class EnvironmentSections {
 
+    private static final String UNRELATED_LOAD =
+            "The hosts' CPU usage describes only today, because the VMs name other hosts. The design's CPU load is not checked until you enter the peak.";
+
     private EnvironmentSections() {}
 
     static void write(EnvironmentFindings findings, AssessedDesign design, SectionWriter out) {
@@ -35,7 +39,9 @@ final class EnvironmentSections {
                         .filter(figure ->
                                 findings.current().isEmpty() || !figure.topic().equals(DesignTopic.QUORUM.title()))
                         .map(figure -> TableRow.of(
-                                figure.topic(), figure.value().orElse(DecisionReport.UNKNOWN), figure.detail()))
+                                figure.topic(),
+                                figure.value().orElse(DecisionReport.UNKNOWN),
+                                basis(figure, environment)))
                         .toList());
         findings.current().ifPresent(today -> {
             out.subsection("Verdicts on the current state");
@@ -50,7 +56,11 @@ final class EnvironmentSections {
                 .filter(RoutineNotes::isRoutine)
                 .toList());
         out.subsection("Assumed for the inventory");
-        out.bullets(environment.assumptions());
+        out.bullets(environment.assumptions().stream()
+                .map(text -> isLoadUnrelated(environment) && text.startsWith("The CPU usage of the hosts")
+                        ? UNRELATED_LOAD
+                        : text)
+                .toList());
         out.subsection("VMs left out");
         environment.omitted().stream()
                 .collect(Collectors.groupingBy(
@@ -72,6 +82,18 @@ final class EnvironmentSections {
         }
         out.section("All clusters");
         out.table(findings.clusters().columns(), findings.clusters().rows());
+    }
+
+    private static String basis(SizingFigure figure, Environment environment) {
+        boolean showsLoad =
+                figure.value().filter(value -> value.endsWith("% load")).isPresent();
+        return figure.detail() + (showsLoad && isLoadUnrelated(environment) ? " " + UNRELATED_LOAD : "");
+    }
+
+    /// Returns whether the hosts have a measured load that designs do not use.
+    private static boolean isLoadUnrelated(Environment environment) {
+        return environment.current().values().isStated(ScenarioField.PEAK_CPU_CORES)
+                && !environment.scenario().have().has(ScenarioField.PEAK_CPU_CORES);
     }
 
     /// Leaves out the licenses of hosts that are replaced, and pool sizes for hosts that get no pool.

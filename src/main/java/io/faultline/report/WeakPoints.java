@@ -70,7 +70,12 @@ record WeakPoints(AssessedDesign design, List<Threshold> thresholds, Optional<En
     }
 
     /// Several checks bound a link, so its limit can exceed the bandwidth that the writes require.
-    private static String cause(Threshold threshold) {
+    /// The total memory can be bound by the largest VM, long before the hosts are full.
+    private String cause(Threshold threshold) {
+        if (threshold.key().equals(ScenarioField.VM_MEMORY.key())) {
+            return (design.design().hasActualVms() ? "Each VM grows in proportion and must fit on one host. " : "")
+                    + "Just above this size: " + threshold.reason();
+        }
         return Stream.of(ScenarioField.BETWEEN_SITES, ScenarioField.TO_AZURE)
                         .anyMatch(link -> link.key().equals(threshold.key()))
                 ? "Just below this speed: " + threshold.reason()

@@ -32,7 +32,11 @@ public final class HostPurchaseNotes {
     private HostPurchaseNotes() {}
 
     public static List<PurchaseNote> of(InfrastructureDesign design, List<Change> changes) {
-        return Stream.concat(discontinued(design, changes), planningRatio(design, changes).stream())
+        return Stream.of(
+                        discontinued(design, changes),
+                        planningRatio(design, changes).stream(),
+                        SurplusHostsNote.of(SiteHosts.of(design, changes, true)).stream())
+                .flatMap(notes -> notes)
                 .toList();
     }
 

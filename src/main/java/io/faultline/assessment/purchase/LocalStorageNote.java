@@ -33,11 +33,17 @@ record LocalStorageNote(StoragePurchases storage) {
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .forEach((size, alike) -> amounts.add(size + " on " + storage.names(alike)));
+        String detail = "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space.";
         String total =
                 Units.size(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
+        if (!primary && design.layout().stoppedDiskBytes() > 0) {
+            return Optional.of(new PurchaseNote(
+                    "Confirm " + total + " of second-site storage for the running VMs.",
+                    detail + " This is for the running VMs; those that are off are not replicated."));
+        }
         return Optional.of(new PurchaseNote(
                 "Confirm " + total + " of local storage at the " + (primary ? "primary" : "second") + " site.",
-                "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."));
+                detail));
     }
 
     /// Returns whether an equal share of the stated storage holds twice what any host needs.

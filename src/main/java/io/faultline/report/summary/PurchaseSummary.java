@@ -56,7 +56,8 @@ final class PurchaseSummary {
                 count("S2D drive", all, PurchaseKind.CAPACITY_DRIVE, PurchaseKind.CACHE_DRIVE);
             case NETWORK_ADAPTER -> "adapters";
             case SWITCH -> "switches";
-            case SHARED_STORAGE, STORAGE, CONVERSION_STORAGE -> "storage";
+            case SHARED_STORAGE, STORAGE -> "storage";
+            case CONVERSION_STORAGE -> "conversion storage";
             case WAN_LINK -> purchase.size() > 0 ? LinkSizing.format(purchase.size()) + " link" : "WAN link";
             case DATACENTER_LICENSE, STANDARD_LICENSE -> "licenses";
             case APPLICATION_INSTANCE -> "second instance";

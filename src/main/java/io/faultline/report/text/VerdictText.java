@@ -118,7 +118,7 @@ public final class VerdictText {
                 .filter(result -> result.runs() > 0)
                 .map(result -> result.missed() > 0
                         ? "Target missed in " + result.missed() + " of " + result.runs() + " runs"
-                        : "Worst of " + result.runs() + " runs")
+                        : "Highest in " + result.runs() + " random runs")
                 .orElse("");
     }
 

@@ -67,7 +67,7 @@ class PurchaseAdviceTest {
                 .extracting(DesignCondition::text)
                 .contains(
                         "Licenses for 10 secondary hosts are not included.",
-                        "Confirm 16.9 TB of local storage at the second site.");
+                        "Confirm 16.9 TB of second-site storage for the running VMs.");
         assertThat(ArchitectureText.alternatives(
                         designs.stream().map(DesignSummary::assessed).toList()))
                 .anyMatch(other -> other.text().contains("68 nodes in all, and one cluster supports 64"));

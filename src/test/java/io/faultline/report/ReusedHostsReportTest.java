@@ -1,0 +1,104 @@
+package io.faultline.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.assessment.Assessor;
+import io.faultline.environment.Environment;
+import io.faultline.environment.TestInventories;
+import io.faultline.environment.analysis.SizingFigure;
+import io.faultline.inventory.InventoryHost;
+import io.faultline.inventory.InventoryVm;
+import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.report.summary.DesignCondition;
+import io.faultline.report.summary.DesignSummary;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/// The record and the summary explain a design that reuses many hosts for few VMs.
+@NullMarked
+class ReusedHostsReportTest {
+    private static final Assessor ASSESSOR = new Assessor(Advisor.shipped());
+    private static final String LOCAL = "needs: {unplannedHostFailure: yes}\nhave: {sharedStorage: yes}";
+    private static final String REPLICA = """
+            needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 15m, rto: 2h}}
+            have: {sharedStorage: yes, secondSite: yes}""";
+
+    @Test
+    void licensesForSurplusHostsAreTheFirstCondition() {
+        assertThat(conditions(cluster(3, LOCAL))).startsWith("Licenses for 7 hosts: consider 2, or Standard.");
+        assertThat(conditions(cluster(30, LOCAL))).startsWith("Licenses for 7 hosts: consider 3 hosts.");
+        assertThat(conditions(cluster(100, LOCAL))).noneMatch(text -> text.startsWith("Licenses for 7"));
+        assertThat(conditions(cluster(3, LOCAL.replace("have: {", "have: {datacenterEdition: yes, "))))
+                .noneMatch(text -> text.startsWith("Licenses for 7"));
+    }
+
+    @Test
+    void theMemoryLimitNamesItsCause() {
+        var design = summary(cluster(3, LOCAL)).assessed();
+        assertThat(new WeakPoints(design, ASSESSOR.thresholds(design).finish(), Optional.empty()).limits())
+                .anySatisfy(row -> assertThat(row.note()).contains("must fit on one host", "Just above this size"));
+    }
+
+    @Test
+    void anUncheckedLoadIsNotCalledThePeak() {
+        assertThat(report(measured("other", InventoryVm.Status.RUNNING)))
+                .contains("Basis. The hosts' CPU usage describes only today")
+                .doesNotContain("taken as the peak");
+        assertThat(report(measured("esx1", InventoryVm.Status.RUNNING)))
+                .contains("taken as the peak")
+                .doesNotContain("describes only today");
+    }
+
+    @Test
+    void theExpectedDataLossOfReplicaIsExplained() {
+        assertThat(report(cluster(3, REPLICA))).contains("Expected RPO: the calculated worst case");
+        assertThat(report(cluster(3, LOCAL))).doesNotContain("Expected RPO");
+    }
+
+    @Test
+    void storageNamesItsPurpose() {
+        assertThat(summary(cluster(3, LOCAL)).purchases()).containsIgnoringCase("conversion storage");
+        assertThat(conditions(measured("esx1", InventoryVm.Status.POWERED_OFF)))
+                .anyMatch(text -> text.endsWith("for the running VMs."));
+        assertThat(conditions(measured("esx1", InventoryVm.Status.RUNNING)))
+                .noneMatch(text -> text.endsWith("for the running VMs."));
+    }
+
+    private static Environment cluster(int vms, String scenario) {
+        return TestInventories.environment(TestInventories.cluster(7, vms), scenario);
+    }
+
+    private static Environment measured(String host, InventoryVm.Status status) {
+        var hosts = IntStream.range(0, 2)
+                .mapToObj(index ->
+                        new InventoryHost("esx" + index, "", "", 256 * TestInventories.GB, "", 2, 20, 40, true, 15))
+                .toList();
+        var vms = List.of(
+                TestInventories.vm("App", host, 8),
+                TestInventories.vm("Web", host, 8 * TestInventories.GB, status, InventoryVm.Settings.UNKNOWN));
+        return TestInventories.environment(TestInventories.of(hosts, vms), REPLICA);
+    }
+
+    private static DesignSummary summary(Environment environment) {
+        return AssessmentSummary.of(ASSESSOR.assess(environment.scenario()).allDesigns())
+                .designs()
+                .getFirst();
+    }
+
+    private static List<String> conditions(Environment environment) {
+        return summary(environment).conditions().stream()
+                .map(DesignCondition::text)
+                .toList();
+    }
+
+    private static String report(Environment environment) {
+        var load = new SizingFigure("N+1 processors", Optional.of("30% load"), "Basis.", false);
+        var findings = new EnvironmentFindings(environment, List.of(load), List.of(), List.of(), List.of(), List.of());
+        var notes = new DecisionNotes("", Optional.empty(), "", "", "", Optional.empty(), List.of(), List.of());
+        return ReportMarkdown.write(TestReports.of(environment.scenario(), Optional.of(findings), notes));
+    }
+}
