@@ -56,11 +56,7 @@ final class EnvironmentSections {
                 .filter(RoutineNotes::isRoutine)
                 .toList());
         out.subsection("Assumed for the inventory");
-        out.bullets(environment.assumptions().stream()
-                .map(text -> isLoadUnrelated(environment) && text.startsWith("The CPU usage of the hosts")
-                        ? UNRELATED_LOAD
-                        : text)
-                .toList());
+        out.bullets(environment.assumptions());
         out.subsection("VMs left out");
         environment.omitted().stream()
                 .collect(Collectors.groupingBy(
