@@ -21,7 +21,7 @@ final class CardText {
     static RuleCard read(String root, String name, String rule, String card) {
         String drl = root + "/" + name + ".drl";
         String file = root + "/" + name + ".md";
-        Map<String, String> sections = sections(card);
+        Map<String, String> sections = sections(card.replace("\r\n", "\n"));
         return new RuleCard(
                 first(drl, rule, ID, "an ID such as @id(\"LM-001\")"),
                 name.substring(0, Math.max(0, name.indexOf('/'))),
