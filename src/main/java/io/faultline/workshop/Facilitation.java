@@ -88,16 +88,14 @@ public class Facilitation {
         return store.inTransaction(() -> create(owner, title));
     }
 
-    /// Creates a workshop from what was entered in the Advisor. Without requirements, it gets the default ones.
+    /// Creates a workshop from the Advisor's entries. If no requirement was answered, it gets defaults.
     @ForSignedIn
     public WorkshopId create(String title, Scenario scenario, WorkshopSelection selection) {
+        boolean unanswered =
+                scenario.together().demands().values().stream().allMatch(demand -> demand.wanted() == Told.UNKNOWN);
         return store.inTransaction(() -> {
             WorkshopId id = create(title);
-            editScenario(
-                    id,
-                    initial -> scenario.together().wanted().isEmpty()
-                            ? scenario.withDemands(initial.demands())
-                            : scenario);
+            editScenario(id, initial -> unanswered ? scenario.withDemands(initial.demands()) : scenario);
             select(id, _ -> selection);
             return id;
         });
