@@ -1,6 +1,9 @@
 package io.faultline.workshop;
 
 import static io.faultline.workshop.WorkshopRefusedException.requireText;
+import static io.faultline.workshop.WorkshopValidation.refuseAt;
+import static io.faultline.workshop.WorkshopValidation.requireStorable;
+import static io.faultline.workshop.WorkshopValidation.validate;
 
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.access.ForSignedIn;
@@ -24,7 +27,6 @@ import io.faultline.source.ProblemException;
 import io.faultline.workbench.Prepared;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.StorableText;
 import io.faultline.workshop.Workshop.FrozenDecision;
 import io.faultline.workshop.Workshop.InjectedFailure;
 import io.faultline.workshop.WorkshopRepository.Header;
@@ -58,7 +60,6 @@ public class Facilitation {
     static final int MAX_DECISIONS = 100;
     static final int MAX_TIER_RULES = 200;
 
-    private static final int LONGEST_SCENARIO = 2_000_000;
     private static final int LONGEST_CLUSTER_NAME = 2_000;
     private static final int LONGEST_COMPONENT = 200;
     private static final int LONGEST_DESIGN = 2_000;
@@ -200,16 +201,6 @@ public class Facilitation {
     private void save(WorkshopId id, WorkshopAnswers answers) {
         validate(answers.given());
         store.answers().save(id, answers);
-    }
-
-    private static void validate(Scenario given) {
-        String text = ScenarioText.of(given);
-        requireStorable("The scenario", text, LONGEST_SCENARIO);
-        try {
-            Scenario.of("the scenario", text);
-        } catch (ProblemException invalid) {
-            throw new WorkshopRefusedException("The scenario was not saved. " + WorkshopInputs.describe(invalid));
-        }
     }
 
     /// Deletes the inventory and everything that holds a part of it: names in the answers, records and sandboxes.
@@ -395,18 +386,6 @@ public class Facilitation {
     private void requireOwner(Header workshop) {
         if (!workshop.owner().equals(current.require().id())) {
             throw WorkshopStore.noAccess();
-        }
-    }
-
-    private static void requireStorable(String what, String text, int longest) {
-        StorableText.problem(text, longest).ifPresent(problem -> {
-            throw new WorkshopRefusedException(what + " " + problem + ".");
-        });
-    }
-
-    private static void refuseAt(int count, int limit, String what) {
-        if (count >= limit) {
-            throw new WorkshopRefusedException("The limit of " + limit + " " + what + " is reached.");
         }
     }
 }

@@ -30,7 +30,7 @@ public record WorkshopServices(
         Advisors advisors,
         AnalysisQueue analyses,
         FailureSweeps sweeps,
-        Errands errands,
+        Errands backgroundTasks,
         Workbench workbench,
         Visitor visitor,
         GuestEntry guests,
