@@ -28,7 +28,7 @@ class SelfStudyIT extends Journey {
 
         open("/");
         link("Start: Create and test a failover cluster").waitFor();
-        assertThat(page.locator(".cards .lab").first()).isInViewport(new IsInViewportOptions().setRatio(1));
+        assertThat(page.locator(".technology").first()).isInViewport(new IsInViewportOptions().setRatio(1));
         assertEquals(List.of(), Axe.serious(page, "the start page of a returning guest"));
         picture("study-returning");
         page.setViewportSize(390, 844);

@@ -10,6 +10,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.shell.Ago;
+import io.faultline.units.Plural;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.Task;
 import java.time.Instant;
@@ -18,7 +19,7 @@ import java.util.List;
 /// The visitor's own attempts, the one last seen first.
 final class AttemptList extends Section {
 
-    private static final int MOST = 8;
+    private static final int MOST = 3;
 
     AttemptList(List<AttemptRow> mine, Instant now) {
         addClassNames("shelf", "attempts");
@@ -26,12 +27,14 @@ final class AttemptList extends Section {
         title.setId("benches");
         getElement().setAttribute("aria-labelledby", "benches");
         var header = new Header(title);
-        if (mine.size() > MOST) {
-            header.add(dim("latest " + MOST + " of " + mine.size()));
-        }
         var list = new UnorderedList();
         mine.stream().limit(MOST).forEach(row -> list.add(line(row, now)));
         add(header, list);
+        if (mine.size() > MOST) {
+            add(ExpandableList.of(
+                    Plural.of(mine.size() - MOST, "earlier attempt"),
+                    () -> mine.stream().skip(MOST).map(row -> line(row, now))));
+        }
     }
 
     private static ListItem line(AttemptRow row, Instant now) {
@@ -39,7 +42,7 @@ final class AttemptList extends Section {
         var link = new Anchor((over ? "/result/" : "/bench/") + row.id(), row.title());
         return new ListItem(
                 link,
-                dim(row.task() instanceof Task.OfLab ? row.mode().shown() : ""),
+                dim(row.task() instanceof Task.OfLab ? row.mode().shown() : "Sandbox"),
                 new Span(row.given() ? "Assignment" : "Practice"),
                 state(row),
                 dim("started " + Ago.words(row.since(), now)),

@@ -11,23 +11,26 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
+import io.faultline.lab.AuthoredLabIds;
 import io.faultline.units.Plural;
 import io.faultline.workbench.library.LearningPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.util.function.SingletonSupplier;
 
-/// The catalog: the learning path by technology, with a search field and the visitor's progress.
+/// The catalog: the learning path by technology, with a search field and the visitor's progress. Technologies
+/// are collapsed, and a search expands those with matches.
 final class LabShelf extends Section {
 
     /// A card with its index, which is built by the first search.
     private record Entry(LearningPath.Item item, LabCard card, ListItem row, Supplier<LabSearchIndex> index) {}
 
     /// The labs of one technology, with the text that counts those that are shown.
-    private record Group(Div section, Span note, List<Entry> entries) {}
+    private record Group(NativeDetails section, Span note, List<Entry> entries) {}
 
     private final CatalogVisitor visitor;
     private final List<Group> sections = new ArrayList<>();
@@ -48,20 +51,27 @@ final class LabShelf extends Section {
         add(new Header(title, count, searchField()));
         if (visitor.signedIn()
                 && path.items().stream().anyMatch(item -> item.lab().modes().size() > 1)) {
-            boolean returning = path.items().stream()
-                    .anyMatch(item -> visitor.progress().apply(item.lab()).isBegun());
-            add(returning ? new NativeDetails("About the modes", new ModeKey()) : new ModeKey());
+            add(new NativeDetails("About the modes", new ModeKey()));
         }
         add(nothing);
         path.sections().forEach((name, items) -> {
             var entries = items.stream().map(item -> entry(item, path)).toList();
             String heading = !name.isEmpty() ? name : path.sections().size() == 1 ? "All labs" : "Other labs";
             var note = new Span();
-            var section = section(heading, note, entries.stream().map(Entry::row));
+            String features = items.stream()
+                    .map(item -> item.entry().feature())
+                    .filter(feature -> !feature.isEmpty())
+                    .distinct()
+                    .collect(Collectors.joining(" · "));
+            var section = section(heading, features, note, entries.stream().map(Entry::row));
             sections.add(new Group(section, note, entries));
             add(section);
         });
-        add(section("Explore", new Span(), places.stream().map(ListItem::new)));
+        add(section(
+                "Explore",
+                "Sandbox · Environment editor · Advisor · Simulation notes",
+                new Span(),
+                places.stream().map(ListItem::new)));
         search("");
     }
 
@@ -99,6 +109,7 @@ final class LabShelf extends Section {
                 });
             }
             group.section().setVisible(found.size() > before);
+            group.section().setOpen(!query.isBlank() || startsExpanded(group));
             group.note().setText(progress(found.subList(before, found.size()), visitor));
         }
         String passes = passes(found, visitor);
@@ -114,13 +125,26 @@ final class LabShelf extends Section {
                                 + " event ID (1135) or an exam (AZ-802).");
     }
 
-    private static Div section(String title, Span note, Stream<ListItem> cards) {
+    /// Returns true for the only section, for the labs of a class, and for the first section until a lab is begun.
+    private boolean startsExpanded(Group group) {
+        boolean newcomer = sections.stream()
+                .flatMap(one -> one.entries().stream())
+                .noneMatch(entry -> visitor.progress().apply(entry.item().lab()).isBegun());
+        return sections.size() == 1
+                || AuthoredLabIds.matches(
+                        group.entries().getFirst().item().lab().id())
+                || (newcomer && group.equals(sections.getFirst()));
+    }
+
+    private static NativeDetails section(String title, String features, Span note, Stream<ListItem> cards) {
         note.addClassName("dim");
-        var heading = new Div(new H3(title), note);
-        heading.addClassName("technology-head");
+        var contents = new Span(features);
+        contents.addClassNames("dim", "features");
         var list = new UnorderedList(cards.toArray(ListItem[]::new));
         list.addClassName("cards");
-        var section = new Div(heading, list);
+        var section = new NativeDetails();
+        section.getSummary().add(new H3(title), note, contents);
+        section.setContent(list);
         section.addClassName("technology");
         return section;
     }

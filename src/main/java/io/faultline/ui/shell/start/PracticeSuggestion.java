@@ -1,8 +1,11 @@
 package io.faultline.ui.shell.start;
 
+import io.faultline.ui.shell.Ago;
 import io.faultline.ui.shell.Wish;
 import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.library.LearningPath.Item;
+import io.faultline.workbench.model.AttemptRow;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +14,7 @@ import java.util.stream.Stream;
 
 /// A lab to practice next, with the reason.
 ///
-/// @param path starts a new attempt
+/// @param path starts or continues an attempt
 record PracticeSuggestion(String label, String reason, String path) {
     /// Suggests up to three labs: the latest one not passed, a new one, and the oldest guided pass.
     ///
@@ -43,6 +46,13 @@ record PracticeSuggestion(String label, String reason, String path) {
                 .flatMap(item -> repeat(item).stream())
                 .findFirst();
         return Stream.of(retry, start, repeat).flatMap(Optional::stream).toList();
+    }
+
+    static PracticeSuggestion resume(AttemptRow open, Instant now) {
+        return new PracticeSuggestion(
+                "Continue: " + open.title(),
+                "Last active " + Ago.words(open.lastSeen(), now) + ".",
+                "/bench/" + open.id());
     }
 
     private static PracticeSuggestion retry(Item item, LabProgress progress) {

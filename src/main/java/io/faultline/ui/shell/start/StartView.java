@@ -13,7 +13,6 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
-import io.faultline.account.person.Person;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.fabric.FaultHero;
@@ -29,12 +28,14 @@ import io.faultline.ui.shell.signin.ProfileView;
 import io.faultline.workbench.Standings;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Labs;
+import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,21 +143,23 @@ public class StartView extends Div implements BeforeEnterObserver {
             add(title);
             add(assignments);
         }
-        // An assignment has its own card from which to continue.
-        Welcome welcome = words(practice, viewer, !assignments.isEmpty());
+        Runnable openSandbox = () -> UI.getCurrent().navigate("bench/" + workbench.open(FREE));
         if (mine.isEmpty() && assignments.isEmpty()) {
-            var top = new Div(welcome, new FaultHero());
+            Optional<Lab> first =
+                    labs.offered().stream().filter(viewer::mayPractice).findFirst();
+            var top = new Div(
+                    visitor.isIn() ? Welcome.newcomer(first, openSandbox) : Welcome.stranger(startAsGuest),
+                    new FaultHero());
             top.addClassName("top");
             add(top);
         } else if (viewer.restrictions().sandbox().isEmpty()) {
-            boolean practices = practice.stream().anyMatch(row -> !row.task().equals(INTRODUCTION));
-            add(new ReturningHeader(welcome, practices ? PracticeSuggestion.find(path, viewer) : List.of()));
+            add(new ReturningHeader(
+                    suggestions(practice, path, viewer), Welcome.sandboxButtons(openSandbox), !assignments.isEmpty()));
         }
-
-        add(new LabShelf(path, viewer, PlaceCard.all(viewer)));
         if (!mine.isEmpty()) {
             add(new AttemptList(mine, clock.instant()));
         }
+        add(new LabShelf(path, viewer, PlaceCard.all(viewer)));
     }
 
     /// Says the same for a lab that does not exist, so that a link reveals nothing about another class.
@@ -178,22 +181,15 @@ public class StartView extends Div implements BeforeEnterObserver {
         return banner;
     }
 
-    private Welcome words(List<AttemptRow> attempts, CatalogVisitor viewer, boolean belowAssignments) {
+    private List<PracticeSuggestion> suggestions(List<AttemptRow> practice, LearningPath path, CatalogVisitor viewer) {
+        List<PracticeSuggestion> next = new ArrayList<>();
         // After the introduction, the next thing to do is the first lab.
-        var mine = attempts.stream()
-                .filter(row -> !row.task().equals(INTRODUCTION))
-                .toList();
-        Optional<Person> person = visitor.person();
-        Optional<Lab> first = mine.isEmpty() && !belowAssignments
-                ? labs.offered().stream().filter(viewer::mayPractice).findFirst()
-                : Optional.empty();
-        return person.isPresent()
-                ? Welcome.back(
-                        latestOpen(mine.stream().filter(viewer::mayContinue).toList()),
-                        first,
-                        () -> UI.getCurrent().navigate("bench/" + workbench.open(FREE)),
-                        belowAssignments)
-                : Welcome.stranger(viewer.startAsGuest());
+        practice.stream()
+                .filter(row -> !row.task().equals(INTRODUCTION) && LabProgress.isOpen(row) && viewer.mayContinue(row))
+                .findFirst()
+                .ifPresent(row -> next.add(PracticeSuggestion.resume(row, clock.instant())));
+        next.addAll(PracticeSuggestion.find(path, viewer));
+        return next;
     }
 
     private void startAgain(Lab lab, Mode mode) {
@@ -258,9 +254,5 @@ public class StartView extends Div implements BeforeEnterObserver {
 
     private boolean isOffered(Wish wish) {
         return labs.offered().stream().anyMatch(offered -> offered.id().equals(wish.lab()));
-    }
-
-    private static Optional<AttemptRow> latestOpen(List<AttemptRow> mine) {
-        return mine.stream().filter(LabProgress::isOpen).findFirst();
     }
 }

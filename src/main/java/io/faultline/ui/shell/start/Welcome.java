@@ -5,7 +5,6 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
-import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
@@ -14,22 +13,17 @@ import com.vaadin.flow.data.value.ValueChangeMode;
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.lab.Lab;
 import io.faultline.ui.shell.signin.JoinView;
-import io.faultline.workbench.model.AttemptRow;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The words on the first page and the one thing to do next: for a stranger to join, for others to go on.
+/// The words on the first page and the one thing to do next: for a stranger to join, for others to begin.
 final class Welcome extends Div {
 
     private static final String INTRODUCTION = "Try it in one minute";
 
-    private Welcome(boolean belowAssignments) {
+    private Welcome() {
         addClassName("words");
-        if (belowAssignments) {
-            add(new H2("Practice"));
-            return;
-        }
         var first = new Span("Learn Hyper-V ");
         var second = new Span("high availability");
         add(
@@ -41,7 +35,7 @@ final class Welcome extends Div {
 
     /// @param startAsGuest opens a path as a new guest; empty if guest access is off
     static Welcome stranger(Optional<Consumer<String>> startAsGuest) {
-        var words = new Welcome(false);
+        var words = new Welcome();
         startAsGuest.ifPresent(start -> {
             var introduction = new NativeButton(INTRODUCTION, _ -> start.accept("/?intro"));
             introduction.addClassNames("btn", "primary", "big");
@@ -64,26 +58,25 @@ final class Welcome extends Div {
         return words;
     }
 
-    /// Returns the ways to practice for somebody who is signed in.
-    ///
-    /// @param first the lab to begin with, for whoever has not begun any
-    /// @param belowAssignments whether assignments precede it, and have the page's main buttons
-    static Welcome back(
-            Optional<AttemptRow> latest, Optional<Lab> first, Runnable openSandbox, boolean belowAssignments) {
-        var words = new Welcome(belowAssignments);
-        var act = new Div();
-        act.addClassName("act");
-        latest.map(row -> way("Continue: ", "/bench/" + row.id(), row.title()))
-                .or(() -> first.map(lab -> way("Start: ", "/?lab=" + lab.id(), LabCard.title(lab))))
-                .ifPresent(act::add);
-        var sandbox = new NativeButton("Open the sandbox", _ -> openSandbox.run());
-        sandbox.addClassNames("btn", "big");
-        var introduction = new Anchor("/?intro", INTRODUCTION);
-        introduction.addClassNames("btn", "big");
-        act.add(sandbox, introduction);
-        act.getComponentAt(0).setClassName("primary", !belowAssignments);
+    /// Returns the ways to begin for somebody who is signed in and has no attempts.
+    static Welcome newcomer(Optional<Lab> first, Runnable openSandbox) {
+        var words = new Welcome();
+        Div act = sandboxButtons(openSandbox);
+        first.ifPresent(lab -> act.addComponentAsFirst(way("Start: ", "/?lab=" + lab.id(), LabCard.title(lab))));
+        act.getChildren().forEach(button -> button.addClassName("big"));
+        act.getComponentAt(0).addClassName("primary");
         words.add(act);
         return words;
+    }
+
+    static Div sandboxButtons(Runnable openSandbox) {
+        var sandbox = new NativeButton("Open the sandbox", _ -> openSandbox.run());
+        sandbox.addClassName("btn");
+        var introduction = new Anchor("/?intro", INTRODUCTION);
+        introduction.addClassName("btn");
+        var act = new Div(sandbox, introduction);
+        act.addClassName("act");
+        return act;
     }
 
     private static Anchor way(String verb, String path, String to) {

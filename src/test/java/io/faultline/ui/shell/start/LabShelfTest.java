@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.vaadin.flow.component.Html;
 import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.lab.Lab;
 import io.faultline.lab.reader.CatalogEntry;
@@ -67,7 +69,9 @@ class LabShelfTest {
         LabShelf shelf = shelf(true, Set.of());
         TextField search = Screens.all(shelf, TextField.class).getFirst();
 
+        assertThat(expanded(shelf)).containsExactly("Failover Clustering");
         search.setValue(" KERBEROS credssp ");
+        assertThat(expanded(shelf)).containsExactly("Live migration");
         assertThat(Screens.text(shelf)).contains("1 lab found", "0 of 1 lab passed");
         assertThat(visibleCards(shelf)).singleElement().asString().contains("0x8009030E");
         search.setValue("event 1255");
@@ -76,7 +80,15 @@ class LabShelfTest {
         search.setValue("mainframe");
         assertThat(visibleCards(shelf)).isEmpty();
         search.clear();
+        assertThat(expanded(shelf)).containsExactly("Failover Clustering");
         assertThat(visibleCards(shelf)).hasSameSizeAs(PATH.items()).noneMatch(card -> card.contains("Matches"));
+    }
+
+    private static List<String> expanded(LabShelf shelf) {
+        return Screens.all(shelf, NativeDetails.class).stream()
+                .filter(section -> section.isVisible() && section.isOpen())
+                .map(section -> Screens.all(section, H3.class).getFirst().getText())
+                .toList();
     }
 
     private static List<String> visibleCards(LabShelf shelf) {
