@@ -78,6 +78,9 @@ final class BlueprintReader {
             state = state.withDirectory(new Directory(Session.AWAY, draft.accounts));
         }
         state = state.withDirectory(state.directory().withWitnessShares(witnessShares()));
+        if (root.optional("backgroundEvents").map(YamlNode::bool).orElse(false)) {
+            state = state.withMaintenance(state.maintenance().withBackgroundEvents());
+        }
         state = new ReplicaGroundReader(draft).read(state);
         for (ReplicaBroker broker : state.replicas().ground().brokers()) {
             if (!broker.online()) {

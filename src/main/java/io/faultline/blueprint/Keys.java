@@ -19,6 +19,7 @@ final class Keys {
             "hosts",
             "azure",
             "witnessShares",
+            "backgroundEvents",
             "storage",
             "vms",
             "migration");

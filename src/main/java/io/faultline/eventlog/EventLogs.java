@@ -29,6 +29,7 @@ public final class EventLogs {
     private final VolumeNotes volumes = new VolumeNotes();
     private final NetworkNotes networks = new NetworkNotes();
     private final MigrationNotes migrations = new MigrationNotes();
+    private final BackgroundEvents background = new BackgroundEvents();
 
     private EventLogs(Standing standing) {
         this.standing = standing;
@@ -51,6 +52,7 @@ public final class EventLogs {
         standing.see(now);
         List<LogEntry> written = new ArrayList<>();
         for (Recorded<Event> entry : next) {
+            written.addAll(background.advanceTo(entry, standing));
             write(entry.event(), new Pen(entry, written));
             faults.record(entry.event(), standing);
             standing.pass(entry.event());

@@ -36,6 +36,22 @@ public enum Message {
     BUGCHECK(Log.SYSTEM, Source.ERROR_REPORTING, 1001, ERROR, "The computer has rebooted from a bugcheck."),
     VM_FAILED_IN_SYSTEM_LOG(
             Log.SYSTEM, Source.HIGH_AVAILABILITY, 21502, ERROR, "'Virtual Machine %s' failed to %s. %s"),
+    DCOM_PERMISSION(
+            Log.SYSTEM,
+            Source.DCOM,
+            10016,
+            WARNING,
+            "The application-specific permission settings do not grant Local Activation permission for a COM Server application to the user %s."),
+    DNS_TIMEOUT(Log.SYSTEM, Source.DNS_CLIENT, 1014, WARNING, "Name resolution for the name %s timed out."),
+    TIME_RECEIVED(
+            Log.SYSTEM, Source.TIME_SERVICE, 37, INFORMATION, "The time provider %s is receiving valid time data."),
+    SERVICE_STATE(Log.SYSTEM, Source.SERVICES, 7036, INFORMATION, "The %s service entered the %s state."),
+    SERVICE_START_TYPE(
+            Log.SYSTEM,
+            Source.SERVICES,
+            7040,
+            INFORMATION,
+            "The start type of the %s service was changed from %s to %s."),
     DISK_REMOVED(Log.SYSTEM, Source.DISK, 157, WARNING, "The disk of %s has been surprise removed."),
 
     NODE_EVICTED(1011, WARNING, "Cluster node '%s' was evicted from the cluster."),

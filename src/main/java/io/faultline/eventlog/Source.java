@@ -15,6 +15,9 @@ enum Source {
     SERVICES("Service Control Manager"),
     USER32("User32"),
     ERROR_REPORTING(Log.HEAD + "WER-SystemErrorReporting"),
+    DCOM(Log.HEAD + "DistributedCOM"),
+    DNS_CLIENT(Log.HEAD + "DNS-Client"),
+    TIME_SERVICE(Log.HEAD + "Time-Service"),
     DISK("disk");
 
     private final String provider;

@@ -22,6 +22,7 @@ import java.util.Optional;
 /// @param tasks    console lines that are carried out by themselves
 /// @param meters   of VMs whose use of resources is measured
 /// @param vhds     virtual hard disk files that are detached or mounted
+/// @param backgroundEvents whether the hosts log the routine activity of Windows
 public record Maintenance(
         List<UpdatingRun> runs,
         List<HostId> evicting,
@@ -29,9 +30,10 @@ public record Maintenance(
         List<VmExport> exports,
         ScheduledTasks tasks,
         List<Meter> meters,
-        VhdInventory vhds) {
+        VhdInventory vhds,
+        boolean backgroundEvents) {
     public static final Maintenance NONE = new Maintenance(
-            List.of(), List.of(), List.of(), List.of(), ScheduledTasks.NONE, List.of(), VhdInventory.EMPTY);
+            List.of(), List.of(), List.of(), List.of(), ScheduledTasks.NONE, List.of(), VhdInventory.EMPTY, false);
 
     public Maintenance {
         runs = List.copyOf(runs);
@@ -60,13 +62,13 @@ public record Maintenance(
         List<UpdatingRun> next = new ArrayList<>(runs);
         next.removeIf(other -> other.cluster().equals(run.cluster()));
         next.add(run);
-        return new Maintenance(next, evicting, moves, exports, tasks, meters, vhds);
+        return new Maintenance(next, evicting, moves, exports, tasks, meters, vhds, backgroundEvents);
     }
 
     public Maintenance withEvicting(HostId node) {
         List<HostId> next = new ArrayList<>(evicting);
         next.add(node);
-        return new Maintenance(runs, next, moves, exports, tasks, meters, vhds);
+        return new Maintenance(runs, next, moves, exports, tasks, meters, vhds, backgroundEvents);
     }
 
     public Maintenance withoutEvicting(HostId node) {
@@ -79,7 +81,8 @@ public record Maintenance(
                         exports,
                         tasks,
                         meters,
-                        vhds);
+                        vhds,
+                        backgroundEvents);
     }
 
     public Optional<StorageMove> move(VmId vm) {
@@ -94,7 +97,7 @@ public record Maintenance(
     public Maintenance with(StorageMove move) {
         List<StorageMove> next = new ArrayList<>(moves);
         next.add(move);
-        return new Maintenance(runs, evicting, next, exports, tasks, meters, vhds);
+        return new Maintenance(runs, evicting, next, exports, tasks, meters, vhds, backgroundEvents);
     }
 
     public Maintenance withoutMove(VmId vm) {
@@ -105,7 +108,8 @@ public record Maintenance(
                 exports,
                 tasks,
                 meters,
-                vhds);
+                vhds,
+                backgroundEvents);
     }
 
     /// What lies there of a VM, or is being written.
@@ -122,7 +126,7 @@ public record Maintenance(
     public Maintenance with(VmExport export) {
         List<VmExport> next = new ArrayList<>(withoutExport(export.vm()).exports());
         next.add(export);
-        return new Maintenance(runs, evicting, moves, next, tasks, meters, vhds);
+        return new Maintenance(runs, evicting, moves, next, tasks, meters, vhds, backgroundEvents);
     }
 
     public Maintenance withoutExport(VmId vm) {
@@ -133,11 +137,12 @@ public record Maintenance(
                 exports.stream().filter(export -> !export.vm().equals(vm)).toList(),
                 tasks,
                 meters,
-                vhds);
+                vhds,
+                backgroundEvents);
     }
 
     public Maintenance with(ScheduledTasks next) {
-        return new Maintenance(runs, evicting, moves, exports, next, meters, vhds);
+        return new Maintenance(runs, evicting, moves, exports, next, meters, vhds, backgroundEvents);
     }
 
     public Optional<Meter> meter(VmId vm) {
@@ -145,10 +150,14 @@ public record Maintenance(
     }
 
     public Maintenance withMeters(List<Meter> next) {
-        return new Maintenance(runs, evicting, moves, exports, tasks, next, vhds);
+        return new Maintenance(runs, evicting, moves, exports, tasks, next, vhds, backgroundEvents);
     }
 
     public Maintenance with(VhdInventory next) {
-        return new Maintenance(runs, evicting, moves, exports, tasks, meters, next);
+        return new Maintenance(runs, evicting, moves, exports, tasks, meters, next, backgroundEvents);
+    }
+
+    public Maintenance withBackgroundEvents() {
+        return new Maintenance(runs, evicting, moves, exports, tasks, meters, vhds, true);
     }
 }

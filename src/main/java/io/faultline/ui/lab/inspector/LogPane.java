@@ -82,13 +82,14 @@ public final class LogPane extends SeenPane {
         id.addClassNames("num", "event-id");
         Div head = new Div(level, time, id);
         head.addClassName("event-head");
-        HtmlContainer text = why.<HtmlContainer>map(ask -> {
+        HtmlContainer text = why.filter(_ -> entry.cause() > 0)
+                .<HtmlContainer>map(ask -> {
                     NativeButton button = new NativeButton(entry.text(), click -> ask.accept(entry.cause()));
                     button.getElement().setAttribute("title", "Show the cause");
                     return button;
                 })
                 .orElseGet(() -> new Div(entry.text()));
-        text.addClassName(why.isPresent() ? "why-what" : "event-text");
+        text.addClassName(text instanceof NativeButton ? "why-what" : "event-text");
         Span where = new Span(entry.hosts().stream().map(HostId::name).collect(Collectors.joining(", ")) + " · "
                 + message.log().title());
         where.addClassNames("xs", "faint");

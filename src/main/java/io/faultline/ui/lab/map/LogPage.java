@@ -28,7 +28,11 @@ final class LogPage extends Div implements Pane {
         this.logs = new HostLogs(attempt.stretches());
         this.startsAt = attempt.startsAt();
         this.table = new ListPage(bench, "Cluster Events", "No events match the filter.", LogRows.columns(), this::rows)
-                .onRow(row -> why.accept(LogRows.cause(row)));
+                .onRow(row -> {
+                    if (LogRows.cause(row) > 0) {
+                        why.accept(LogRows.cause(row));
+                    }
+                });
         addClassName("log-page");
         add(filter, table);
     }
