@@ -107,7 +107,7 @@ final class DeedMonitor implements Monitor {
                 moment.matches(happened.any()) ? seen(moment, past, happened.any()) : ruling;
             case Tense.Before before -> before(before, moment, past);
             case Tense.Within within -> within(within, moment, past);
-            case Tense.Never _, Tense.Metric _, Tense.Answer _ -> ruling;
+            case Tense.Never _, Tense.Metric _, Tense.Answer _, Tense.Acceptance _ -> ruling;
         };
     }
 

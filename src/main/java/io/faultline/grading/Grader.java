@@ -273,6 +273,10 @@ public final class Grader {
         health = result;
         sheet = null;
         handedIn = now;
+        if (lab.hasAcceptanceTests()) {
+            steps.monitors().forEach(monitor -> monitor.submitted(result, now));
+            steps.advance(state, Moment.quiet(now, state, views));
+        }
         steps.watched().forEach(StepWatch::gradePredictions);
     }
 

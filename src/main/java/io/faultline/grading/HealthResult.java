@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param deductions one for each cause of damage
 /// @param unmet      the tasks whose required health facts do not hold
-public record HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet) {
+/// @param tests      the results of the acceptance tests, in the order of the lab
+public record HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet, List<TestResult> tests) {
 
     public static final HealthResult NONE = new HealthResult(Status.NONE, List.of(), List.of());
     public static final HealthResult NOT_CHECKED = new HealthResult(Status.NOT_CHECKED, List.of(), List.of());
@@ -16,6 +17,19 @@ public record HealthResult(Status status, List<Deduction> deductions, List<Unmet
     public HealthResult {
         deductions = List.copyOf(deductions);
         unmet = List.copyOf(unmet);
+        tests = List.copyOf(tests);
+    }
+
+    public HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet) {
+        this(status, deductions, unmet, List.of());
+    }
+
+    /// Returns whether there are acceptance tests, all of them passed, and nothing is damaged.
+    public boolean isAccepted() {
+        return status == Status.CHECKED
+                && deductions.isEmpty()
+                && !tests.isEmpty()
+                && tests.stream().allMatch(TestResult::hasPassed);
     }
 
     /// Whether the check ran.
@@ -23,7 +37,7 @@ public record HealthResult(Status status, List<Deduction> deductions, List<Unmet
         /// The attempt is not submitted, or its lab has no health check.
         NONE,
         CHECKED,
-        /// The check could not finish. Nothing is deducted, and an instructor should review the attempt.
+        /// The check or an acceptance test could not finish, and an instructor should review the attempt.
         NOT_CHECKED
     }
 

@@ -12,7 +12,8 @@ import io.faultline.ledger.Ledger;
 import java.util.Optional;
 
 /// Watches for one check while its step is watched, one event at a time, and never looks back over the history.
-sealed interface Monitor permits DeedMonitor, ConductMonitor, AnswerMonitor, AbsentMonitor, KeptMonitor {
+sealed interface Monitor
+        permits DeedMonitor, ConductMonitor, AnswerMonitor, AbsentMonitor, KeptMonitor, AcceptanceMonitor {
 
     /// @param situation what its step is about, if it is about one
     static Monitor of(Check check, Optional<Situation> situation, MarkingRules rules, Mode mode) {
@@ -22,6 +23,7 @@ sealed interface Monitor permits DeedMonitor, ConductMonitor, AnswerMonitor, Abs
         return switch (check.tense()) {
             case Tense.Now _, Tense.Happened _, Tense.Before _, Tense.Within _ -> new DeedMonitor(check, rules);
             case Tense.Never _, Tense.Metric _ -> new ConductMonitor(check, rules);
+            case Tense.Acceptance _ -> new AcceptanceMonitor(check);
             case Tense.Answer answer -> new AnswerMonitor(check, answer, situation, rules, mode);
         };
     }
@@ -93,6 +95,9 @@ sealed interface Monitor permits DeedMonitor, ConductMonitor, AnswerMonitor, Abs
 
     /// The work that was done before its step was watched has been credited.
     default void earlyWorkCredited(Moment moment) {}
+
+    /// Receives the result of the health check when the attempt is submitted.
+    default void submitted(HealthResult result, SimTime at) {}
 
     default int wrongAnswers() {
         return 0;

@@ -1,5 +1,6 @@
 package io.faultline.grading;
 
+import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import java.util.List;
@@ -53,6 +54,46 @@ public record Sheet(
                 grader.score(verdicts),
                 grader.passing(verdicts),
                 grader.health());
+    }
+
+    /// Returns an unsubmitted sheet with the verdicts and points that these test results would give.
+    public Sheet withTestResults(Lab lab, List<TestResult> tests) {
+        List<Verdict> judged = verdicts.stream()
+                .map(verdict -> lab.check(verdict.checkId())
+                        .filter(Check::isAcceptance)
+                        .filter(_ -> verdict.state() == Verdict.State.OPEN)
+                        .map(check ->
+                                AcceptanceMonitor.judge(check, tests, null).of(check))
+                        .orElse(verdict))
+                .toList();
+        List<Verdict> counted = judged.stream()
+                .filter(verdict -> lab.scoring()
+                        .rules()
+                        .counts(lab.check(verdict.checkId()).orElseThrow()))
+                .toList();
+        return new Sheet(
+                judged,
+                guards,
+                hints,
+                answers,
+                open,
+                done,
+                hinting,
+                passable,
+                handedIn,
+                rescore(score, judged),
+                rescore(passing, counted),
+                health);
+    }
+
+    private static Score rescore(Score score, List<Verdict> verdicts) {
+        int earned = verdicts.stream().mapToInt(Verdict::points).sum() - score.penalty();
+        return new Score(
+                score.voided() ? 0 : Math.max(0, earned),
+                score.possible(),
+                score.waiting(),
+                score.penalty(),
+                score.voided());
     }
 
     public Optional<Verdict> verdict(String check) {

@@ -67,10 +67,22 @@ public record Check(
                 : List.of();
     }
 
+    /// Returns whether it is judged by acceptance tests at submission.
+    public boolean isAcceptance() {
+        return tense instanceof Tense.Acceptance;
+    }
+
+    /// Returns the titles of its acceptance tests; empty for other check types.
+    public List<String> testTitles() {
+        return tense instanceof Tense.Acceptance(var tests)
+                ? tests.stream().map(Tense.Acceptance.Test::title).toList()
+                : List.of();
+    }
+
     Check filled(Variant variant) {
         Tense shown = tense instanceof Tense.Answer answer
                 ? new Tense.Answer(answer.question().filled(variant), answer.judge())
-                : tense;
+                : tense instanceof Tense.Acceptance acceptance ? acceptance.filled(variant) : tense;
         return new Check(id, step, points, shown, pass, fail, variant.text(why), read, ledger, timing, evidence, line);
     }
 }

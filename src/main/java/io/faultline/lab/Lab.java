@@ -83,6 +83,10 @@ public record Lab(
         return checks.stream().filter(check -> check.id().equals(id)).findFirst();
     }
 
+    public boolean hasAcceptanceTests() {
+        return checks.stream().anyMatch(Check::isAcceptance);
+    }
+
     public Optional<Step> step(String id) {
         return steps.stream().filter(step -> step.id().equals(id)).findFirst();
     }

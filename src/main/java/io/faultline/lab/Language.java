@@ -144,6 +144,16 @@ public final class Language {
         return ofView;
     }
 
+    /// Returns the names in an acceptance test: the lab view, `elapsed`, and `item` if the test has `forEach`.
+    public Vocabulary ofTest(boolean hasItem) {
+        return vocabulary(
+                ground.cel,
+                ground.names(),
+                hasItem
+                        ? Map.of("elapsed", SimpleType.DOUBLE, "item", SimpleType.STRING)
+                        : Map.of("elapsed", SimpleType.DOUBLE));
+    }
+
     /// The lab view, and as `value` a figure.
     public Vocabulary ofFigure() {
         return vocabulary(ground.cel, ground.names(), Map.of("value", SimpleType.DOUBLE));

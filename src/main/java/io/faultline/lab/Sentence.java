@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -81,6 +82,13 @@ public final class Sentence {
                         piece.expression() != null && piece.expression().movesWithTime());
     }
 
+    /// Returns whether each of its expressions has a value in the scene.
+    public boolean hasAllValues(Scene scene) {
+        return pieces.stream()
+                .noneMatch(piece -> piece.expression() != null
+                        && shown(piece.expression(), scene).equals("?"));
+    }
+
     /// The sentence about this scene.
     public String about(Scene scene) {
         StringBuilder said = new StringBuilder();
@@ -88,6 +96,36 @@ public final class Sentence {
             said.append(piece.expression() == null ? piece.text() : shown(piece.expression(), scene));
         }
         return said.toString();
+    }
+
+    /// Returns it as a script line. Learners choose names, so every value except a drawn one is escaped.
+    ///
+    /// @param escape receives the line so far and a value
+    /// @throws Expression.NotGradable if a value is missing
+    public String toScript(Scene scene, Variant variant, BinaryOperator<String> escape) {
+        var line = new StringBuilder();
+        for (Piece piece : pieces) {
+            Expression expression = piece.expression();
+            if (expression == null) {
+                line.append(piece.text());
+            } else if (variant.values().containsKey(expression.toString())) {
+                line.append(printed(expression.value(scene)));
+            } else {
+                Object value = expression.value(scene);
+                List<?> values = value instanceof List<?> many ? many : List.of(value);
+                line.append(values.stream()
+                        .map(one -> escape.apply(line.toString(), printed(one)))
+                        .collect(Collectors.joining(", ")));
+            }
+        }
+        return line.toString();
+    }
+
+    @Override
+    public String toString() {
+        return pieces.stream()
+                .map(piece -> piece.expression() == null ? piece.text() : "{{" + piece.expression() + "}}")
+                .collect(Collectors.joining());
     }
 
     private static String shown(Expression expression, Scene scene) {

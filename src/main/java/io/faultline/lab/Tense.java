@@ -1,7 +1,9 @@
 package io.faultline.lab;
 
+import io.faultline.lab.health.HealthPolicy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// When a check looks.
@@ -10,7 +12,7 @@ public sealed interface Tense {
     /// What a step asks to be done; the others say how, or ask something.
     default boolean isDeed() {
         return switch (this) {
-            case Now _, Happened _, Before _, Within _ -> true;
+            case Now _, Happened _, Before _, Within _, Acceptance _ -> true;
             case Never _, Metric _, Answer _ -> false;
         };
     }
@@ -23,7 +25,7 @@ public sealed interface Tense {
                 Stream.concat(t.first().stream(), t.second().stream()).toList();
             case Within t -> Stream.concat(t.any().stream(), t.after().stream()).toList();
             case Never t -> t.any();
-            case Now _, Metric _, Answer _ -> List.of();
+            case Now _, Metric _, Answer _, Acceptance _ -> List.of();
         };
     }
 
@@ -64,6 +66,49 @@ public sealed interface Tense {
 
     /// A number, and what it is worth.
     record Metric(Expression figure, Curve curve) implements Tense {}
+
+    /// Tests that run on copies of the simulation at submission. All of them must pass.
+    record Acceptance(List<Test> tests) implements Tense {
+        public Acceptance {
+            tests = List.copyOf(tests);
+        }
+
+        /// One acceptance test.
+        ///
+        /// @param forEach a list; the test runs on a separate copy for each `item`
+        /// @param script  ends with the test's condition and required facts
+        public record Test(
+                String title, Optional<Expression> forEach, List<Action> script, Sentence pass, Sentence fail) {}
+
+        /// One line of a test.
+        public sealed interface Action {}
+
+        /// Runs a script line, unless the condition is false.
+        public record Run(Optional<Expression> condition, Sentence line) implements Action {}
+
+        /// Lets time pass until the condition is true or the limit is reached.
+        public record WaitUntil(Expression condition, Duration limit) implements Action {}
+
+        /// Fails the test unless the condition is true.
+        public record Expect(Expression condition, Sentence fail) implements Action {}
+
+        /// Fails the test unless the health facts hold.
+        public record Require(List<HealthPolicy.RequiredFact> facts) implements Action {}
+
+        /// Returns a copy with only the titles.
+        public Acceptance redacted() {
+            return new Acceptance(tests.stream()
+                    .map(test -> new Test(test.title(), Optional.empty(), List.of(), Sentence.of(""), Sentence.of("")))
+                    .toList());
+        }
+
+        Acceptance filled(Variant variant) {
+            return new Acceptance(tests.stream()
+                    .map(test -> new Test(
+                            variant.text(test.title()), test.forEach(), test.script(), test.pass(), test.fail()))
+                    .toList());
+        }
+    }
 
     /// Something that the learner says.
     record Answer(Question question, Judge judge) implements Tense {}

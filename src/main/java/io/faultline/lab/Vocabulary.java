@@ -7,6 +7,7 @@ import dev.cel.common.CelSourceLocation;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.CelValidationResult;
 import dev.cel.common.types.CelType;
+import dev.cel.common.types.ListType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.Program;
@@ -97,6 +98,16 @@ public final class Vocabulary {
                 Set.of(SimpleType.STRING),
                 "not text",
                 "Put a text literal in its own quotes inside the YAML quotes.");
+    }
+
+    /// Compiles a list of names, and reports a problem at the node.
+    public Optional<Expression> names(YamlNode at) {
+        return compile(
+                at,
+                at.text(),
+                Set.of(ListType.create(SimpleType.STRING)),
+                "not a list of names",
+                "Use a list such as cluster.members or hosts.map(h, h).");
     }
 
     /// An expression of any type, as part of the text of a node.

@@ -66,7 +66,7 @@ final class CarelessRuns {
                     before,
                     at,
                     currentStep().equals(step) ? Set.of() : ReferenceTrace.passedActions(play.lab(), reference)));
-            reference.sheet().verdicts().stream()
+            reference.grader().sheet().verdicts().stream()
                     .filter(Verdict::wasUndone)
                     .forEach(verdict -> lapses.add(new Lapse(verdict.checkId(), step, move)));
         }

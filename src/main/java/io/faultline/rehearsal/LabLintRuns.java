@@ -1,6 +1,5 @@
 package io.faultline.rehearsal;
 
-import io.faultline.grading.Grader;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
@@ -102,11 +101,10 @@ final class LabLintRuns {
     }
 
     private void untouched(Play play) {
-        Rehearsal rehearsal = Rehearsal.of(play);
-        Scene start = Scene.of(LabView.of(rehearsal.state(), rehearsal.now()).values())
-                .with(play.variant().values());
-        rehearsal.advanceTo(rehearsal.now().plus(UNTOUCHED));
-        Sheet sheet = rehearsal.stage().grader().map(Grader::sheet).orElseThrow();
+        LabRun run = LabRun.start(play);
+        Scene start = LabView.scene(run.stage().state(), run.now(), play.variant());
+        run.advanceTo(run.now().plus(UNTOUCHED));
+        Sheet sheet = run.sheet();
         for (Check check : lab.checks()) {
             int points = sheet.verdict(check.id()).map(Verdict::points).orElse(0);
             boolean costsNothing = sheet.verdict(check.id())

@@ -27,6 +27,17 @@ final class LabLintSteps {
                     "Add a constraint under 'guards', for example that the cluster must keep quorum.");
         }
         for (Check check : lab.checks()) {
+            if (check.isAcceptance()
+                    && lab.steps().stream().anyMatch(step -> step.needs().contains(check.step()))) {
+                findings.add(
+                        "L011",
+                        "lab.yaml",
+                        check.line(),
+                        check.step(),
+                        "The steps after '" + check.step()
+                                + "' can never open: its acceptance tests run at submission.",
+                        "Move the check '" + check.id() + "' to the last step.");
+            }
             if (check.tense() instanceof Tense.Now now
                     && EXACT.matcher(now.condition().toString()).find()) {
                 findings.add(

@@ -142,8 +142,12 @@ final class LabRun {
         return line;
     }
 
+    /// Returns the results so far, with those that the acceptance tests would have now.
     Sheet sheet() {
-        return rehearsal.stage().grader().map(Grader::sheet).orElseThrow();
+        Sheet sheet = grader().sheet();
+        return play.lab().hasAcceptanceTests()
+                ? sheet.withTestResults(play.lab(), stage().checkHealth().tests())
+                : sheet;
     }
 
     List<Entry.Refused> refusals() {

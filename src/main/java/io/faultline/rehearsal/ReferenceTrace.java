@@ -39,7 +39,7 @@ record ReferenceTrace(List<Played> moves, List<Check> implied) {
             Set<String> completed = new TreeSet<>(passed);
             completed.removeAll(before);
             Duration took = Duration.of(run.now().microsSince(start), ChronoUnit.MICROS);
-            moves.add(new Played(move, took, completed, run.sheet().done(), false));
+            moves.add(new Played(move, took, completed, run.grader().sheet().done(), false));
             if (countUndecidedTimedChecks(lab, run) < undecided) {
                 keepTimingOfLastTask(moves);
             }
@@ -59,13 +59,14 @@ record ReferenceTrace(List<Played> moves, List<Check> implied) {
     private static long countUndecidedTimedChecks(Lab lab, LabRun run) {
         return lab.checks().stream()
                 .filter(check -> !check.timing().isEmpty())
-                .filter(check -> run.sheet().verdict(check.id()).orElseThrow().state() == Verdict.State.OPEN)
+                .filter(check ->
+                        run.grader().sheet().verdict(check.id()).orElseThrow().state() == Verdict.State.OPEN)
                 .count();
     }
 
     static Set<String> passedActions(Lab lab, LabRun run) {
         Set<String> passed = new TreeSet<>();
-        List<Verdict> verdicts = run.sheet().verdicts();
+        List<Verdict> verdicts = run.grader().sheet().verdicts();
         for (int i = 0; i < verdicts.size(); i++) {
             if (lab.checks().get(i).tense().isDeed() && LabRun.isEarned(verdicts.get(i))) {
                 passed.add(verdicts.get(i).checkId());

@@ -13,10 +13,13 @@ import io.faultline.console.Variables;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.StorageJob;
+import io.faultline.grading.TestHistory;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
 import io.faultline.simulation.FabricSimulation;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -77,13 +80,21 @@ public final class Rehearsal {
         this.witness = Witness.NOBODY;
         this.teller = entries::add;
         this.progress = RunProgress.NONE;
-        this.stage = stage.typing();
+        this.stage = stage;
         this.variables = stage.newConsole();
     }
 
     /// Goes on where a stage stands.
     public static Rehearsal on(Stage stage, long seed) {
-        return new Rehearsal(stage, seed);
+        return new Rehearsal(stage.typing(), seed);
+    }
+
+    /// Opens the console of an acceptance test. The learner's scheduled tasks do not run in it.
+    static Consumer<ScriptLine> openConsole(
+            Simulation<FabricState, Command, Event, Timer> copy, TestHistory history, Runnable onProgress) {
+        var rehearsal = new Rehearsal(new Stage(copy, Optional.empty(), history::accept), 0);
+        rehearsal.reportTo((_, _) -> onProgress.run());
+        return rehearsal::play;
     }
 
     /// A run that goes on line by line.

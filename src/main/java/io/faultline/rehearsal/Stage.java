@@ -18,6 +18,7 @@ import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.task.ScheduledTasks;
 import io.faultline.fabric.task.TaskRun;
+import io.faultline.grading.AcceptanceReport;
 import io.faultline.grading.Grader;
 import io.faultline.grading.HealthResult;
 import io.faultline.kernel.Flow;
@@ -26,6 +27,7 @@ import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Snapshot;
+import io.faultline.lab.Lab;
 import io.faultline.rehearsal.health.HealthCheck;
 import io.faultline.rehearsal.health.HealthGrading;
 import io.faultline.simulation.UnderWay;
@@ -60,6 +62,7 @@ public final class Stage {
         this.simulation = simulation;
         this.witness = witness;
         this.consoleOptions = play.map(Play::consoleOptions).orElse(ConsoleOptions.DEFAULT);
+        FabricState beforeSetup = simulation.state();
         play.ifPresent(of -> SetupPlayer.play(of, simulation, witness));
         this.start = simulation.now();
         this.seen = simulation.history().count();
@@ -75,7 +78,7 @@ public final class Stage {
         this.play = play;
         this.health = play.filter(of ->
                         of.lab().scoring().rules().checksHealth() && of.lab().hasFabric())
-                .map(_ -> new HealthCheck(simulation.snapshot(), HealthCheck.EVENT_LIMIT));
+                .map(_ -> new HealthCheck(beforeSetup, simulation.snapshot(), HealthCheck.EVENT_LIMIT));
     }
 
     /// Returns the time at which the learner starts: the end of the lab's setup.
@@ -180,16 +183,26 @@ public final class Stage {
 
     /// Returns what the health check would find in a submission now. It changes nothing.
     public HealthResult checkHealth() {
-        return health.isEmpty()
-                ? HealthResult.NONE
-                : gradeHealth().map(HealthGrading::result).orElse(HealthResult.NOT_CHECKED);
+        return health.map(check -> check.resultAt(
+                        List.of(history().count(), now(), grader.orElseThrow().sheet()), this::gradeHealth))
+                .orElse(HealthResult.NONE);
     }
 
     /// Runs the health check; empty if the lab has none or it cannot finish.
     Optional<HealthGrading> gradeHealth() {
-        return health.flatMap(check -> check.compare(snapshot()))
-                .flatMap(comparison -> play.map(of -> new HealthGrading(
-                        of.lab(), of.variant(), grader.orElseThrow().sheet(), comparison)));
+        return health.flatMap(check -> play.flatMap(of ->
+                check.grade(of.lab(), of.variant(), grader.orElseThrow().sheet(), snapshot(), Rehearsal::openConsole)));
+    }
+
+    /// Returns the verdict that a submission of the lab would get now. It changes nothing.
+    public AcceptanceReport previewAcceptance() {
+        return report(checkHealth());
+    }
+
+    /// Returns that verdict for a result of [#checkHealth].
+    public AcceptanceReport report(HealthResult result) {
+        Lab lab = play.map(of -> of.lab().filled(of.variant())).orElseThrow();
+        return AcceptanceReport.of(lab, grader.orElseThrow().sheet(), result, HealthCheck.isBusy(state()));
     }
 
     /// Tells of what has happened since it was asked last; to be called after [#submit].

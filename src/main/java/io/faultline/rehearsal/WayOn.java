@@ -31,7 +31,7 @@ public final class WayOn {
         Sheet now = here.get().grader().orElseThrow().sheet();
         Set<String> open = play.lab().checks().stream()
                 .filter(check ->
-                        now.open().contains(check.step()) && check.tense().isDeed())
+                        now.open().contains(check.step()) && check.tense().isDeed() && !check.isAcceptance())
                 .map(Check::id)
                 .filter(check -> isOpen(now, check))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.grading.AcceptanceReport;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.Sheet;
 import io.faultline.kernel.SimTime;
@@ -252,6 +253,18 @@ public final class Attempt {
         return disclosure(false).showsPoints()
                 ? visible().checkHealth()
                 : CompletableFuture.completedFuture(HealthResult.NONE);
+    }
+
+    /// Returns whether the acceptance tests can run before submission. In an exam they cannot.
+    public boolean canPreviewAcceptance() {
+        return disclosure(false).showsPoints();
+    }
+
+    /// Returns the verdict that a submission would get now. It changes nothing.
+    public CompletableFuture<AcceptanceReport> previewAcceptance() {
+        return canPreviewAcceptance()
+                ? visible().previewAcceptance()
+                : CompletableFuture.failedFuture(new RestrictedException("An exam is checked only at submission."));
     }
 
     /// Hands the lab in. Nothing can be changed in it from then on.

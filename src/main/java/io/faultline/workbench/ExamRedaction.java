@@ -28,6 +28,9 @@ final class ExamRedaction {
     static Check check(Check check, boolean hidden) {
         Tense tense = check.question()
                 .<Tense>map(asked -> new Tense.Answer(question(asked, hidden), new Tense.Judge.ByPerson(List.of())))
+                .or(() -> check.tense() instanceof Tense.Acceptance tests && !hidden
+                        ? Optional.of(tests.redacted())
+                        : Optional.empty())
                 .orElse(check.tense().isDeed() ? new Tense.Happened(List.of()) : NO_CONDITION);
         return new Check(
                 check.id(),

@@ -3,6 +3,7 @@ package io.faultline.workbench;
 import io.faultline.grading.HealthResult;
 import io.faultline.lab.Lab;
 import io.faultline.lab.TaskEvidence;
+import io.faultline.rehearsal.Play;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.JournalLine;
@@ -63,10 +64,19 @@ final class HealthReuse {
             return earlier.scoring().rules().checksHealth()
                     && earlier.scoring().health().equals(lab.scoring().health())
                     && actions(earlier).equals(actions(lab))
+                    && (!lab.hasAcceptanceTests() || hasSameTestInput(earlier))
                     && tasks.of(opening, earlier).state().equals(revised.state());
         } catch (ProblemException unreadable) {
             return false;
         }
+    }
+
+    /// Acceptance tests also read drawn values, such as a time limit, and the state after the setup.
+    private boolean hasSameTestInput(Lab earlier) {
+        Play before = tasks.of(opening, earlier).play().orElseThrow();
+        Play after = revised.play().orElseThrow();
+        return before.variant().values().equals(after.variant().values())
+                && before.lab().setup().toString().equals(after.lab().setup().toString());
     }
 
     /// Describes the conditions of the required actions. Exceptions and required facts depend on which of them passed.

@@ -32,6 +32,7 @@ final class CheckReader {
             "never",
             "metric",
             "answer",
+            "acceptance",
             "truth",
             "tolerance",
             "score",
@@ -153,8 +154,9 @@ final class CheckReader {
 
     private Check check(YamlNode node, String step, Tense tense, Wording of, EvidenceReader evidence) {
         Optional<YamlNode> pass = node.optional("pass");
-        Optional<YamlNode> fail =
-                tense instanceof Tense.Answer ? node.optional("fail") : Optional.of(node.required("fail"));
+        Optional<YamlNode> fail = tense instanceof Tense.Answer || tense instanceof Tense.Acceptance
+                ? node.optional("fail")
+                : Optional.of(node.required("fail"));
         return new Check(
                 id(node),
                 step,
@@ -172,7 +174,7 @@ final class CheckReader {
 
     private static Sentence passing(YamlNode text, Tense tense, Wording of) {
         return switch (tense) {
-            case Tense.Now _, Tense.Never _ -> of.looking(text);
+            case Tense.Now _, Tense.Never _, Tense.Acceptance _ -> of.looking(text);
             case Tense.Happened happened -> of.seeing(text, happened.any());
             case Tense.Before before -> of.seeing(text, before.second());
             case Tense.Within within -> of.seeing(text, within.any());
@@ -184,7 +186,7 @@ final class CheckReader {
     /// What is said while it does not hold can show no event: there was none. Where one decided, it can.
     private static Sentence failing(YamlNode text, Tense tense, Wording of) {
         return switch (tense) {
-            case Tense.Now _, Tense.Happened _, Tense.Within _ -> of.looking(text);
+            case Tense.Now _, Tense.Happened _, Tense.Within _, Tense.Acceptance _ -> of.looking(text);
             case Tense.Before before -> of.seeing(text, before.second());
             case Tense.Never never -> of.seeing(text, never.any());
             case Tense.Metric _ -> of.measuring(text);

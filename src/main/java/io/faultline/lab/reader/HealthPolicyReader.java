@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Reads `healthExceptions` of a lab and `requires` of its checks.
 record HealthPolicyReader(List<Check> checks, List<String> checkIds, Set<String> params) {
@@ -21,17 +22,15 @@ record HealthPolicyReader(List<Check> checks, List<String> checkIds, Set<String>
         List<HealthPolicy.RequiredFact> required = new ArrayList<>();
         for (YamlNode check : root.required("checks").list()) {
             for (YamlNode node : entries(check, "requires", rules)) {
-                node.onlyKeys("fact", "of");
-                HealthFact fact = fact(node);
-                if (!fact.canBeRequired()) {
-                    node.report(
-                            "The fact '" + fact.id() + "' is only compared with the start.",
-                            "Check the value with 'now'.");
-                }
-                required.add(new HealthPolicy.RequiredFact(
-                        action(check.required("id")),
-                        fact,
-                        node.optional("of").map(this::objects).orElse(List.of())));
+                required.add(requiredFact(action(check.required("id")), node));
+                node.optional("of").ifPresent(this::objects);
+            }
+            for (YamlNode test : entries(check, "acceptance", rules)) {
+                Set<String> names = new TreeSet<>(params);
+                test.optional("forEach").ifPresent(_ -> names.add("item"));
+                var inTest = new HealthPolicyReader(checks, checkIds, names);
+                requirements(test).forEach(node -> node.optional("of").ifPresent(inTest::objects));
+                test.optional("title").ifPresent(this::objects);
             }
         }
         return new HealthPolicy(
@@ -39,6 +38,25 @@ record HealthPolicyReader(List<Check> checks, List<String> checkIds, Set<String>
                         .map(this::exemption)
                         .toList(),
                 required);
+    }
+
+    static List<YamlNode> requirements(YamlNode test) {
+        return test.optional("requires").map(HealthPolicyReader::oneOrMany).orElse(List.of());
+    }
+
+    static HealthPolicy.RequiredFact requiredFact(String check, YamlNode node) {
+        node.onlyKeys("fact", "of");
+        HealthFact fact = fact(node);
+        if (!fact.canBeRequired()) {
+            node.report("The fact '" + fact.id() + "' is only compared with the start.", "Check the value with 'now'.");
+        }
+        return new HealthPolicy.RequiredFact(
+                check,
+                fact,
+                node.optional("of").stream()
+                        .flatMap(names -> oneOrMany(names).stream())
+                        .map(YamlNode::text)
+                        .toList());
     }
 
     private static List<YamlNode> entries(YamlNode parent, String key, MarkingRules rules) {

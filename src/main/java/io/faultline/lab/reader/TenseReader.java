@@ -13,7 +13,7 @@ import java.util.Optional;
 /// Reads the one tense of a check.
 final class TenseReader {
     private static final List<String> TENSES =
-            List.of("now", "happened", "before", "within", "never", "metric", "answer");
+            List.of("now", "happened", "before", "within", "never", "metric", "answer", "acceptance");
 
     private final Wording wording;
     private final QuestionReader questions;
@@ -41,6 +41,7 @@ final class TenseReader {
         return switch (tense) {
             case "now" -> wording.condition(value).map(Tense.Now::new);
             case "happened" -> Optional.of(new Tense.Happened(wording.patterns(value)));
+            case "acceptance" -> Optional.of(AcceptanceReader.read(check, wording));
             case "before" -> before(value);
             case "within" -> within(value);
             case "never" -> Optional.of(new Tense.Never(wording.patterns(value)));

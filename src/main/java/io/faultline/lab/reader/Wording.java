@@ -54,15 +54,24 @@ public final class Wording {
         names.put("settings", start.cluster().settings().keySet());
     }
 
-    private Wording(Language language, Wording like) {
+    private Wording(Language language, Wording like, Set<String> moments) {
         this.language = language;
-        this.moments = like.moments;
+        this.moments = moments;
         this.names = like.names;
     }
 
     /// The same for a place that is about something else.
     Wording on(Language.Ground ground) {
-        return new Wording(language.on(ground), this);
+        return new Wording(language.on(ground), this, moments);
+    }
+
+    /// Returns the reader of one acceptance test.
+    AcceptanceReader testReader(YamlNode test) {
+        return new AcceptanceReader(
+                test,
+                new Wording(language, this, Set.of("start", "test")),
+                language.ofView(),
+                language.ofTest(test.has("forEach")));
     }
 
     Optional<Expression> condition(YamlNode node) {
@@ -141,7 +150,7 @@ public final class Wording {
     }
 
     /// Reports look-ups by a name that is not there, as `vms['SQL1']`.
-    private YamlNode named(YamlNode node) {
+    YamlNode named(YamlNode node) {
         Matcher found = LOOK_UP.matcher(node.text());
         while (found.find()) {
             // An expression that tests for the name expects an object that is created later.

@@ -4,10 +4,12 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.StorageJob;
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The health facts of a simulation after it has run on without input.
@@ -20,7 +22,7 @@ final class EnvironmentHealth {
     private final ForkBudget.Fork settled;
     private final List<VmFamily> families;
     private final long eventLimit;
-    private final List<HealthReading> observed = new ArrayList<>();
+    private final List<HealthReading> observed;
     private @Nullable List<HealthReading> tested;
 
     /// Runs a fork on, and reads its state.
@@ -34,11 +36,16 @@ final class EnvironmentHealth {
         // A copy has no history, which would stay in memory with the attempt.
         settled = new ForkBudget(eventLimit).fork(running);
 
-        FabricState state = settled.state();
-        families = VmFamily.of(state, disks);
-        for (VmFamily family : families) {
+        families = VmFamily.of(settled.state(), disks);
+        observed = read(settled.state(), settled.now(), disks);
+    }
+
+    /// Returns the readings of a state without running it.
+    static List<HealthReading> read(FabricState state, SimTime now, DiskHistory disks) {
+        List<HealthReading> observed = new ArrayList<>();
+        for (VmFamily family : VmFamily.of(state, disks)) {
             VmHealth.read(state, family, disks, observed);
-            ReplicaHealth.read(state, settled.now(), family, observed);
+            ReplicaHealth.read(state, now, family, observed);
         }
         for (Host host : state.hosts()) {
             if (!state.isAzure(host.id())) {
@@ -47,9 +54,19 @@ final class EnvironmentHealth {
         }
         ClusterHealth.read(state, observed);
         StorageHealth.read(state, observed);
+        return observed;
     }
 
-    private static boolean isBusy(FabricState state) {
+    ForkBudget.Fork settled() {
+        return settled;
+    }
+
+    /// Returns all readings, including the tests of behavior.
+    List<HealthReading> readings() {
+        return Stream.concat(observed.stream(), tested().stream()).toList();
+    }
+
+    static boolean isBusy(FabricState state) {
         return !state.migrations().isEmpty()
                 || state.maintenance().isAnyUnderWay()
                 || !state.maintenance().moves().isEmpty()

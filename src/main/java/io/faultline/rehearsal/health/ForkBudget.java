@@ -1,14 +1,19 @@
 package io.faultline.rehearsal.health;
 
+import io.faultline.blueprint.ScriptLine;
 import io.faultline.fabric.command.Command;
+import io.faultline.fabric.command.DirectoryCommand;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.grading.TestHistory;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Snapshot;
 import io.faultline.simulation.FabricSimulation;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Runs forks of a simulation within one limit of events, so that the result is the same on every server.
@@ -45,6 +50,7 @@ final class ForkBudget {
     /// A simulation that nobody else sees.
     final class Fork {
         private final Simulation<FabricState, Command, Event, Timer> simulation;
+        private long counted;
 
         private Fork(Simulation<FabricState, Command, Event, Timer> simulation) {
             this.simulation = simulation;
@@ -65,6 +71,26 @@ final class ForkBudget {
                 spend(Math.max(1, simulation.history().count() - before));
             }
             return true;
+        }
+
+        /// Opens a console on the management computer, wherever the learner is signed in.
+        Consumer<ScriptLine> open(TestConsole console, TestHistory history) {
+            submit(new DirectoryCommand.LeaveSession());
+            submit(new DirectoryCommand.SignOut());
+            counted = simulation.history().count();
+            return console.open(simulation, history, () -> {
+                long count = simulation.history().count();
+                spend(Math.max(1, count - counted));
+                counted = count;
+            });
+        }
+
+        Optional<SimTime> nextDue() {
+            return simulation.nextDue();
+        }
+
+        Snapshot<FabricState> snapshot() {
+            return simulation.snapshot();
         }
 
         FabricState state() {

@@ -2,10 +2,18 @@ package io.faultline.rehearsal.health;
 
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.grading.HealthResult;
+import io.faultline.grading.Sheet;
+import io.faultline.grading.TestResult;
 import io.faultline.kernel.BudgetExceeded;
 import io.faultline.kernel.LawBroken;
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Variant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Compares the health of a running simulation with its health at the start. It works on forks, so it writes no
@@ -14,12 +22,20 @@ public final class HealthCheck {
     /// The events of one run without input, and of the tests of behavior after it.
     public static final long EVENT_LIMIT = 200_000;
 
+    private final FabricState beforeSetup;
     private final Snapshot<FabricState> start;
     private final long eventLimit;
     private final DiskHistory disks = new DiskHistory();
     private @Nullable EnvironmentHealth baseline;
+    private List<?> latestKey = List.of();
+    private HealthResult latest = HealthResult.NONE;
 
     public HealthCheck(Snapshot<FabricState> start, long eventLimit) {
+        this(start.state(), start, eventLimit);
+    }
+
+    public HealthCheck(FabricState beforeSetup, Snapshot<FabricState> start, long eventLimit) {
+        this.beforeSetup = beforeSetup;
         this.start = start;
         this.eventLimit = eventLimit;
     }
@@ -31,11 +47,48 @@ public final class HealthCheck {
 
     /// Returns the comparison; empty if a fork exceeds the event limit or violates an invariant.
     public Optional<HealthComparison> compare(Snapshot<FabricState> now) {
+        return ifFinished(() -> compareWithStart(new EnvironmentHealth(now, disks, eventLimit)));
+    }
+
+    /// Compares a lab's environment and runs its acceptance tests; empty as for [#compare].
+    public Optional<HealthGrading> grade(
+            Lab lab, Variant variant, Sheet sheet, Snapshot<FabricState> now, TestConsole console) {
+        if (!lab.hasAcceptanceTests()) {
+            return compare(now).map(comparison -> new HealthGrading(lab, variant, sheet, comparison, List.of()));
+        }
+        return ifFinished(() -> {
+            var end = new EnvironmentHealth(now, disks, eventLimit);
+            HealthComparison comparison = compareWithStart(end)
+                    .withoutRestored(EnvironmentHealth.read(beforeSetup, SimTime.ZERO, new DiskHistory()));
+            List<TestResult> tests = new AcceptanceRunner(start, end, disks, variant, console, eventLimit).run(lab);
+            return new HealthGrading(lab, variant, sheet.withTestResults(lab, tests), comparison, tests);
+        });
+    }
+
+    /// Returns the result of a grading, which runs again only if the key has changed since the last call.
+    public HealthResult resultAt(List<?> key, Supplier<Optional<HealthGrading>> grading) {
+        if (!key.equals(latestKey)) {
+            latest = grading.get().map(HealthGrading::result).orElse(HealthResult.NOT_CHECKED);
+            latestKey = key;
+        }
+        return latest;
+    }
+
+    /// Returns whether an operation is running that the check would wait for.
+    public static boolean isBusy(FabricState state) {
+        return EnvironmentHealth.isBusy(state);
+    }
+
+    private HealthComparison compareWithStart(EnvironmentHealth end) {
+        if (baseline == null) {
+            baseline = new EnvironmentHealth(start, new DiskHistory(), eventLimit);
+        }
+        return HealthComparison.of(baseline, end);
+    }
+
+    static <T> Optional<T> ifFinished(Supplier<T> work) {
         try {
-            if (baseline == null) {
-                baseline = new EnvironmentHealth(start, new DiskHistory(), eventLimit);
-            }
-            return Optional.of(HealthComparison.of(baseline, new EnvironmentHealth(now, disks, eventLimit)));
+            return Optional.of(work.get());
         } catch (ForkBudget.ExhaustedException | BudgetExceeded | LawBroken unfinished) {
             return Optional.empty();
         }

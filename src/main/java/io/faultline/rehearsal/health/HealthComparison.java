@@ -3,13 +3,13 @@ package io.faultline.rehearsal.health;
 import static io.faultline.lab.health.HealthFact.CLUSTER_ONLINE;
 import static io.faultline.lab.health.HealthFact.VM_ONLINE;
 
+import io.faultline.lab.health.HealthFact;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The health facts of one state, compared with those of another.
 ///
@@ -30,8 +30,7 @@ public record HealthComparison(List<HealthReading> readings, List<Loss> losses, 
             start.tested().forEach(reading -> before.put(reading.key(), reading));
         }
         Set<String> names = start.observed().stream().map(HealthReading::name).collect(Collectors.toSet());
-        List<HealthReading> readings =
-                Stream.concat(end.observed().stream(), end.tested().stream()).toList();
+        List<HealthReading> readings = end.readings();
         List<Loss> losses = new ArrayList<>();
         for (HealthReading reading : readings) {
             HealthReading earlier = before.remove(reading.key());
@@ -51,6 +50,37 @@ public record HealthComparison(List<HealthReading> readings, List<Loss> losses, 
                 start.observed().stream()
                         .filter(reading -> reading.fact() == VM_ONLINE && !reading.isUnhealthy())
                         .count());
+    }
+
+    /// Drops the losses that only undo a setting of the lab's setup, such as memory that it raised too far.
+    ///
+    /// @param original the readings before the setup
+    HealthComparison withoutRestored(List<HealthReading> original) {
+        Map<HealthReading.Key, HealthReading> before = new LinkedHashMap<>();
+        original.forEach(reading -> before.put(reading.key(), reading));
+        return new HealthComparison(
+                readings,
+                losses.stream()
+                        .filter(loss -> !isRestored(loss.reading(), before))
+                        .toList(),
+                onlineVms);
+    }
+
+    private boolean isRestored(HealthReading lost, Map<HealthReading.Key, HealthReading> original) {
+        if (isVlan(lost)) {
+            return readings.stream()
+                    .anyMatch(now -> isVlan(now)
+                            && now.key().object() == lost.key().object()
+                            && original.containsKey(now.key()));
+        }
+        HealthReading before = original.get(lost.key());
+        boolean isSetting = lost.fact() == HealthFact.VM_ANTI_AFFINITY
+                || (lost.scale() == HealthReading.Scale.AMOUNT && lost.fact() != HealthFact.DRIVE);
+        return isSetting && before != null && lost.level() >= before.level();
+    }
+
+    private static boolean isVlan(HealthReading reading) {
+        return reading.fact() == HealthFact.VM_NETWORK && reading.scale() == HealthReading.Scale.PRESENCE;
     }
 
     /// Returns the losses that explain a loss. A stopped cluster and its stopped nodes could explain each other; the

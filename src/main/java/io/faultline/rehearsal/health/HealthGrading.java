@@ -7,6 +7,7 @@ import static io.faultline.lab.health.HealthFact.VM_ONLINE;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.HealthResult.Deduction;
 import io.faultline.grading.Sheet;
+import io.faultline.grading.TestResult;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Variant;
@@ -21,7 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Turns a comparison into deductions, with the exceptions of a lab and the progress of an attempt.
-public record HealthGrading(Lab lab, Variant variant, Sheet sheet, HealthComparison comparison) {
+public record HealthGrading(
+        Lab lab, Variant variant, Sheet sheet, HealthComparison comparison, List<TestResult> tests) {
 
     public HealthResult result() {
         List<HealthResult.UnmetTask> unmet = new ArrayList<>();
@@ -39,7 +41,7 @@ public record HealthGrading(Lab lab, Variant variant, Sheet sheet, HealthCompari
                             .isPresent()
                     && isFinal(required.check())
                     && unmet.stream().noneMatch(task -> task.check().equals(required.check()))) {
-                new RequiredFacts(comparison, variant, labFaults)
+                new RequiredFacts(comparison.readings(), variant, labFaults)
                         .findUnmet(required, charged)
                         .ifPresent(unmet::add);
             }
@@ -80,7 +82,9 @@ public record HealthGrading(Lab lab, Variant variant, Sheet sheet, HealthCompari
                         fact.id(),
                         describe(losses.stream()),
                         fact == VM_DATA ? Deduction.CRITICAL_PERCENT : Deduction.ORDINARY_PERCENT)));
-        return new HealthResult(HealthResult.Status.CHECKED, deductions, unmet);
+        boolean complete = tests.stream().noneMatch(test -> test.outcome() == TestResult.Outcome.NOT_CHECKED);
+        return new HealthResult(
+                complete ? HealthResult.Status.CHECKED : HealthResult.Status.NOT_CHECKED, deductions, unmet, tests);
     }
 
     /// Returns the root causes that cost points unless the lab has an exception. What the learner is still building

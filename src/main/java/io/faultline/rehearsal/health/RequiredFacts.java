@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// Judges the health facts that tasks require.
 ///
 /// @param labFaults what the lab has broken in an unfinished attempt; a fact that fails because of it costs nothing
-record RequiredFacts(HealthComparison comparison, Variant variant, List<Loss> labFaults) {
+record RequiredFacts(List<HealthReading> all, Variant variant, List<Loss> labFaults) {
 
     /// Returns why a required fact does not hold, and removes from `charged` what the task's points already pay for.
     Optional<HealthResult.UnmetTask> findUnmet(HealthPolicy.RequiredFact required, List<Loss> charged) {
@@ -31,7 +31,7 @@ record RequiredFacts(HealthComparison comparison, Variant variant, List<Loss> la
             case REPLICA_START, REPLICATION_HEALTH -> Set.of(required.fact(), REPLICATION);
             default -> Set.of(required.fact());
         };
-        List<HealthReading> readings = comparison.readings().stream()
+        List<HealthReading> readings = all.stream()
                 .filter(isNamed)
                 .filter(reading -> facts.contains(reading.fact()))
                 .toList();

@@ -1,6 +1,7 @@
 package io.faultline.workbench.live;
 
 import io.faultline.fabric.state.FabricState;
+import io.faultline.grading.AcceptanceReport;
 import io.faultline.grading.HealthResult;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
@@ -313,6 +314,10 @@ public final class LiveAttempt {
 
     public CompletableFuture<HealthResult> checkHealth() {
         return runner.read(Run::checkHealth);
+    }
+
+    public CompletableFuture<AcceptanceReport> previewAcceptance() {
+        return runner.read(run -> run.stage().report(run.checkHealth()));
     }
 
     public CompletableFuture<Snapshot<FabricState>> snapshot() {

@@ -1,9 +1,13 @@
 package io.faultline.workbench.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.HealthResult.Deduction;
 import io.faultline.grading.HealthResult.UnmetTask;
+import io.faultline.grading.TestResult;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The stored format of a [HealthResult]. Its JSON names must not change. [HealthResult#NONE] is the empty text.
@@ -13,7 +17,15 @@ public final class HealthJson {
     /// Leaves room for the receipt in a journal line.
     private static final int MAX_LENGTH = 99_000;
 
-    private record StoredResult(String status, List<StoredDeduction> deductions, List<StoredTask> unmet) {}
+    private record StoredResult(
+            String status,
+            List<StoredDeduction> deductions,
+            List<StoredTask> unmet,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            List<StoredTest> tests) {}
+
+    private record StoredTest(String check, String title, String outcome, String observed) {}
 
     private record StoredDeduction(String id, String text, int percent) {}
 
@@ -45,6 +57,13 @@ public final class HealthJson {
                         .toList(),
                 result.unmet().stream()
                         .map(task -> new StoredTask(task.check(), StorableText.clean(task.reason(), textLimit)))
+                        .toList(),
+                result.tests().stream()
+                        .map(test -> new StoredTest(
+                                test.check(),
+                                StorableText.clean(test.title(), textLimit),
+                                test.outcome().name(),
+                                StorableText.clean(test.observed(), textLimit)))
                         .toList()));
     }
 
@@ -60,6 +79,14 @@ public final class HealthJson {
                         .toList(),
                 stored.unmet().stream()
                         .map(task -> new UnmetTask(task.check(), task.reason()))
+                        .toList(),
+                Stream.ofNullable(stored.tests())
+                        .flatMap(List::stream)
+                        .map(test -> new TestResult(
+                                test.check(),
+                                test.title(),
+                                TestResult.Outcome.valueOf(test.outcome()),
+                                test.observed()))
                         .toList());
     }
 }

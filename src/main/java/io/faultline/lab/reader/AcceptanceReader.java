@@ -1,0 +1,99 @@
+package io.faultline.lab.reader;
+
+import io.faultline.blueprint.ScriptLine;
+import io.faultline.blueprint.Wait;
+import io.faultline.lab.Expression;
+import io.faultline.lab.Sentence;
+import io.faultline.lab.Tense;
+import io.faultline.lab.Tense.Acceptance;
+import io.faultline.lab.Vocabulary;
+import io.faultline.source.YamlNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads one test of an `acceptance` check.
+///
+/// @param outer the names that `forEach` can use
+/// @param inner the names that all other keys can use
+record AcceptanceReader(YamlNode test, Wording wording, Vocabulary outer, Vocabulary inner) {
+
+    static Tense read(YamlNode check, Wording wording) {
+        for (String key : List.of("pass", "fail", "requires", "lasts", "while", "keepOnRetry", "timing")) {
+            check.optional(key)
+                    .ifPresent(node -> node.report(
+                            "'" + key + "' does not apply to an acceptance check.",
+                            "Remove it. Each test has its own 'pass', 'fail' and 'requires'."));
+        }
+        YamlNode tests = check.required("acceptance");
+        if (tests.isList() && tests.list().isEmpty()) {
+            tests.report("The acceptance check has no tests.", "Add a test with 'title', 'condition' and 'fail'.");
+        }
+        return new Acceptance(tests.list().stream()
+                .map(node ->
+                        wording.testReader(node).readTest(check.required("id").text()))
+                .toList());
+    }
+
+    private Acceptance.Test readTest(String check) {
+        test.onlyKeys("title", "forEach", "script", "condition", "requires", "pass", "fail");
+        if (!test.has("condition") && HealthPolicyReader.requirements(test).isEmpty()) {
+            test.report("The test checks nothing.", "Add 'condition' or 'requires'.");
+        }
+        Sentence fail = sentence(test.required("fail"));
+        List<Acceptance.Action> script = new ArrayList<>();
+        for (YamlNode line : test.optional("script").map(YamlNode::list).orElse(List.of())) {
+            action(line, fail).ifPresent(script::add);
+        }
+        test.optional("condition")
+                .flatMap(this::condition)
+                .ifPresent(condition -> script.add(new Acceptance.Expect(condition, fail)));
+        if (test.has("requires")) {
+            script.add(new Acceptance.Require(HealthPolicyReader.requirements(test).stream()
+                    .map(node -> HealthPolicyReader.requiredFact(check, node))
+                    .toList()));
+        }
+        return new Acceptance.Test(
+                test.required("title").text(),
+                test.optional("forEach").map(wording::named).flatMap(outer::names),
+                List.copyOf(script),
+                test.optional("pass").map(this::sentence).orElse(Wording.NOTHING),
+                fail);
+    }
+
+    private Optional<Acceptance.Action> action(YamlNode node, Sentence testFail) {
+        if (!node.isMap()) {
+            return Optional.of(new Acceptance.Run(Optional.empty(), line(node)));
+        }
+        if (node.has("waitUntil")) {
+            Duration limit =
+                    node.onlyKeys("waitUntil", "limit").required("limit").duration();
+            return condition(node.required("waitUntil")).map(condition -> new Acceptance.WaitUntil(condition, limit));
+        }
+        if (node.has("expect")) {
+            Sentence fail = node.onlyKeys("expect", "fail")
+                    .optional("fail")
+                    .map(this::sentence)
+                    .orElse(testFail);
+            return condition(node.required("expect")).map(condition -> new Acceptance.Expect(condition, fail));
+        }
+        node.onlyKeys("if", "run", "waitUntil", "expect");
+        return Optional.of(new Acceptance.Run(condition(node.required("if")), line(node.required("run"))));
+    }
+
+    private Sentence line(YamlNode node) {
+        if (!node.text().contains("{{") && ScriptLine.of(node).when() instanceof Wait.Until) {
+            node.report("A test starts at any time, so it cannot wait with 'at'.", "Use a wait such as +5m.");
+        }
+        return sentence(node);
+    }
+
+    private Optional<Expression> condition(YamlNode node) {
+        return inner.condition(wording.named(node));
+    }
+
+    private Sentence sentence(YamlNode node) {
+        return Sentence.read(wording.named(node), inner);
+    }
+}
