@@ -1,10 +1,14 @@
 package io.faultline.console;
 
+import io.faultline.eventlog.WindowsErrors;
+import io.faultline.fabric.Refusal;
+
 /// How a console runs commands.
 ///
 /// @param strict whether a command fails if Windows would refuse it and the simulator could run it with a warning;
 ///     it never selects between two results
-public record ConsoleOptions(Mode mode, boolean strict) {
+/// @param windowsOnly whether the console withholds what only the simulator knows, as in an incident
+public record ConsoleOptions(Mode mode, boolean strict, boolean windowsOnly) {
 
     /// For journals and the faults of labs, in which each line stands for one command.
     public static final ConsoleOptions JOURNAL = new ConsoleOptions(Mode.JOURNAL, false);
@@ -30,6 +34,10 @@ public record ConsoleOptions(Mode mode, boolean strict) {
         INTERACTIVE
     }
 
+    public ConsoleOptions(Mode mode, boolean strict) {
+        this(mode, strict, false);
+    }
+
     public boolean interactive() {
         return mode == Mode.INTERACTIVE;
     }
@@ -45,11 +53,11 @@ public record ConsoleOptions(Mode mode, boolean strict) {
 
     /// Returns options that resolve names in the same way, but give every command without blocking or asking.
     public ConsoleOptions namesOnly() {
-        return new ConsoleOptions(Mode.ANALYSIS, strict);
+        return new ConsoleOptions(Mode.ANALYSIS, strict, windowsOnly);
     }
 
     public ConsoleOptions withStrict(boolean next) {
-        return new ConsoleOptions(mode, next);
+        return new ConsoleOptions(mode, next, windowsOnly);
     }
 
     /// Throws the failure in strict mode, which has no other effect. Cmdlets use `Call.refuseOrWarn`.
@@ -57,5 +65,19 @@ public record ConsoleOptions(Mode mode, boolean strict) {
         if (strict) {
             throw failure;
         }
+    }
+
+    public ConsoleOptions withWindowsOnly(boolean next) {
+        return new ConsoleOptions(mode, strict, next);
+    }
+
+    /// Returns the options for the menus and scheduled tasks beside this prompt, which withhold the same.
+    public ConsoleOptions unattended() {
+        return DEFAULT.withWindowsOnly(windowsOnly);
+    }
+
+    /// Returns an error as this console reports it.
+    public Refusal disclose(Refusal error) {
+        return windowsOnly ? WindowsErrors.of(error) : error;
     }
 }

@@ -94,8 +94,12 @@ public final class ScriptRun {
     /// Reports why the simulator refused commands of the last step. They become errors of the cmdlet that gave them.
     public void refuse(List<Refusal> refusals) {
         if (evaluator != null && !refusals.isEmpty()) {
-            variables.jobs().refuse(refusals.getFirst().text());
-            evaluator.told().refuse(refusals);
+            variables
+                    .jobs()
+                    .refuse(variables.options().disclose(refusals.getFirst()).text());
+            evaluator
+                    .told()
+                    .refuse(refusals.stream().map(variables.options()::disclose).toList());
         }
     }
 
@@ -167,7 +171,7 @@ public final class ScriptRun {
             throw Budget.late();
         }
         Budget.work(RESUME);
-        variables.jobs().look(moment);
+        variables.jobs().look(moment, variables.options());
     }
 
     private void resume(Evaluator running) {

@@ -89,6 +89,19 @@ public final class Shell {
 
     /// How a line may go on at the caret, for Tab.
     public static List<Completion> complete(FabricState state, String text, int caret) {
-        return Completer.of(state, text, caret, line -> preview(state, SimTime.ZERO, line));
+        return complete(state, text, caret, ConsoleOptions.DEFAULT);
+    }
+
+    /// Returns the completions at a prompt with these options.
+    public static List<Completion> complete(FabricState state, String text, int caret, ConsoleOptions options) {
+        return Completer.of(
+                state,
+                text,
+                caret,
+                options,
+                line -> firstReply(
+                        new Variables(ScriptHost.STANDALONE, ScriptLimits.PREVIEW, options.unattended()),
+                        line,
+                        new Moment(state, SimTime.ZERO, List.of())));
     }
 }

@@ -30,6 +30,7 @@ public final class EventLogs {
     private final NetworkNotes networks = new NetworkNotes();
     private final MigrationNotes migrations = new MigrationNotes();
     private final BackgroundEvents background = new BackgroundEvents();
+    private boolean windowsOnly;
 
     private EventLogs(Standing standing) {
         this.standing = standing;
@@ -47,13 +48,19 @@ public final class EventLogs {
         return new EventLogs(Standing.before(events, now));
     }
 
+    /// Sets whether entries are limited to what Windows logs, without the simulator's diagnosis.
+    public EventLogs windowsOnly(boolean limited) {
+        windowsOnly = limited;
+        return this;
+    }
+
     /// What the next events write, oldest first.
     public List<LogEntry> read(FabricState now, List<Recorded<Event>> next) {
         standing.see(now);
         List<LogEntry> written = new ArrayList<>();
         for (Recorded<Event> entry : next) {
             written.addAll(background.advanceTo(entry, standing));
-            write(entry.event(), new Pen(entry, written));
+            write(entry.event(), new Pen(entry, written, windowsOnly));
             faults.record(entry.event(), standing);
             standing.pass(entry.event());
         }

@@ -1,6 +1,7 @@
 package io.faultline.eventlog;
 
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.event.Event;
 import io.faultline.kernel.Recorded;
 import java.util.List;
@@ -10,7 +11,10 @@ final class Pen {
     private final Recorded<Event> told;
     private final List<LogEntry> into;
 
-    Pen(Recorded<Event> told, List<LogEntry> into) {
+    private final boolean windowsOnly;
+
+    Pen(Recorded<Event> told, List<LogEntry> into, boolean windowsOnly) {
+        this.windowsOnly = windowsOnly;
         this.told = told;
         this.into = into;
     }
@@ -23,5 +27,15 @@ final class Pen {
         if (!hosts.isEmpty()) {
             into.add(new LogEntry(told.seq(), told.at(), message, message.text(names), hosts, data));
         }
+    }
+
+    /// Returns whether entries must not contain the simulator's diagnosis.
+    boolean windowsOnly() {
+        return windowsOnly;
+    }
+
+    /// Returns the text of an error as an entry may quote it.
+    String text(Refusal error) {
+        return (windowsOnly ? WindowsErrors.of(error) : error).text();
     }
 }

@@ -39,8 +39,8 @@ final class RefusalNotes {
 
     static void write(VmId vm, @Nullable VmOperation operation, Refusal refusal, Standing who, Pen pen) {
 
-        String text =
-                refusal.text().contains(refusal.code()) ? refusal.text() : refusal.text() + " (" + refusal.code() + ")";
+        String message = pen.text(refusal);
+        String text = message.contains(refusal.code()) ? message : message + " (" + refusal.code() + ")";
         if (operation == null) {
             ReplicaNotes.writeRefusal(vm, refusal, text, who, pen);
         } else if (refusal.reason().equals("NoMigrationNetwork")

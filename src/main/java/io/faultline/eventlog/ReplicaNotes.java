@@ -29,12 +29,12 @@ final class ReplicaNotes {
     static void write(ReplicationEvent event, Standing who, Pen pen) {
         switch (event) {
             case ReplicationEvent.ReplicationSendFailed e -> {
-                String cause = cause(e.reason());
+                String cause = cause(e.reason(), pen);
                 pen.write(who.owner(e.vm()), Message.CHANGES_NOT_SENT, e.vm().title(), cause);
                 pen.write(who.owner(e.vm()), Message.CHANGES_RETRIED, e.vm().title(), cause);
             }
             case ReplicationEvent.ReplicationFailed e -> {
-                String cause = cause(e.reason());
+                String cause = cause(e.reason(), pen);
                 pen.write(who.owner(e.vm()), Message.CHANGES_NOT_SENT, e.vm().title(), cause);
                 pen.write(who.owner(e.vm()), Message.REPLICATION_OPERATION_FAILED, e.vm().title());
                 pen.write(who.owner(e.vm()), Message.REPLICATION_SUSPENDED, e.vm().title(), cause);
@@ -49,7 +49,12 @@ final class ReplicaNotes {
                 pen.write(owner, Message.COMPUTER_OBJECT_MISSING, e.broker());
                 pen.write(owner, Message.COMPUTER_OBJECT_NOT_CREATED, e.broker(), e.cluster());
                 pen.write(
-                        owner, Message.RESOURCE_FAILED, e.broker(), "Network Name", e.broker(), "no computer account");
+                        owner,
+                        Message.RESOURCE_FAILED,
+                        e.broker(),
+                        "Network Name",
+                        e.broker(),
+                        pen.windowsOnly() ? "0x800713AE" : "no computer account");
                 pen.write(owner, Message.ROLE_INCOMPLETE, e.broker());
             }
             default -> {}
@@ -75,7 +80,10 @@ final class ReplicaNotes {
         pen.write(who.owner(vm), failure, vm.title(), text);
     }
 
-    private static String cause(String reason) {
+    private static String cause(String reason, Pen pen) {
+        if (pen.windowsOnly()) {
+            return WindowsErrors.ofReplication(reason);
+        }
         return ReplicationTrouble.words(reason)
                 + switch (reason) {
                     case "HostNotRunning", "NotReached", "NotAReplicaServer", "AuthenticationNotAllowed" ->

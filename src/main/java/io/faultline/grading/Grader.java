@@ -89,6 +89,9 @@ public final class Grader {
         Moment moment = Moment.of(entry, before, after, views, lab.startsAt(), byLearner)
                 .after(last);
         last = moment;
+        if (byLearner && lab.allow().windowsOnly() && WrongRepairs.isReportedBy(entry.event())) {
+            replayHint(WrongRepairs.STEP, WrongRepairs.count(bought) + 1);
+        }
         guards.see(moment);
         steps.see(entry, before, after, moment);
     }
@@ -169,14 +172,18 @@ public final class Grader {
 
     /// Records a hint from a stored journal. Unlike [#hint], it accepts one in an exam, as earlier releases did.
     public boolean replayHint(String step, int number) {
-        Optional<Hint> hint =
-                lab.hintsOf(step).stream().filter(one -> one.number() == number).findFirst();
+        Optional<Integer> cost = lab.allow().windowsOnly() && step.equals(WrongRepairs.STEP)
+                ? Optional.of(WrongRepairs.cost(lab.points()))
+                : lab.hintsOf(step).stream()
+                        .filter(one -> one.number() == number)
+                        .findFirst()
+                        .map(hint -> mode.costOf(hint.cost()));
         boolean known = bought.stream().anyMatch(one -> one.step().equals(step) && one.number() == number);
-        if (hint.isEmpty() || known || handedIn != null) {
+        if (cost.isEmpty() || known || handedIn != null) {
             return false;
         }
         sheet = null;
-        bought.add(new HintBought(step, number, mode.costOf(hint.get().cost()), now));
+        bought.add(new HintBought(step, number, cost.get(), now));
         return true;
     }
 

@@ -6,4 +6,9 @@ import io.faultline.kernel.SimTime;
 ///
 /// @param number 1, 2, 3… within its step
 /// @param cost   points
-public record HintBought(String step, int number, int cost, SimTime at) {}
+public record HintBought(String step, int number, int cost, SimTime at) {
+    /// Returns whether it is a wrong guess with `Repair-Fault`, and not a hint of the lab.
+    public boolean isWrongRepair() {
+        return step.equals(WrongRepairs.STEP);
+    }
+}

@@ -11,13 +11,17 @@ import java.util.Optional;
 /// @param deny    cmdlets that are not
 /// @param map     the map and all else that knows more than an administrator would: causes, timeline, advice
 /// @param why     told to whoever tries
-public record Allow(List<String> modules, List<String> deny, boolean map, String why) {
+/// @param windowsOnly whether the console and the logs omit the simulator's diagnosis, and `Repair-Fault` repairs
+///     only one named part
+public record Allow(List<String> modules, List<String> deny, boolean map, String why, boolean windowsOnly) {
     public static final List<String> MODULES = List.of("FailoverClusters", "Hyper-V");
-    public static final Allow ALL = new Allow(List.of(), List.of(), true, "");
+    public static final Allow ALL = new Allow(List.of(), List.of(), true, "", false);
+    public static final Allow INCIDENT = new Allow(List.of(), List.of(), false, "", true);
 
     public Allow {
         modules = List.copyOf(modules);
         deny = List.copyOf(deny);
+        map = map && !windowsOnly;
     }
 
     /// The cmdlet in a line that is not allowed.

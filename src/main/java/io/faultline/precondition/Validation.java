@@ -19,6 +19,10 @@ public final class Validation {
     /// @param note what was found
     /// @param fix  what would mend it; empty when nothing is wrong
     public record Row(Category category, String test, Result result, String note, String fix) {
+        public Row withoutFix() {
+            return new Row(category, test, result, note, "");
+        }
+
         static Row success(Category category, String test, String note) {
             return new Row(category, test, Result.SUCCESS, note, "");
         }

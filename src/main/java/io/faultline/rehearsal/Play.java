@@ -22,8 +22,9 @@ public record Play(Lab lab, Variant variant, Mode mode) {
 
     /// Returns the options of the learner's prompt, with which solutions are played too.
     public ConsoleOptions consoleOptions() {
-        return lab.interactiveConsole()
+        ConsoleOptions options = lab.interactiveConsole()
                 ? ConsoleOptions.INTERACTIVE.withStrict(lab.scoring().rules().requiresEvidence())
                 : ConsoleOptions.DEFAULT;
+        return options.withWindowsOnly(lab.allow().windowsOnly());
     }
 }

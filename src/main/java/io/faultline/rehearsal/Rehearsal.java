@@ -358,7 +358,10 @@ public final class Rehearsal {
         ScriptLine line = asked.get(recorded.line());
         if (recorded.event() instanceof Event.CommandRefused(String subject, List<Refusal> refusals, var _)
                 && line != null) {
-            teller.accept(new Entry.Refused(recorded.at(), line, refusals));
+            teller.accept(new Entry.Refused(
+                    recorded.at(),
+                    line,
+                    refusals.stream().map(stage.consoleOptions()::disclose).toList()));
         } else {
             teller.accept(new Entry.Happened(recorded));
         }

@@ -98,6 +98,10 @@ public final class Stage {
         return this;
     }
 
+    public ConsoleOptions consoleOptions() {
+        return consoleOptions;
+    }
+
     /// Returns a new console that behaves like the prompt of the lab.
     Variables newConsole() {
         return new Variables(ScriptHost.STANDALONE, ScriptLimits.STANDARD, consoleOptions);
@@ -242,7 +246,9 @@ public final class Stage {
     private void typeTasks() {
         ScheduledTasks tasks = state().maintenance().tasks();
         for (Optional<TaskRun> due = tasks.due(); due.isPresent(); due = tasks.due()) {
-            Variables known = variables.computeIfAbsent(due.get().id(), _ -> new Variables());
+            Variables known = variables.computeIfAbsent(
+                    due.get().id(),
+                    _ -> new Variables(ScriptHost.STANDALONE, ScriptLimits.STANDARD, consoleOptions.unattended()));
             submit(new TaskCommand.GoOnWithTask(
                     due.get().id(), !type(new ScriptRun(known, due.get().text()))));
             tell();

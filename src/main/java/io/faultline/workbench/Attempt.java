@@ -1,15 +1,18 @@
 package io.faultline.workbench;
 
 import io.faultline.account.person.PersonId;
+import io.faultline.console.ConsoleOptions;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.AcceptanceReport;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.Sheet;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
+import io.faultline.lab.Allow;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Variant;
+import io.faultline.rehearsal.Play;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
@@ -120,7 +123,28 @@ public final class Attempt {
     /// Returns what the caller may see before or after the attempt is submitted.
     public Disclosure disclosure(boolean submitted) {
         return new Disclosure(
-                mode(), isReadOnly() || (submitted && purpose != Purpose.WITHHELD), isReadOnly(), gradedRetry);
+                mode(),
+                isReadOnly() || (submitted && purpose != Purpose.WITHHELD),
+                isReadOnly(),
+                gradedRetry,
+                play().map(play -> play.lab().allow()).orElse(Allow.ALL));
+    }
+
+    /// Returns the complete lab of an incident, once a view has shown that its debrief is available.
+    public Optional<Play> debrief() {
+        return play().filter(
+                        play -> play.lab().allow().windowsOnly() && disclosure().showsDebrief());
+    }
+
+    /// Returns what the caller may see as of the latest view.
+    public Disclosure disclosure() {
+        return disclosed
+                .map(DisclosedAttempt::disclosure)
+                .orElseGet(() -> disclosure(handedIn().isPresent()));
+    }
+
+    private Optional<Play> play() {
+        return beginning.flatMap(Beginning::play);
     }
 
     /// Returns whether the causes of events may be shown: not while an exam has an open diagnosis question.
@@ -142,10 +166,12 @@ public final class Attempt {
 
     /// What was drawn for it; nothing in a sandbox, and no values during an exam.
     public Variant variant() {
-        return beginning
-                .flatMap(Beginning::play)
-                .flatMap(play -> disclosed.map(of -> of.variant(play.variant())))
+        return play().flatMap(play -> disclosed.map(of -> of.variant(play.variant())))
                 .orElse(Variant.NONE);
+    }
+
+    public ConsoleOptions consoleOptions() {
+        return play().map(Play::consoleOptions).orElse(ConsoleOptions.INTERACTIVE);
     }
 
     public Mode mode() {
@@ -348,7 +374,10 @@ public final class Attempt {
 
     /// The whole simulation as it stands now, to be gone on with elsewhere.
     public CompletableFuture<Snapshot<FabricState>> snapshot() {
-        return visible().snapshot();
+        return disclosure().windowsOnly()
+                ? CompletableFuture.failedFuture(
+                        new RestrictedException("An incident cannot be analyzed before its debrief."))
+                : visible().snapshot();
     }
 
     /// Fails the request while the attempt accepts nothing. Commands are refused in the console instead.

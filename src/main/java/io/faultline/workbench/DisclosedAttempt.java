@@ -29,7 +29,7 @@ final class DisclosedAttempt {
         this.bySubmission = bySubmission;
     }
 
-    private synchronized Disclosure disclosure() {
+    synchronized Disclosure disclosure() {
         return bySubmission.apply(submitted);
     }
 
@@ -47,6 +47,9 @@ final class DisclosedAttempt {
 
     /// The drawn values often are the answers.
     Variant variant(Variant variant) {
+        if (disclosure().windowsOnly()) {
+            return Variant.NONE;
+        }
         return disclosure().showsVariant()
                 ? variant
                 : new Variant(variant.seed(), new LinkedHashMap<>(), variant.situations());
@@ -59,6 +62,9 @@ final class DisclosedAttempt {
     /// The history has no sheet, so it explains nothing until an exam or a lab with a setup is submitted.
     synchronized boolean explainsHistory() {
         Disclosure disclosure = disclosure();
+        if (disclosure.windowsOnly()) {
+            return false;
+        }
         return submitted
                 || disclosure.staff()
                 || (disclosure.showsPoints() && lab.setup().script().isEmpty());
@@ -73,7 +79,9 @@ final class DisclosedAttempt {
 
     BenchView past(BenchView view) {
         Disclosure disclosure = disclosure();
-        if (disclosure.showsAnswers() && view.hiddenSetup().isEmpty()) {
+        if (disclosure.showsAnswers()
+                && disclosure.showsForecasts()
+                && view.hiddenSetup().isEmpty()) {
             return view;
         }
         Optional<HiddenSetup> setup = view.hiddenSetup().filter(_ -> !disclosure.staff());
@@ -89,8 +97,8 @@ final class DisclosedAttempt {
                 view.newEvents().stream()
                         .filter(event -> event.seq() > lastEvent)
                         .toList(),
-                view.pending(),
-                view.nextFault(),
+                disclosure.showsForecasts() ? view.pending() : List.of(),
+                view.nextFault().filter(_ -> disclosure.showsForecasts()),
                 view.flows(),
                 view.speeds(),
                 view.sheet().map(sheet -> disclosure.apply(lab, sheet)),

@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import io.faultline.grading.Answered;
 import io.faultline.grading.Sheet;
+import io.faultline.lab.Allow;
 import io.faultline.lab.Check;
 import io.faultline.lab.Fault;
 import io.faultline.lab.Guard;
@@ -24,10 +25,37 @@ import java.util.TreeMap;
 /// @param resultsVisible the viewer is not the learner, or the attempt is submitted and its grade is not withheld
 /// @param staff the viewer is not the learner
 /// @param gradedRetry the learner can still earn a grade for this lab in another attempt
-public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boolean gradedRetry) {
+/// @param allow what the lab itself withholds
+public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boolean gradedRetry, Allow allow) {
+    /// Creates the disclosure for a lab that withholds nothing itself.
+    public Disclosure(Mode mode, boolean resultsVisible, boolean staff, boolean gradedRetry) {
+        this(mode, resultsVisible, staff, gradedRetry, Allow.ALL);
+    }
+
     /// Creates the disclosure for a learner who has no graded retry.
     public Disclosure(Mode mode, boolean resultsVisible) {
         this(mode, resultsVisible, false, false);
+    }
+
+    /// Returns whether the viewer gets only what Windows would show, as in an incident before its debrief.
+    public boolean windowsOnly() {
+        return allow.windowsOnly() && !resultsVisible;
+    }
+
+    /// Returns whether the causes, evidence and repair of an incident are available. A graded retry draws another
+    /// incident, so it withholds nothing.
+    public boolean showsDebrief() {
+        return resultsVisible;
+    }
+
+    /// Returns whether the map, the timeline and announcements of simulator events are available.
+    public boolean showsMap() {
+        return allow.map() || staff;
+    }
+
+    /// Returns whether the simulator's timers, such as the next event, are shown.
+    boolean showsForecasts() {
+        return allow.map() || resultsVisible;
     }
 
     /// Returns whether the correct answers to questions are shown, with their explanations.
@@ -37,7 +65,7 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
 
     /// Returns whether the drawn values are available. A result lists them, and they often are the answers.
     boolean showsVariant() {
-        return resultsVisible ? showsAnswers() : showsPoints();
+        return resultsVisible ? showsAnswers() : showsPoints() && !windowsOnly();
     }
 
     /// Returns whether points and the state of each check are shown.
@@ -64,6 +92,9 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
     /// Returns whether the causes of events may be shown: not while an exam, or a lab with a setup, asks for
     /// a diagnosis.
     boolean explains(Lab lab, Sheet sheet) {
+        if (windowsOnly()) {
+            return false;
+        }
         boolean hasSetup = !lab.setup().script().isEmpty();
         return resultsVisible
                 || (showsPoints() && !hasSetup)
@@ -125,17 +156,20 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
         for (Step step : lab.steps()) {
             steps.add(hiddenSteps.contains(step.id()) ? step.placeholder(steps.size() + 1) : step.inMode(mode));
         }
-        boolean showsSetup = showsPoints() && (staff || !lab.scoring().rules().hidesSetup());
+        boolean showsSetup = showsPoints()
+                && !windowsOnly()
+                && (staff || !lab.scoring().rules().hidesSetup());
         LabSetup setup = showsSetup ? lab.setup() : LabSetup.NONE;
-        LabSource source =
-                showsAnswers() && setup.equals(lab.setup()) ? lab.source() : new LabSource(new TreeMap<>(), lab.hash());
+        LabSource source = !windowsOnly() && showsAnswers() && setup.equals(lab.setup())
+                ? lab.source()
+                : new LabSource(new TreeMap<>(), lab.hash());
         List<Check> checks =
                 lab.checks().stream().map(check -> apply(check, hiddenSteps)).toList();
         List<Guard> guards = showsPoints()
                 ? lab.guards()
                 : lab.guards().stream().map(ExamRedaction::guard).toList();
         return showsPoints()
-                ? copy(lab, setup, lab.faults(), steps, checks, guards, lab.hints(), source)
+                ? copy(lab, setup, windowsOnly() ? List.of() : lab.faults(), steps, checks, guards, lab.hints(), source)
                 : copy(lab, setup, List.of(), steps, checks, guards, List.of(), source);
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.workbench;
 
 import io.faultline.account.person.PersonId;
+import io.faultline.grading.WrongRepairs;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.model.AttemptId;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// How attempts at labs stand, without bringing any of them back. Whoever asks has made sure whose attempts
@@ -64,6 +66,22 @@ public final class Standings {
                         + AttemptIds.sqlList(attempts))
                 .query((row, _) -> new AttemptId(row.getLong(1)))
                 .set();
+    }
+
+    /// Returns the number of wrong guesses with `Repair-Fault` in the attempts that have any. They count as hints.
+    public Map<AttemptId, Integer> wrongRepairs(Collection<AttemptId> attempts) {
+        if (attempts.isEmpty()) {
+            return Map.of();
+        }
+        return sql
+                .sql(
+                        "select attempt_id, count(distinct line) from attempt_line where kind = 'HINT' and line like :guess and attempt_id in "
+                                + AttemptIds.sqlList(attempts) + " group by attempt_id")
+                .param("guess", WrongRepairs.STEP + "#%")
+                .query((row, _) -> Map.entry(new AttemptId(row.getLong(1)), row.getInt(2)))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /// Since when the owner of each has been in front of it; those whose owner is not are left out.

@@ -7,6 +7,7 @@ import io.faultline.console.ShellFailure;
 import io.faultline.console.Variables;
 import io.faultline.console.Where;
 import io.faultline.console.budget.Budget;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Flow;
@@ -62,6 +63,18 @@ public record Call(
     /// Does the same, but repeats an identical warning for each input object.
     public void warnPerObject(String text) {
         variables.warn(text, true);
+    }
+
+    /// Returns whether the output is limited to what Windows would show.
+    public boolean windowsOnly() {
+        return variables.options().windowsOnly();
+    }
+
+    /// Warns of a problem in the environment that Windows would not point out, unless that is withheld.
+    public void diagnose(String text) {
+        if (!windowsOnly()) {
+            warn(text);
+        }
     }
 
     /// Reports what Windows refuses but the simulator can run: an error in strict mode, otherwise a warning.
@@ -146,7 +159,11 @@ public record Call(
     }
 
     public ShellFailure fails(Kind kind, String code, String reason, String text, String maybe) {
-        return new ShellFailure(new ShellError(kind, code, reason, text, maybe, where));
+        Refusal error = new Refusal(code, reason, text);
+        Refusal shown =
+                kind == Kind.CLUSTER || kind == Kind.STATE ? variables.options().disclose(error) : error;
+        return new ShellFailure(new ShellError(
+                kind, shown.code(), shown.reason(), shown.text(), shown.equals(error) ? maybe : "", where));
     }
 
     /// @param what the subject of the sentence "… is not supported in this simulator."

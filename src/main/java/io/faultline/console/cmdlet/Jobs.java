@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet;
 
+import io.faultline.console.ConsoleOptions;
 import io.faultline.console.Moment;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.budget.SizeEstimator;
@@ -64,12 +65,13 @@ public final class Jobs implements ValueHolder {
     }
 
     /// The fabric has gone on.
-    public void look(Moment moment) {
+    public void look(Moment moment, ConsoleOptions options) {
         for (Job job : all) {
             Budget.work(job.isRunning() ? 4L * job.begun.size() : 1);
             if (job.isRunning() && job.begun.stream().noneMatch(moment.underWay())) {
                 OperationFailures.findAll(job.begun, job.started, moment.past())
-                        .forEach(failure -> job.errors.add(failure.text()));
+                        .forEach(failure ->
+                                job.errors.add(options.disclose(failure).text()));
                 job.row.with(STATE, job.errors.isEmpty() ? "Completed" : "Failed");
             }
             job.given = true;

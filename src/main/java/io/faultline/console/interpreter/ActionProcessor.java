@@ -218,7 +218,7 @@ final class ActionProcessor {
                 output.fail(error);
             }
         }
-        failures.forEach(failure -> output.fail(error(failure, call.where())));
+        failures.forEach(failure -> output.fail(error(call.variables().options().disclose(failure), call.where())));
         due.forEach(result -> output.write(result.get()));
     }
 

@@ -94,7 +94,7 @@ final class Assignments {
                 && Catalog.find(query.name())
                         .filter(cmdlet -> QUERIES.containsValue(cmdlet.name()))
                         .isPresent()) {
-            tell(invoker.bind(Catalog.cmdlet(query), query, Map.of()), target, value);
+            tell(invoker.bind(Catalog.cmdlet(query, evaluator.variables().options()), query, Map.of()), target, value);
             return;
         }
         Object owner = evaluator.value(target.of());

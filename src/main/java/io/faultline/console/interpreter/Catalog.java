@@ -1,5 +1,6 @@
 package io.faultline.console.interpreter;
 
+import io.faultline.console.ConsoleOptions;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.cmdlet.BackgroundJobs;
 import io.faultline.console.cmdlet.ClusterInputObjects;
@@ -22,6 +23,7 @@ import io.faultline.console.cmdlet.cluster.ResourceCmdlets;
 import io.faultline.console.cmdlet.cluster.ServiceCmdlets;
 import io.faultline.console.cmdlet.cluster.ValidationCmdlets;
 import io.faultline.console.cmdlet.fault.FaultCmdlets;
+import io.faultline.console.cmdlet.fault.IncidentCmdlets;
 import io.faultline.console.cmdlet.host.AdapterCmdlets;
 import io.faultline.console.cmdlet.host.AddressCmdlets;
 import io.faultline.console.cmdlet.host.CimInstanceCmdlets;
@@ -269,5 +271,15 @@ public final class Catalog {
     static Cmdlet cmdlet(Invocation invocation) {
         return find(invocation.name())
                 .orElseThrow(() -> new ShellFailure(Missing.error(invocation.name(), invocation.nameSpan())));
+    }
+
+    /// Returns the cmdlet that a console with these options runs.
+    static Cmdlet cmdlet(Invocation invocation, ConsoleOptions options) {
+        return IncidentCmdlets.executable(cmdlet(invocation), options, invocation.nameSpan());
+    }
+
+    /// Returns the cmdlets that the help and completion of a console list.
+    static Stream<Cmdlet> listed(ConsoleOptions options) {
+        return ALL.stream().flatMap(cmdlet -> IncidentCmdlets.described(cmdlet, options).stream());
     }
 }

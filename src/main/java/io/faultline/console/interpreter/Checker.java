@@ -250,8 +250,9 @@ public final class Checker {
     private void lookUp(Invocation command) {
         try {
             Cmdlet known = own.get(command.name());
-            Cmdlet cmdlet =
-                    known != null ? known : variables.function(command.name()).orElseGet(() -> Catalog.cmdlet(command));
+            Cmdlet cmdlet = known != null
+                    ? known
+                    : variables.function(command.name()).orElseGet(() -> Catalog.cmdlet(command, variables.options()));
             callsFunctions |= cmdlet.body() instanceof Body.Script;
             // A function hides a cmdlet only if its definition is reached.
             Cmdlet called =

@@ -1,12 +1,14 @@
 package io.faultline.console.interpreter;
 
 import io.faultline.console.Completion;
+import io.faultline.console.ConsoleOptions;
 import io.faultline.console.Reply;
 import io.faultline.console.Rows;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Type;
+import io.faultline.console.cmdlet.fault.IncidentCmdlets;
 import io.faultline.console.rows.Column;
 import io.faultline.console.syntax.Piece;
 import io.faultline.console.syntax.Piece.Kind;
@@ -25,19 +27,22 @@ public final class Completer {
 
     private final FabricState state;
     private final Cursor cursor;
+    private final ConsoleOptions options;
     private final Function<String, Reply> preview;
 
-    private Completer(FabricState state, Cursor cursor, Function<String, Reply> preview) {
+    private Completer(FabricState state, Cursor cursor, ConsoleOptions options, Function<String, Reply> preview) {
         this.state = state;
         this.cursor = cursor;
+        this.options = options;
         this.preview = preview;
     }
 
     /// Returns the completions at the caret.
     ///
     /// @param preview evaluates a pipeline without side effects, to find the properties of its result
-    public static List<Completion> of(FabricState state, String line, int caret, Function<String, Reply> preview) {
-        return new Completer(state, Cursor.at(line, caret), preview).completions();
+    public static List<Completion> of(
+            FabricState state, String line, int caret, ConsoleOptions options, Function<String, Reply> preview) {
+        return new Completer(state, Cursor.at(line, caret), options, preview).completions();
     }
 
     private List<Completion> completions() {
@@ -45,11 +50,12 @@ public final class Completer {
             return offers(properties(cursor.owner()).map(p -> "." + p), "property");
         }
         if (cursor.before().isEmpty()) {
-            return offers(Catalog.names().stream(), "cmdlet");
+            return offers(Catalog.listed(options).map(Cmdlet::name), "cmdlet");
         }
         Optional<Cmdlet> cmdlet = Optional.of(cursor.before().getFirst())
                 .filter(piece -> piece.kind() == Kind.COMMAND)
-                .flatMap(piece -> Catalog.find(piece.text()));
+                .flatMap(piece -> Catalog.find(piece.text()))
+                .flatMap(found -> IncidentCmdlets.described(found, options));
         if (cmdlet.isEmpty() || cursor.isClosed()) {
             return List.of();
         }
@@ -84,7 +90,7 @@ public final class Completer {
 
     private Stream<String> names(Names names) {
         return names == Names.CMDLET
-                ? Catalog.names().stream()
+                ? Catalog.listed(options).map(Cmdlet::name)
                 : names.in(state, cursor.begun().begun()).distinct().limit(MOST);
     }
 

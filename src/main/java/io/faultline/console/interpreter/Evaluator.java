@@ -150,7 +150,8 @@ public final class Evaluator implements ValueHolder {
                     : cmdlet(new Invocation(Cells.text(what), command.nameSpan(), command.elements(), command.span()));
         }
         try {
-            Cmdlet cmdlet = variables.function(command.name()).orElseGet(() -> Catalog.cmdlet(command));
+            Cmdlet cmdlet =
+                    variables.function(command.name()).orElseGet(() -> Catalog.cmdlet(command, variables.options()));
             if (!plan.unsupported().isEmpty()) {
                 new ParameterNames(cmdlet).check(Functions.withLooseArguments(cmdlet, command));
             }

@@ -1,8 +1,6 @@
 package io.faultline.console.interpreter;
 
 import io.faultline.console.ShellError;
-import io.faultline.console.ShellFailure;
-import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -14,11 +12,8 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
-import io.faultline.console.syntax.Span;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What there is, and how it is used.
@@ -103,7 +98,7 @@ final class LearningCmdlets {
                         Module.CORE,
                         "Displays help for a cmdlet.",
                         "Get-Help Suspend-ClusterNode",
-                        (Body.Answer) LearningCmdlets::help,
+                        (Body.Answer) HelpLookup::help,
                         Parameter.of(
                                         "Name",
                                         Names.CMDLET,
@@ -125,7 +120,7 @@ final class LearningCmdlets {
                 call.warn(name + " exists on Windows, but is not supported in this simulator.");
             }
         }
-        return Listing.of(Stream.concat(call.variables().functions().stream(), Catalog.all().stream())
+        return Listing.of(Stream.concat(call.variables().functions().stream(), cmdlets(call))
                 .filter(c -> wanted(call, "Name", c.name()))
                 .filter(c -> wanted(
                         call,
@@ -164,35 +159,16 @@ final class LearningCmdlets {
                 .map(m -> Row.of(Kind.MODULE)
                         .with("ModuleType", "Manifest")
                         .with("Name", m)
-                        .with("ExportedCommands", cmdlets(m).map(Cmdlet::name).toList()))
+                        .with(
+                                "ExportedCommands",
+                                cmdlets(call)
+                                        .filter(c -> c.module() == m)
+                                        .map(Cmdlet::name)
+                                        .toList()))
                 .toList());
     }
 
-    private static Stream<Cmdlet> cmdlets(Module module) {
-        return Catalog.all().stream().filter(c -> c.module() == module);
-    }
-
-    private static String help(Call call) {
-        Budget.work(4L * Catalog.all().size());
-        String name = call.text("Name").orElse("*");
-        if (Wildcard.isPattern(name)) {
-            return HelpText.list(Catalog.all().stream()
-                    .filter(c -> Wildcard.matches(name, c.name()))
-                    .toList());
-        }
-        Span at =
-                new Span(call.where().line(), call.where().from(), call.where().to());
-        Optional<Cmdlet> cmdlet = Catalog.find(name);
-        String word = name.toLowerCase(Locale.ROOT);
-        List<Cmdlet> about = cmdlet.isPresent() || word.contains("-")
-                ? List.of()
-                : Catalog.all().stream()
-                        .filter(c -> (c.name() + " " + c.synopsis())
-                                .toLowerCase(Locale.ROOT)
-                                .contains(word))
-                        .toList();
-        return about.isEmpty()
-                ? HelpText.of(cmdlet.orElseThrow(() -> new ShellFailure(Missing.error(name, at))))
-                : HelpText.list(about);
+    private static Stream<Cmdlet> cmdlets(Call call) {
+        return Catalog.listed(call.variables().options());
     }
 }

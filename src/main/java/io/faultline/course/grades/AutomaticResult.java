@@ -51,8 +51,11 @@ public record AutomaticResult(
                 .forEach(guard -> lost.add(new Deduction("Constraint violated: " + guard.why(), -guard.points())));
         sheet.hints().stream()
                 .filter(hint -> hint.cost() > 0)
-                .forEach(hint ->
-                        lost.add(new Deduction("Hint " + hint.number() + " for step " + hint.step(), hint.cost())));
+                .forEach(hint -> lost.add(new Deduction(
+                        hint.isWrongRepair()
+                                ? "Wrong guess " + hint.number() + " with Repair-Fault"
+                                : "Hint " + hint.number() + " for step " + hint.step(),
+                        hint.cost())));
         return lost;
     }
 

@@ -316,7 +316,7 @@ final class LabReader {
     }
 
     private static Allow allow(YamlNode node) {
-        node.onlyKeys("modules", "deny", "map", "why");
+        node.onlyKeys("modules", "deny", "map", "diagnosis", "why");
         List<YamlNode> modules = node.optional("modules").map(YamlNode::list).orElse(List.of());
         modules.stream()
                 .filter(module -> !Allow.MODULES.contains(module.text()))
@@ -325,7 +325,8 @@ final class LabReader {
                 modules.stream().map(YamlNode::text).toList(),
                 node.optional("deny").map(LabReader::words).orElse(List.of()),
                 node.optional("map").map(YamlNode::bool).orElse(true),
-                node.required("why").text());
+                node.required("why").text(),
+                !node.optional("diagnosis").map(YamlNode::bool).orElse(true));
     }
 
     private static Scoring scoring(YamlNode node) {

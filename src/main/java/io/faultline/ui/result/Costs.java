@@ -69,6 +69,13 @@ final class Costs extends Section {
     }
 
     private static ListItem hint(Result result, HintBought hint) {
+        if (hint.isWrongRepair()) {
+            return line(
+                    CheckState.DONE,
+                    "Wrong guess " + hint.number() + " with Repair-Fault",
+                    new Paragraph("The technician found nothing wrong."),
+                    "−" + hint.cost());
+        }
         String step = result.lab().step(hint.step()).map(Step::title).orElse(hint.step());
         Paragraph told = new Paragraph("Viewed");
         if (result.lab().hasFabric()) {

@@ -6,9 +6,11 @@ import io.faultline.console.ScriptLimits;
 import io.faultline.console.ScriptStep;
 import io.faultline.console.Shell;
 import io.faultline.console.Variables;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.DirectoryCommand;
 import io.faultline.fabric.event.Event;
+import io.faultline.grading.WrongRepairs;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
@@ -50,8 +52,9 @@ public final class GivenLines {
     GivenLines(AttemptId attempt, List<JournalLine> before, Notices notices, ScriptHost host, ConsoleOptions options) {
         this.host = host;
         this.limit = new CommandHistoryLimit(host, before);
-        this.variables = newVariables();
+
         this.prompt = new Variables(host, ScriptLimits.STANDARD, options);
+        this.variables = newVariables();
         this.attempt = attempt;
         this.lines = new ArrayList<>(before);
         this.notices = notices;
@@ -64,7 +67,7 @@ public final class GivenLines {
 
     /// Returns a console that shares the processor time and memory of this attempt.
     Variables newVariables() {
-        return new Variables(host, ScriptLimits.STANDARD);
+        return new Variables(host, ScriptLimits.STANDARD, prompt.options().unattended());
     }
 
     List<JournalLine> all() {
@@ -295,10 +298,11 @@ public final class GivenLines {
                 continue;
             }
             given.add(canonical.get(i));
+            int guesses = wrongRepairs(run);
             JournalLine line = next(run, JournalLine.Kind.COMMAND, canonical.get(i), quote);
             try {
                 List<Recorded<Event>> next = run.submit(commands.get(i), line.text(), quote);
-                events.addAll(next);
+                next.forEach(recorded -> events.add(disclose(recorded)));
                 if (next.stream().anyMatch(recorded -> recorded.event() instanceof Event.CommandRefused)) {
                     refused.add(commands.get(i));
                 }
@@ -309,8 +313,31 @@ public final class GivenLines {
                 lines.set(lines.size() - 1, line);
             }
             writes.add(new Write.AddLine(attempt, line));
+            if (wrongRepairs(run) > guesses) {
+                writes.add(say(run, JournalLine.Kind.HINT, WrongRepairs.STEP + "#" + (guesses + 1)));
+            }
         }
         return new TypedLine.Given(faults.isEmpty() ? new Outcome.Accepted(given, events) : faults.getLast(), refused);
+    }
+
+    private static int wrongRepairs(Run run) {
+        return run.stage()
+                .grader()
+                .map(grader -> WrongRepairs.count(grader.hints()))
+                .orElse(0);
+    }
+
+    private Recorded<Event> disclose(Recorded<Event> entry) {
+        if (!(entry.event() instanceof Event.CommandRefused(var subject, var refusals, var attempted))) {
+            return entry;
+        }
+        List<Refusal> shown = refusals.stream().map(prompt.options()::disclose).toList();
+        return new Recorded<>(
+                entry.seq(),
+                entry.at(),
+                new Event.CommandRefused(subject, shown, attempted),
+                entry.cause(),
+                entry.line());
     }
 
     /// These come in pairs, so Ctrl+C does not skip them.

@@ -2,6 +2,8 @@ package io.faultline.workbench.live;
 
 import io.faultline.console.Answer;
 import io.faultline.console.Rows;
+import io.faultline.console.ScriptHost;
+import io.faultline.console.ScriptLimits;
 import io.faultline.console.ScriptRun;
 import io.faultline.console.Variables;
 import io.faultline.fabric.command.Command;
@@ -53,7 +55,12 @@ final class LateAnswers {
         due.removeAll(its);
         List<Outcome> shown = new ArrayList<>();
         String asked = its.stream().map(one -> one.answer().line()).distinct().collect(Collectors.joining("; "));
-        new ScriptRun(new Variables(), asked)
+        new ScriptRun(
+                        new Variables(
+                                ScriptHost.STANDALONE,
+                                ScriptLimits.STANDARD,
+                                run.stage().consoleOptions().unattended()),
+                        asked)
                 .next(run.stage().moment()).shown().stream()
                         .filter(reply -> reply instanceof Rows rows && !rows.isEmpty())
                         .map(TypedLine::shown)

@@ -15,12 +15,15 @@ public final class HiddenSetup {
     private final FabricState state;
     private final List<Recorded<Event>> events;
     private final int commands;
+    private final boolean windowsOnly;
 
     /// Describes a finished setup.
     ///
     /// @param events its latest events, oldest first
     /// @param commands the number of commands that it ran
-    public HiddenSetup(SimTime end, FabricState state, List<Recorded<Event>> events, int commands) {
+    public HiddenSetup(
+            SimTime end, FabricState state, List<Recorded<Event>> events, int commands, boolean windowsOnly) {
+        this.windowsOnly = windowsOnly;
         this.end = end;
         this.state = state;
         this.events = List.copyOf(events);
@@ -49,8 +52,13 @@ public final class HiddenSetup {
 
     /// Passes on what the setup wrote to the Windows logs, and returns a reader that continues after it.
     public EventLogs readLogs(Consumer<LogEntry> entries) {
-        EventLogs logs = EventLogs.before(state, events);
+        EventLogs logs = EventLogs.before(state, events).windowsOnly(windowsOnly);
         logs.read(state, events).forEach(entries);
         return logs;
+    }
+
+    /// Returns whether the logs omit the simulator's diagnosis.
+    public boolean windowsOnly() {
+        return windowsOnly;
     }
 }

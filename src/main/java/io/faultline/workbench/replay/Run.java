@@ -90,8 +90,14 @@ public final class Run {
         this.stage = new Stage(simulation, beginning.play(), log);
         this.hiddenSetup = beginning
                 .play()
-                .filter(play -> play.lab().scoring().rules().hidesSetup() && !commands.isEmpty())
-                .map(_ -> new HiddenSetup(now(), state(), since(0), commands.size()));
+                .filter(play -> play.lab().allow().windowsOnly()
+                        || (play.lab().scoring().rules().hidesSetup() && !commands.isEmpty()))
+                .map(play -> new HiddenSetup(
+                        now(),
+                        state(),
+                        since(0),
+                        commands.size(),
+                        play.lab().allow().windowsOnly()));
     }
 
     /// Returns the setup of the lab, if its learner must not see it.

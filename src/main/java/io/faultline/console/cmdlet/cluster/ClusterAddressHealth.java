@@ -34,7 +34,7 @@ final class ClusterAddressHealth {
                     .filter(node -> state.takesRoles(node) && canHost(state, cluster, node))
                     .filter(node -> Connectivity.hear(state, owner, node))
                     .findFirst()
-                    .ifPresent(node -> call.warn("The cluster IP address has failed on " + owner
+                    .ifPresent(node -> call.diagnose("The cluster IP address has failed on " + owner
                             + ". Windows would fail it over; in this simulator, run Move-ClusterGroup"
                             + " 'Cluster Group' -Node " + node + "."));
         }

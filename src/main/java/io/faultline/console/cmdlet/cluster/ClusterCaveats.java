@@ -52,7 +52,8 @@ public final class ClusterCaveats {
             ofLostWitness(call, cluster);
         }
         if (cluster.nodes().stream().anyMatch(node -> call.state().node(node).state() == NodeState.QUARANTINED)) {
-            call.warn("On Windows, the State of a quarantined node can be Down. In scripts, test StatusInformation.");
+            call.diagnose(
+                    "On Windows, the State of a quarantined node can be Down. In scripts, test StatusInformation.");
         }
     }
 

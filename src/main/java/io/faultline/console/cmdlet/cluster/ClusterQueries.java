@@ -142,7 +142,7 @@ public final class ClusterQueries {
             boolean listed =
                     names.isEmpty() || names.stream().anyMatch(name -> Clusters.matches(name, network.clusterName()));
             if (listed && network.isMigrationOnly()) {
-                call.warn("In this simulator, '" + network.clusterName()
+                call.diagnose("In this simulator, '" + network.clusterName()
                         + "' carries live migrations with Role None. Windows requires Role Cluster or"
                         + " ClusterAndClient, which also sends heartbeats over the network.");
             }

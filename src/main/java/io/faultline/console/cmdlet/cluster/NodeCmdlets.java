@@ -118,7 +118,7 @@ public final class NodeCmdlets {
                 && DriveLoss.drives(storage, node).stream()
                         .anyMatch(drive -> storage.drive(drive).contact().maintenance())
                 && DriveLoss.findDegradedDisk(call.state(), node).isEmpty()) {
-            call.warn(
+            call.diagnose(
                     node
                             + " is in storage maintenance mode. Windows can refuse the drain, because it requires healthy volumes. Drain a node before you enable storage maintenance mode.");
         }

@@ -91,6 +91,7 @@ public final class ValidationCmdlets {
         List<Validation.Row> rows = rows(call).stream()
                 .filter(row -> wanted.isEmpty() || isAmong(row, wanted))
                 .filter(row -> !isAmong(row, ignored))
+                .map(row -> call.windowsOnly() ? row.withoutFix() : row)
                 .toList();
         Optional<String> file = call.text("ReportName");
         if (file.isPresent()) {

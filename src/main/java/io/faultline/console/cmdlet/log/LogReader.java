@@ -55,7 +55,10 @@ final class LogReader {
 
     /// Oldest first.
     List<Line> lines() {
-        List<LogEntry> all = EventLogs.of(call.state(), call.past().get());
+        var past = call.past().get();
+        List<LogEntry> all = EventLogs.before(call.state(), past)
+                .windowsOnly(call.windowsOnly())
+                .read(call.state(), past);
         warnOfEarlierFailures();
         List<Line> lines = new ArrayList<>();
         List<EnumMap<Log, Integer>> counts =
@@ -129,7 +132,7 @@ final class LogReader {
                 .filter(vm -> call.past().get().stream()
                         .noneMatch(entry -> entry.event() instanceof ReplicationEvent.ReplicationFailed failed
                                 && failed.vm().equals(vm)))
-                .ifPresent(vm -> call.warn("The replication of " + vm.title()
+                .ifPresent(vm -> call.diagnose("The replication of " + vm.title()
                         + " failed before the simulated logs begin. Windows would have an entry for it."));
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.migration;
 
+import io.faultline.console.ConsoleOptions;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -96,11 +97,11 @@ public final class ProcessorCmdlets {
     }
 
     private static Listing processors(Call call) {
-        return Listing.of(
-                vms(call).stream().map(vm -> processor(call.state(), vm)).toList());
+        return Listing.of(vms(call).stream().map(vm -> processor(call, vm)).toList());
     }
 
-    private static Row processor(FabricState state, Vm vm) {
+    private static Row processor(Call call, Vm vm) {
+        FabricState state = call.state();
         VmHardware hardware = vm.spec().hardware();
         FeatureSet seen = GuestProcessor.of(state, vm);
         List<String> hidden = seen.maker() == state.host(vm.owner()).cpu().vendor()
@@ -113,8 +114,8 @@ public final class ProcessorCmdlets {
                 .with("CompatibilityForMigrationEnabled", hardware.compatible())
                 .with("CompatibilityForMigrationMode", modes ? hardware.mode() : null)
                 .with("VMCheckedOnHost", vm.owner().name())
-                .with("Features", seen.names())
-                .with("HiddenFeatures", hidden)
+                .with("Features", call.windowsOnly() ? null : seen.names())
+                .with("HiddenFeatures", call.windowsOnly() ? null : hidden)
                 .with("HwThreadCountPerCore", state.host(vm.owner()).windows().isAtLeast(WindowsVersion.WS2019) ? 0 : 1)
                 .with("ResourcePoolName", "Primordial");
         return VmDevices.identify(VmDevices.withOptions(row, vm, "VMProcessor"), vm, "Processor")
@@ -164,16 +165,17 @@ public final class ProcessorCmdlets {
         if (refusals.isEmpty()) {
             return Listing.of(List.of(CompatibilityReports.compatible(call, vm, to)));
         }
+        ConsoleOptions options = call.variables().options();
         return Listing.of(refusals.stream()
                 .map(refusal -> Row.of(Kind.INCOMPATIBILITY)
-                        .with("MessageId", refusal.code())
-                        .with("Message", refusal.text())
+                        .with("MessageId", options.disclose(refusal).code())
+                        .with("Message", options.disclose(refusal).text())
                         .with(
                                 "Source",
                                 refusal.reason().equals("SwitchMissing") && !vm.isClustered()
                                         ? PlannedAdapters.create(vm, to)
                                         : new Reference(Kind.NAMED_OBJECT, source(refusal, vm), ""))
-                        .with("Reason", refusal.reason())
+                        .with("Reason", options.disclose(refusal).reason())
                         .with("VMName", vm.id().name())
                         .known(CompatibilityReports.handle(call, vm, to)))
                 .toList());

@@ -163,8 +163,9 @@ public final class ReplicaServerCmdlets {
                 && any == null
                 && !now.anyServer()
                 && now.entries().isEmpty()) {
-            call.warn(host + " does not allow replication from any server yet. Run New-VMReplicationAuthorizationEntry,"
-                    + " or use -ReplicationAllowedFromAnyServer $true with -DefaultStorageLocation.");
+            call.diagnose(
+                    host + " does not allow replication from any server yet. Run New-VMReplicationAuthorizationEntry,"
+                            + " or use -ReplicationAllowedFromAnyServer $true with -DefaultStorageLocation.");
         }
         ReplicaServer.Monitoring was = now.monitoring();
         Optional<VolumeFolder> location = call.text(STORAGE).map(path -> ReplicaLocations.parse(call, path, host));

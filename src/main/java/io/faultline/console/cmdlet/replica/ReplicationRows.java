@@ -38,7 +38,7 @@ final class ReplicationRows {
 
     private static Row begin(Kind kind, Call call, Vm vm, Replication r) {
         if (r.tries() > 0 && r.isPrimary(vm.id()) && r.stateAt(vm.id()) == ReplicationState.REPLICATING) {
-            call.warn(Reply.RETRY_STATE_WARNING);
+            call.diagnose(Reply.RETRY_STATE_WARNING);
         }
         ReplicationCheck check = ReplicationCheck.of(r, vm.id(), call.now());
         VmId test = r.test();

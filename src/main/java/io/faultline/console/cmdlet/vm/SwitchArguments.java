@@ -138,7 +138,7 @@ final class SwitchArguments {
                 .distinct()
                 .count();
         if (speeds > 1) {
-            call.warn("The team members on " + host
+            call.diagnose("The team members on " + host
                     + " differ in speed. Microsoft supports SET only with identical adapters.");
         }
     }

@@ -1,6 +1,7 @@
 package io.faultline.ui.lab.console;
 
 import io.faultline.console.Completion;
+import io.faultline.console.ConsoleOptions;
 import io.faultline.console.Shell;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.fabric.CommandLine;
@@ -62,6 +63,7 @@ public final class ConsoleFeed implements Pane {
 
     private final CommandLine console = new CommandLine();
     private final LocalTime startsAt;
+    private final transient ConsoleOptions options;
     private final boolean locked;
     private final TreeSet<Long> numbers = new TreeSet<>();
     /// The characters of each entry that is shown, by its number.
@@ -79,6 +81,7 @@ public final class ConsoleFeed implements Pane {
     public ConsoleFeed(Bench bench, Attempt attempt) {
         this.startsAt = attempt.startsAt();
         this.locked = attempt.isReadOnly();
+        this.options = attempt.consoleOptions();
         console.onLine(text -> give(bench, attempt, text));
         console.onComplete(this::complete);
         console.onStop(attempt::interrupt);
@@ -249,7 +252,7 @@ public final class ConsoleFeed implements Pane {
         String earlier = String.join("\n", assignments) + "\n;";
         return now == null || text.isBlank()
                 ? List.of()
-                : Shell.complete(now, earlier + text, earlier.length() + Math.max(0, caret)).stream()
+                : Shell.complete(now, earlier + text, earlier.length() + Math.max(0, caret), options).stream()
                         .map(completion -> new CommandLine.Choice(
                                 completed(earlier + text, completion).substring(earlier.length()),
                                 SimulatorOnly.isUsedIn(completion.text())))

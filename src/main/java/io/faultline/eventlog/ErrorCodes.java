@@ -1,4 +1,4 @@
-package io.faultline.console.cmdlet.log;
+package io.faultline.eventlog;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,18 +12,18 @@ import org.jspecify.annotations.NullMarked;
 
 /// The names and system messages of common Windows error codes.
 @NullMarked
-final class ErrorCodes {
-    private static final String FILE = "/io/faultline/console/error-codes.txt";
+public final class ErrorCodes {
+    private static final String FILE = "/io/faultline/eventlog/error-codes.txt";
     private static final int FACILITY_WIN32 = 0x80070000;
     private static final int CODE_MASK = 0xFFFF;
     private static final Map<Integer, ErrorCode> BY_HRESULT = load();
 
-    record ErrorCode(int hresult, String name, String message) {
-        boolean isWin32() {
+    public record ErrorCode(int hresult, String name, String message) {
+        public boolean isWin32() {
             return (hresult & ~CODE_MASK) == FACILITY_WIN32;
         }
 
-        int win32Code() {
+        public int win32Code() {
             return hresult & CODE_MASK;
         }
     }
@@ -31,7 +31,7 @@ final class ErrorCodes {
     private ErrorCodes() {}
 
     /// Finds an HRESULT such as 0x80070005, or a Win32 error code such as 5.
-    static Optional<ErrorCode> find(int code) {
+    public static Optional<ErrorCode> find(int code) {
         return Optional.ofNullable(BY_HRESULT.get((code & ~CODE_MASK) == 0 ? FACILITY_WIN32 | code : code));
     }
 
