@@ -32,7 +32,7 @@ class InnerPackagesTest {
         "simulation, support pool migration storage cluster vm role host task replica .",
         "workbench, model library replay store live .",
         "environment, . analysis migration overview",
-        "lab, expression view health . reader",
+        "lab, expression view health incident . reader",
         "advisor, . format library lint",
         "assessment, check purchase figures remedy sizing architecture .",
         "proof, . rehearse runbook",

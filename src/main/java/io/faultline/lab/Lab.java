@@ -4,6 +4,7 @@ import io.faultline.blueprint.Blueprint;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Dice;
+import io.faultline.lab.incident.Incident;
 import io.faultline.law.FirstState;
 import io.faultline.source.Problem;
 import io.faultline.source.YamlNode;
@@ -42,7 +43,8 @@ public record Lab(
         Allow allow,
         boolean interactiveConsole,
         Scoring scoring,
-        LabSource source) {
+        LabSource source,
+        Optional<Incident> incident) {
     /// Longer ones are cut when they are read: titles stand in lists and on tabs.
     public static final int LONGEST_TITLE = 200;
 
@@ -61,6 +63,10 @@ public record Lab(
 
     public String hash() {
         return source.hash();
+    }
+
+    public boolean isIncident() {
+        return incident.isPresent();
     }
 
     public int points() {
@@ -178,7 +184,8 @@ public record Lab(
                 allow,
                 interactiveConsole,
                 scoring,
-                source);
+                source,
+                incident);
     }
 
     private Variant about(String step, Variant variant) {

@@ -13,7 +13,7 @@ public record Situations(List<Situation> pool, int choose, int line) {
     private static final String STREAM = "lab.situation";
 
     /// Of a lab with a fabric.
-    static final Situations NONE = new Situations(List.of(), 0, 0);
+    public static final Situations NONE = new Situations(List.of(), 0, 0);
 
     public Situations {
         pool = List.copyOf(pool);

@@ -70,6 +70,11 @@ public final class Variants {
         return Sentence.read(node, (about ? language.on(Language.Ground.SITUATION) : language).ofView());
     }
 
+    /// Returns a copy in which every variant starts from this blueprint.
+    public Variants withBlueprint(Blueprint fixed) {
+        return new Variants(params, language, List.of(), text, fixed);
+    }
+
     boolean hasFabric() {
         return situations.isEmpty();
     }

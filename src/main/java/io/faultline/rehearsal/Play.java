@@ -5,9 +5,15 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Variant;
+import io.faultline.lab.reader.IncidentLabs;
 
 /// A lab as it is played once.
 public record Play(Lab lab, Variant variant, Mode mode) {
+
+    /// Replaces an incident series with the incident that the seed draws.
+    public Play {
+        lab = IncidentLabs.forSeed(lab, variant.seed());
+    }
 
     public static Play of(Lab lab, long seed, Mode mode) {
         return new Play(lab, lab.variant(seed), mode);

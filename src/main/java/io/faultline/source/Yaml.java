@@ -83,7 +83,7 @@ public final class Yaml {
         return apply(root(file, text, replaced, LARGE_CHARACTERS), reader);
     }
 
-    private static <T> T apply(YamlNode root, Function<YamlNode, T> reader) {
+    static <T> T apply(YamlNode root, Function<YamlNode, T> reader) {
         T value;
         try {
             value = reader.apply(root);

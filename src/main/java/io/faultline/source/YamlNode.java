@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,14 @@ public final class YamlNode {
     /// The way from the root, as `vms[2].memory`; empty at the root.
     public String path() {
         return path;
+    }
+
+    /// Returns this value as a template.
+    ///
+    /// @throws ProblemException if the file has problems so far
+    public YamlTemplate asTemplate() {
+        check();
+        return new YamlTemplate(file, Objects.requireNonNull(node));
     }
 
     public boolean isMap() {

@@ -13,6 +13,7 @@ import io.faultline.lab.LabSource;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Question;
 import io.faultline.lab.Step;
+import io.faultline.lab.incident.Incident;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -218,6 +219,7 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
                 lab.allow(),
                 lab.interactiveConsole(),
                 lab.scoring(),
-                source);
+                source,
+                lab.incident().map(Incident::withheld));
     }
 }

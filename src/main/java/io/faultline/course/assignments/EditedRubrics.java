@@ -73,7 +73,8 @@ public record EditedRubrics(Map<String, QuestionRubric> byCheck) {
                 lab.allow(),
                 lab.interactiveConsole(),
                 lab.scoring(),
-                lab.source());
+                lab.source(),
+                lab.incident());
     }
 
     private static Check replace(Check check, List<RubricItem> items) {

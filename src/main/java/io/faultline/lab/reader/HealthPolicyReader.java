@@ -33,11 +33,13 @@ record HealthPolicyReader(List<Check> checks, List<String> checkIds, Set<String>
                 test.optional("title").ifPresent(this::objects);
             }
         }
-        return new HealthPolicy(
-                entries(root, "healthExceptions", rules).stream()
-                        .map(this::exemption)
-                        .toList(),
-                required);
+        return new HealthPolicy(exemptions(root, rules), required);
+    }
+
+    List<HealthPolicy.Exemption> exemptions(YamlNode root, MarkingRules rules) {
+        return entries(root, "healthExceptions", rules).stream()
+                .map(this::exemption)
+                .toList();
     }
 
     static List<YamlNode> requirements(YamlNode test) {

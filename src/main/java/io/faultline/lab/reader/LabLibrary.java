@@ -25,10 +25,12 @@ public final class LabLibrary {
 
     private final LabFolder folder;
     private final List<CatalogEntry> entries;
+    private final IncidentLibrary incidents;
 
     private LabLibrary(LabFolder folder, List<CatalogEntry> entries) {
         this.folder = folder;
         this.entries = entries;
+        this.incidents = IncidentLibrary.of(folder, ids());
     }
 
     /// The labs that come with the program.
@@ -75,7 +77,7 @@ public final class LabLibrary {
     ///
     /// @throws ProblemException when this program cannot read it any more
     public static Lab kept(String id, SequencedMap<String, String> files) {
-        return LabReader.read(LabFolder.held(id, files), id);
+        return IncidentLabs.readStored(id, files).orElseGet(() -> LabReader.read(LabFolder.held(id, files), id));
     }
 
     /// Reads the files of a lab written in the browser. The given ID and revision replace those in its `lab.yaml`.
@@ -91,7 +93,10 @@ public final class LabLibrary {
     /// @throws ProblemException with everything that is wrong with it, or when the catalogue does not name it
     public Lab lab(String id) {
         if (entries.stream().noneMatch(entry -> entry.id().equals(id))) {
-            throw ProblemException.of(Problem.unknown(folder.named(CATALOG), 0, "The lab", id, ids()));
+            return incidents
+                    .find(id)
+                    .orElseThrow(
+                            () -> ProblemException.of(Problem.unknown(folder.named(CATALOG), 0, "The lab", id, ids())));
         }
         return folder.isShipped()
                 ? SHIPPED.computeIfAbsent(id, name -> LabReader.read(folder(name), name))
@@ -101,6 +106,10 @@ public final class LabLibrary {
     /// The files of a lab, for those that look at more than the lab itself, such as its solutions.
     public LabFolder folder(String id) {
         return folder.below(id);
+    }
+
+    public IncidentLibrary incidents() {
+        return incidents;
     }
 
     public List<CatalogEntry> entries() {

@@ -88,7 +88,7 @@ final class LabReader {
     private final ContentHash hash = new ContentHash();
     private final Problems texts = new Problems();
 
-    private LabReader(LabFolder folder, String id) {
+    LabReader(LabFolder folder, String id) {
         this.folder = folder;
         this.id = id;
     }
@@ -102,10 +102,11 @@ final class LabReader {
                                 .maybe("Check the path of the lab folder.")));
         LabReader reader = new LabReader(folder, id);
         reader.hash.add(FILE, text);
-        return Yaml.read(file, text, reader::lab);
+        return Yaml.read(file, text, root -> reader.lab(root, Optional.empty()));
     }
 
-    private Lab lab(YamlNode root) {
+    /// Reads a definition. A given blueprint takes the place of its `blueprint` key.
+    Lab lab(YamlNode root, Optional<Blueprint> given) {
         root.onlyKeys(KEYS);
         expect(
                 root.required("format"),
@@ -120,7 +121,9 @@ final class LabReader {
         boolean fabric = !root.has("scenarios");
         Language language = new Language(params, fabric ? Language.Ground.FABRIC : Language.Ground.NOTHING, origin());
         Marking marking = new Marking(params.examples().keySet(), texts);
-        Variants variants = fabric ? variants(root, params, language) : withoutFabric(root, params, language);
+        Variants variants = given.map(
+                        blueprint -> new Variants(params, language, Situations.NONE, FILE).withBlueprint(blueprint))
+                .orElseGet(() -> fabric ? variants(root, params, language) : withoutFabric(root, params, language));
         WindowsVersion windows = root.optional("windows")
                 .map(LabReader::windows)
                 .orElse(variants.blueprint().windows());
@@ -182,7 +185,8 @@ final class LabReader {
                                         checkReader.ids(),
                                         params.examples().keySet())
                                 .read(root, scoring.rules())),
-                LabSource.of(hash));
+                LabSource.of(hash),
+                Optional.empty());
     }
 
     /// Both the ID and the number are hashed, so that labs with the same files are different revisions.

@@ -2,8 +2,14 @@ package io.faultline.workbench.library;
 
 import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
+import io.faultline.lab.incident.CauseSummary;
+import io.faultline.lab.incident.Incident;
+import io.faultline.lab.incident.IncidentLevel;
+import io.faultline.lab.incident.IncidentSeries;
+import io.faultline.lab.incident.IncidentTopic;
 import io.faultline.lab.reader.CatalogEntry;
 import io.faultline.lab.reader.DecisionLab;
+import io.faultline.lab.reader.IncidentLibrary;
 import io.faultline.lab.reader.LabFolder;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.source.Problem;
@@ -26,6 +32,7 @@ public final class Labs extends BeforeVisitors implements LabFinder {
     private static final int MAX_CACHED_REVISIONS = 500;
 
     private volatile LabLibrary library;
+    private volatile IncidentLibrary incidents;
     private final Optional<FixedContent> fixed;
     private final PublishedLabs published;
     private final LabRevisions revisions;
@@ -55,6 +62,7 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         this.fixed = fixed;
         this.published = published;
         this.library = library;
+        this.incidents = library.incidents();
         this.revisions = revisions;
         this.clock = clock;
     }
@@ -87,6 +95,28 @@ public final class Labs extends BeforeVisitors implements LabFinder {
     /// Returns whether the caller may begin a practice attempt, as far as publication decides that.
     public boolean isPublishedToCaller(String id) {
         return !AuthoredLabIds.matches(id) || published.findPermitted(id, "").isPresent();
+    }
+
+    /// Returns the incident series; none if the library has no readable incident catalog.
+    public List<Lab> incidentSeries() {
+        try {
+            return incidents.series();
+        } catch (ProblemException unreadable) {
+            return List.of();
+        }
+    }
+
+    public Optional<Lab> incidentSeries(IncidentTopic topic, IncidentLevel level) {
+        String id = new IncidentSeries(topic, level).id();
+        return incidentSeries().stream().filter(lab -> lab.id().equals(id)).findFirst();
+    }
+
+    /// Returns all causes of the incident catalog.
+    public List<CauseSummary> incidentCauses() {
+        return incidentSeries(IncidentTopic.ALL, IncidentLevel.STANDARD)
+                .flatMap(Lab::incident)
+                .map(Incident::causes)
+                .orElse(List.of());
     }
 
     private Stream<Lab> catalogLabs() {
@@ -155,6 +185,9 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         if (AuthoredLabIds.matches(id)) {
             return forNewAttempt(id, "");
         }
+        if (IncidentSeries.ofId(id).isPresent() && !library.ids().contains(id)) {
+            return incidents.find(id).orElseThrow(() -> notOffered(id));
+        }
         // Another server may have stored a newer revision, so only the content of each is cached.
         List<LabRevisions.Row> stored = DecisionLab.is(id) ? revisions.of(id) : List.of();
         return stored.isEmpty()
@@ -171,7 +204,9 @@ public final class Labs extends BeforeVisitors implements LabFinder {
     ///
     /// @throws ProblemException when nobody kept it, or this program cannot read it any more
     public Lab lab(String id, String hash) {
-        Lab now = current.get(id);
+        Lab now = IncidentSeries.ofId(id)
+                .flatMap(series -> incidentSeries(series.topic(), series.level()))
+                .orElse(current.get(id));
         if (now != null && now.hash().equals(hash)) {
             return now;
         }

@@ -85,8 +85,9 @@ public final class Tasks {
         return of(opening.task(), revised, opening.mode(), opening.seed());
     }
 
-    private static Beginning of(Task task, Lab lab, Mode mode, long seed) {
-        Play play = Play.of(lab, seed, mode);
+    private static Beginning of(Task task, Lab stored, Mode mode, long seed) {
+        Play play = Play.of(stored, seed, mode);
+        Lab lab = play.lab();
         return new Beginning(
                 task,
                 play.variant().text(lab.title()),

@@ -1,0 +1,6 @@
+package io.faultline.lab.incident;
+
+/// A cause as it is listed in a learner's progress.
+///
+/// @param lab the ID of the lab that teaches it
+public record CauseSummary(String id, String title, IncidentTopic topic, String lab) {}

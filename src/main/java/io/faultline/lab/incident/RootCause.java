@@ -1,0 +1,22 @@
+package io.faultline.lab.incident;
+
+import java.util.List;
+
+/// A cause as the debrief explains it, with the names of the drawn objects.
+///
+/// @param vm the affected VM
+/// @param repair the commands that remove this cause
+/// @param lab the ID of the lab that teaches it
+public record RootCause(
+        String id,
+        String title,
+        IncidentTopic topic,
+        String vm,
+        String explanation,
+        List<Evidence> evidence,
+        List<String> repair,
+        String prevention,
+        String lab) {
+    /// A query that shows the cause, and a sentence on what it shows.
+    public record Evidence(String query, String text) {}
+}
