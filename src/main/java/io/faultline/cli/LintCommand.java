@@ -58,7 +58,7 @@ final class LintCommand implements Callable<Integer> {
 
     private void lint() {
         PrintStream out = System.out;
-        LabLibrary labs = library();
+        LabLibrary labs = library(folder);
         if (seeds < 1 || seeds > 10_000) {
             throw ProblemException.of(
                     Problem.at("--seeds", 0, String.valueOf(seeds), "The number of seeds must be between 1 and 10000.")
@@ -91,7 +91,7 @@ final class LintCommand implements Callable<Integer> {
                         + " points, excluding predictions";
     }
 
-    private LabLibrary library() {
+    static LabLibrary library(@Nullable Path folder) {
         Path here = Path.of("labs");
         if (folder != null) {
             return LabLibrary.in(folder);
@@ -103,7 +103,7 @@ final class LintCommand implements Callable<Integer> {
         return count == 0 ? "" : count == 1 ? ", 1 warning" : ", " + count + " warnings";
     }
 
-    private static String summary(int count) {
+    static String summary(int count) {
         return count == 0 ? "valid" : Plural.of(count, "finding");
     }
 

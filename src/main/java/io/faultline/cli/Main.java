@@ -33,6 +33,7 @@ public final class Main {
             SimulateCommand.class,
             AdviseCommand.class,
             LintCommand.class,
+            IncidentCommand.class,
             CommandLine.HelpCommand.class);
 
     private Main() {}

@@ -10,6 +10,7 @@
             "monitoring",
             "database",
             "rehearsal",
+            "rehearsal :: incident",
             "proof",
             "proof :: runbook",
             "grading",

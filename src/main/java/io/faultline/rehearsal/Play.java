@@ -6,6 +6,8 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Variant;
 import io.faultline.lab.reader.IncidentLabs;
+import io.faultline.source.Problem;
+import java.util.List;
 
 /// A lab as it is played once.
 public record Play(Lab lab, Variant variant, Mode mode) {
@@ -24,6 +26,11 @@ public record Play(Lab lab, Variant variant, Mode mode) {
         return lab.setup().script().isEmpty()
                 ? lab.fabric(variant)
                 : Rehearsal.of(this).state();
+    }
+
+    /// Plays the setup and returns the problems of its first invalid line.
+    public List<Problem> validateSetup() {
+        return SetupPlayer.validate(this);
     }
 
     /// Returns the options of the learner's prompt, with which solutions are played too.

@@ -81,12 +81,17 @@ public final class YamlTemplate {
                         DumperOptions.FlowStyle.FLOW));
     }
 
+    /// Returns a text with the values in place of their placeholders.
+    public static String fill(String text, Map<String, String> values) {
+        return NAME.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group())));
+    }
+
     private static Node fill(ScalarNode scalar, Map<String, String> values) {
         if (!scalar.getValue().contains("{{")) {
             return scalar;
         }
-        String text = NAME.matcher(scalar.getValue())
-                .replaceAll(found -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group())));
+        String text = fill(scalar.getValue(), values);
         return new ScalarNode(
                 scalar.getTag(), text, scalar.getStartMark(), scalar.getEndMark(), scalar.getScalarStyle());
     }

@@ -10,6 +10,7 @@
             "coordination",
             "units",
             "rehearsal",
+            "rehearsal :: incident",
             "account",
             "account :: access",
             "account :: person",

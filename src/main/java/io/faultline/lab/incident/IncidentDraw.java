@@ -79,10 +79,12 @@ public record IncidentDraw(IncidentSymptom symptom, IncidentTarget target, List<
 
     /// Returns the placeholder values for the file of a cause.
     public Map<String, String> valuesOf(IncidentCause cause) {
-        return CatalogFields.merge(
-                target.values(),
-                cause.variants()
-                        .get(roll("variant " + cause.id(), cause.variants().size())));
+        return CatalogFields.merge(target.values(), cause.variants().get(variantOf(cause)));
+    }
+
+    /// Returns the index of the drawn variant of a cause.
+    public int variantOf(IncidentCause cause) {
+        return roll("variant " + cause.id(), cause.variants().size());
     }
 
     public CauseDetails detailsOf(IncidentCause cause) {

@@ -43,7 +43,7 @@ public record IncidentEnvironment(
                 List<String> tags = Stream.of(root, object)
                         .flatMap(node -> CatalogFields.words(node, "tags").stream())
                         .toList();
-                targets.add(new IncidentTarget(environment, pool.key(), index++, values, tags));
+                targets.add(new IncidentTarget(environment, pool.key(), index++, object.line(), values, tags));
             }
         }
         return targets;

@@ -7,7 +7,12 @@ import java.util.Map;
 ///
 /// @param index its position in the pool
 public record IncidentTarget(
-        IncidentEnvironment environment, String pool, int index, Map<String, String> values, List<String> tags) {
+        IncidentEnvironment environment,
+        String pool,
+        int index,
+        int line,
+        Map<String, String> values,
+        List<String> tags) {
     /// Returns the name of the affected VM.
     public String vm() {
         return values.getOrDefault("vm", "");

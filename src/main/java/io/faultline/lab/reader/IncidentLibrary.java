@@ -4,6 +4,8 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.incident.Incident;
 import io.faultline.lab.incident.IncidentCatalog;
 import io.faultline.lab.incident.IncidentSeries;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -71,8 +73,15 @@ public final class IncidentLibrary {
                         series().stream().filter(lab -> lab.id().equals(labId)).findFirst());
     }
 
-    /// Returns the catalog, if it has a cause.
-    public Optional<IncidentCatalog> catalog() {
-        return series().stream().findFirst().flatMap(Lab::incident).flatMap(Incident::catalog);
+    /// Returns the catalog.
+    ///
+    /// @throws ProblemException if it is invalid, or has no cause
+    public IncidentCatalog requireCatalog() {
+        return series().stream()
+                .findFirst()
+                .flatMap(Lab::incident)
+                .flatMap(Incident::catalog)
+                .orElseThrow(() -> ProblemException.of(Problem.at(FOLDER, 0, "", "The lab library has no incidents.")
+                        .maybe("Add a cause as incidents/causes/NAME.yaml, or check the path of the labs folder.")));
     }
 }

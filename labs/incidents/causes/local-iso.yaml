@@ -1,0 +1,23 @@
+title: An ISO file on a local disk
+topic: live-migration
+symptom: drain-fails
+variants: [{ iso: 'C:\ISO\setup.iso' }, { iso: 'C:\Temp\backup-agent.iso' }]
+setup:
+  - Set-VMDvdDrive -VMName {{vm}} -ComputerName {{host}} -Path '{{iso}}' -AllowUnverifiedPaths
+evidence:
+  - query: Get-VMDvdDrive -VMName {{vm}} -ComputerName {{host}}
+    shows: "{{iso}}"
+    text: The DVD drive holds a file that is not on shared storage.
+repair:
+  - Set-VMDvdDrive -VMName {{vm}} -ComputerName {{host}} -Path $null
+alternatives:
+  - name: Remove the DVD drive
+    script: ["Get-VMDvdDrive -VMName {{vm}} -ComputerName {{host}} | Remove-VMDvdDrive"]
+  - name: Use a file on a CSV
+    script: ['Set-VMDvdDrive -VMName {{vm}} -ComputerName {{host}} -Path C:\ClusterStorage\{{volume}}\setup.iso']
+workarounds:
+  - name: Remove the clustered role
+    script: ["Remove-ClusterGroup {{vm}} -RemoveResources -Force"]
+explanation: "{{vm}} had {{iso}} in its DVD drive. That file is on a local disk of {{host}}, so no other node could open it."
+prevention: Store ISO files on a CSV or a file share, and eject them after use.
+lab: patch-a-host-without-downtime
