@@ -10,6 +10,7 @@ import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.ExamConditions;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
+import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.exams.ExamPolicy;
@@ -18,10 +19,12 @@ import io.faultline.course.exams.ExamSchedules;
 import io.faultline.course.exams.ExamTables;
 import io.faultline.course.exams.LearnerTiming;
 import io.faultline.course.exams.MakeUpTable;
+import io.faultline.course.incidents.IncidentSeeds;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.CourseTables;
 import io.faultline.lab.Mode;
+import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
@@ -52,6 +55,7 @@ final class Starting {
     private final ExamSchedules schedules;
     private final ExamTables exams;
     private final MakeUpTable makeUps;
+    private final IncidentSeeds incidentSeeds;
     private final TransactionOperations transactions;
     private final CurrentPerson current;
     private final RandomGenerator random;
@@ -69,6 +73,7 @@ final class Starting {
             ExamSchedules schedules,
             ExamTables exams,
             MakeUpTable makeUps,
+            IncidentSeeds incidentSeeds,
             TransactionOperations transactions,
             CurrentPerson current,
             RandomGenerator random,
@@ -80,6 +85,7 @@ final class Starting {
         this.schedules = schedules;
         this.exams = exams;
         this.makeUps = makeUps;
+        this.incidentSeeds = incidentSeeds;
         this.transactions = transactions;
         this.current = current;
         this.random = random;
@@ -247,8 +253,14 @@ final class Starting {
     private StartResult open(Assignment given, int number, boolean makeUp) {
         var learner = current.require().id();
         var secret = courses.secret(courses.courseOf(given.classId()), random);
-        long seed = Seeds.seed(secret, given.seeds(), given.id(), learner, number);
         try {
+            long seed = IncidentSeries.ofId(given.lab().id()).isPresent()
+                    ? incidentSeeds.forAssignment(
+                            given,
+                            learner,
+                            number,
+                            index -> Seeds.seed(secret, SeedKind.SAME_FOR_ALL, given.id(), learner, index))
+                    : Seeds.seed(secret, given.seeds(), given.id(), learner, number);
             var attempt = workbench.open(
                     new Task.OfLab(given.lab().id()),
                     new Terms(given.mode(), seed, given.lab().hash()),

@@ -28,6 +28,7 @@
             "rehearsal",
             "grading",
             "lab",
+            "lab :: incident",
             "lab :: reader",
             "source",
             "source :: table",

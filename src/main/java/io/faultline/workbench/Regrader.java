@@ -5,6 +5,7 @@ import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Situation;
 import io.faultline.lab.Variant;
+import io.faultline.lab.incident.IncidentDraw;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
@@ -57,6 +58,11 @@ public final class Regrader {
         if (!revised.hasFabric() && !isAboutTheSame(opening, revised)) {
             return new Outcome.Diverged(
                     0, "This revision selects different scenarios from those that the learner answered.");
+        }
+        if (revised.isIncident()
+                && !drawOf(revised, opening)
+                        .equals(drawOf(around.tasks().revision(revised.id(), opening.hash()), opening))) {
+            return new Outcome.Diverged(0, "This revision draws another incident than the one that the learner had.");
         }
         Written stored = regradeCarried(opening, revised, around.lines().written(attempt), new HashMap<>());
         Beginning beginning = around.tasks().of(opening, revised);
@@ -132,6 +138,10 @@ public final class Regrader {
     private boolean isAboutTheSame(Opening opening, Lab revised) {
         return around.tasks().of(opening).play().stream()
                 .anyMatch(was -> ids(was.variant()).equals(ids(revised.variant(opening.seed()))));
+    }
+
+    private static Optional<IncidentDraw.Key> drawOf(Lab series, Opening opening) {
+        return series.incident().map(incident -> incident.keyOf(opening.seed()));
     }
 
     private static List<String> ids(Variant variant) {

@@ -4,6 +4,7 @@ import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.Chunks;
+import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.workbench.AttemptPolicy;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
@@ -78,7 +79,8 @@ public final class ExamPolicy implements AttemptPolicy {
 
     @Override
     public boolean hasGradedRetry(PersonId learner, String lab, AttemptId attempt) {
-        return retries.existFor(learner, lab, attempt);
+        // A retry of an incident has another draw, so its debrief is no answer key.
+        return IncidentSeries.ofId(lab).isEmpty() && retries.existFor(learner, lab, attempt);
     }
 
     private Map<AttemptId, Assigned> assigned(Collection<Opening> attempts) {

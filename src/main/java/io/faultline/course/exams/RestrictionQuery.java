@@ -21,8 +21,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// Finds out what exams keep from learners and guests.
 final class RestrictionQuery {
 
-    private static final String FOR_GUESTS =
-            "This lab is reserved for graded work. Guests cannot open it until the grades are released.";
     private static final String SOURCES = """
             select a.id, a.class_id, a.lab_id, a.title, s.close_advisor, s.close_sandbox,
                 (a.removed_at is null and coalesce(s.close_other_attempts, true)) as close_others,
@@ -69,7 +67,7 @@ final class RestrictionQuery {
         if (!sources.isEmpty()) {
             List<String> withheld = sources.stream()
                     .filter(Source::withholds)
-                    .map(Source::lab)
+                    .flatMap(source -> Restrictions.closedWith(source.lab()).stream())
                     .distinct()
                     .toList();
             for (var ids : Chunks.of(people.stream().map(PersonId::value).toList())) {
@@ -109,19 +107,20 @@ final class RestrictionQuery {
         Optional<String> advisor = Optional.empty();
         Optional<String> sandbox = Optional.empty();
         for (Source source : sources) {
+            List<String> labs = Restrictions.closedWith(source.lab());
+            String subject = labs.size() > 1 ? "The incident catalog" : "This lab";
             if (source.withholds() && (guest || classes.contains(source.classId()))) {
-                withheld.putIfAbsent(
-                        source.lab(),
-                        guest
-                                ? FOR_GUESTS
-                                : "This lab is not available for practice until the grades of “" + source.title()
-                                        + "” are released.");
+                String reason = guest
+                        ? " is reserved for graded work. Guests cannot open it until the grades are released."
+                        : " is not available for practice until the grades of “" + source.title() + "” are released.";
+                labs.forEach(lab -> withheld.putIfAbsent(lab, subject + reason));
                 if (finished.stream().noneMatch(attempt -> attempt.assignment() == source.id())) {
-                    notSubmitted.add(source.lab());
+                    notSubmitted.addAll(labs);
                 }
             }
             if (guest && source.makeUpRunning()) {
-                withheld.putIfAbsent(source.lab(), "This lab is closed to guests while an exam is in progress.");
+                labs.forEach(lab ->
+                        withheld.putIfAbsent(lab, subject + " is closed to guests while an exam is in progress."));
             }
             for (OwnedAttempt attempt : open) {
                 if (attempt.assignment() == source.id()) {

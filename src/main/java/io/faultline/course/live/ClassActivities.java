@@ -8,6 +8,7 @@ import io.faultline.course.assignments.Presence;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.exams.ExamSchedules;
+import io.faultline.course.incidents.IncidentResults;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.Chunks;
 import io.faultline.workbench.Standings;
@@ -30,14 +31,21 @@ public class ClassActivities {
     private final LearnerPages pages;
     private final ExamSchedules schedules;
     private final Standings standings;
+    private final IncidentResults incidents;
     private final JdbcClient sql;
 
     ClassActivities(
-            Teaching teaching, LearnerPages pages, ExamSchedules schedules, Standings standings, JdbcClient sql) {
+            Teaching teaching,
+            LearnerPages pages,
+            ExamSchedules schedules,
+            Standings standings,
+            IncidentResults incidents,
+            JdbcClient sql) {
         this.teaching = teaching;
         this.pages = pages;
         this.schedules = schedules;
         this.standings = standings;
+        this.incidents = incidents;
         this.sql = sql;
     }
 
@@ -61,12 +69,16 @@ public class ClassActivities {
         List<Presence> others = standings.of(otherLabs.keySet()).stream()
                 .map(one -> Presence.of(one, otherLabs.getOrDefault(one.attempt(), ""), Optional.empty()))
                 .toList();
-        Set<PersonId> online = new HashSet<>(sql.sql("select person_id from enrolment where class_id = ?")
+        Set<PersonId> enrolled = new HashSet<>(sql.sql("select person_id from enrolment where class_id = ?")
                 .param(id.value())
                 .query((row, _) -> new PersonId(row.getLong(1)))
                 .list());
+        Set<AttemptId> shown = new HashSet<>(attempts);
+        shown.addAll(otherLabs.keySet());
+        Set<PersonId> online = new HashSet<>(enrolled);
         online.retainAll(pages.findOnline());
-        return new ClassActivity(online, titles, schedules.accessTo(exams), others);
+        return new ClassActivity(
+                online, titles, schedules.accessTo(exams), others, incidents.findForStaff(shown, enrolled::contains));
     }
 
     private Map<AttemptId, String> findTitles(ClassId id, Set<AttemptId> attempts) {

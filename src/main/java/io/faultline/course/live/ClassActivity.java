@@ -2,6 +2,7 @@ package io.faultline.course.live;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Presence;
+import io.faultline.course.incidents.IncidentRecord;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
 import java.util.List;
@@ -18,7 +19,8 @@ public record ClassActivity(
         Set<PersonId> online,
         Map<AttemptId, String> assignmentTitles,
         Map<AttemptId, AttemptAccess> openExams,
-        List<Presence> otherExamAttempts) {
+        List<Presence> otherExamAttempts,
+        Map<AttemptId, IncidentRecord> incidents) {
 
-    public static final ClassActivity NONE = new ClassActivity(Set.of(), Map.of(), Map.of(), List.of());
+    public static final ClassActivity NONE = new ClassActivity(Set.of(), Map.of(), Map.of(), List.of(), Map.of());
 }

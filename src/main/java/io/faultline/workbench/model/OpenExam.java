@@ -1,5 +1,6 @@
 package io.faultline.workbench.model;
 
+import io.faultline.lab.incident.IncidentSeries;
 import java.util.Optional;
 
 /// An attempt at an assigned exam that its owner has started and not submitted.
@@ -10,10 +11,12 @@ public record OpenExam(AttemptId attempt, String lab, String title, boolean clos
 
     /// Returns why this exam closes the other attempts and the results of a lab, if it does.
     Optional<String> closes(String otherLab) {
-        if (!closesOtherLabs && !lab.equals(otherLab)) {
+        if (!closesOtherLabs && !Restrictions.closedWith(lab).contains(otherLab)) {
             return Optional.empty();
         }
-        return Optional.of("Your other attempts and results" + (closesOtherLabs ? "" : " of this lab")
+        String scope =
+                IncidentSeries.ofId(lab).isPresent() ? "incidents and debriefs" : "attempts and results of this lab";
+        return Optional.of("Your other " + (closesOtherLabs ? "attempts and results" : scope)
                 + " are closed until you submit the exam “" + title + "”.");
     }
 }

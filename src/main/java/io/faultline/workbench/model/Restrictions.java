@@ -1,5 +1,6 @@
 package io.faultline.workbench.model;
 
+import io.faultline.lab.incident.IncidentSeries;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,14 @@ public record Restrictions(
         withheldLabs = Map.copyOf(withheldLabs);
         reviewable = Set.copyOf(reviewable);
         openExams = List.copyOf(openExams);
+    }
+
+    /// Returns the IDs of the labs that are closed together with this one, itself included. Incident series share
+    /// their causes, so each would give the others away.
+    public static List<String> closedWith(String lab) {
+        return IncidentSeries.ofId(lab).isPresent()
+                ? IncidentSeries.all().stream().map(IncidentSeries::id).toList()
+                : List.of(lab);
     }
 
     /// Returns why a lab or sandbox cannot be used for practice, if so.

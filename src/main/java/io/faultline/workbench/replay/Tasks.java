@@ -6,6 +6,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Dice;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.lab.reader.LabFolder;
 import io.faultline.law.FirstState;
 import io.faultline.rehearsal.Play;
@@ -64,8 +65,12 @@ public final class Tasks {
     }
 
     /// The same task as it is now; the seed as it was drawn.
+    /// An incident keeps its catalog, because a newer one could draw another ticket.
     public Beginning now(Opening opening) {
-        return opening.task() instanceof Task.OfLab(var id) ? of(opening, labs.current(id)) : of(opening);
+        return opening.task() instanceof Task.OfLab(var id)
+                        && IncidentSeries.ofId(id).isEmpty()
+                ? of(opening, labs.current(id))
+                : of(opening);
     }
 
     /// The files of the lab that a task is about, if it is about one.

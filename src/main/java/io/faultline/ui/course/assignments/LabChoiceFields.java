@@ -1,8 +1,14 @@
 package io.faultline.ui.course.assignments;
 
 import io.faultline.course.assignments.SeedKind;
+import io.faultline.course.incidents.IncidentSeeds;
+import io.faultline.course.incidents.Incidents;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.incident.Incident;
+import io.faultline.lab.incident.IncidentLevel;
+import io.faultline.lab.incident.IncidentSeries;
+import io.faultline.lab.incident.IncidentTopic;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.form.FieldOption;
@@ -10,6 +16,7 @@ import io.faultline.ui.form.FieldSpec;
 import io.faultline.ui.form.FormFields;
 import io.faultline.ui.form.FormValues;
 import io.faultline.units.Plural;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,26 +24,65 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class LabChoiceFields {
 
+    /// The value of the one option that stands for all incident series. It is not a valid lab ID.
+    private static final String INCIDENT = "*incident";
+
     private final List<Lab> labs;
     private final FieldSpec<String> labId;
+    private final FieldSpec<IncidentTopic> topic;
+    private final FieldSpec<IncidentLevel> level;
     private final FieldSpec<Mode> mode;
     private final FieldSpec<SeedKind> seeds;
 
     LabChoiceFields(List<Lab> labs, Lab selected) {
         this.labs = labs;
-        labId = FormFields.dropDown(
-                        "lab",
-                        "Lab",
-                        labs.stream()
-                                .map(lab -> FieldOption.of(lab.id(), lab.title()))
-                                .toList())
-                .withDefault(selected.id())
+        List<IncidentSeries> series = labs.stream()
+                .flatMap(lab -> lab.incident().stream())
+                .map(Incident::series)
+                .toList();
+        List<FieldOption<String>> options = new ArrayList<>();
+        if (!series.isEmpty()) {
+            options.add(FieldOption.of(INCIDENT, "Incident (by topic and level)"));
+        }
+        labs.stream()
+                .filter(lab -> !lab.isIncident())
+                .forEach(lab -> options.add(FieldOption.of(lab.id(), lab.title())));
+        IncidentSeries initial = selected.incident().map(Incident::series).orElse(Incidents.DEFAULT_SERIES);
+        labId = FormFields.dropDown("lab", "Lab", options)
+                .withDefault(selected.isIncident() ? INCIDENT : selected.id())
                 .helpFrom(values -> describe(lab(values)));
+        topic = FormFields.dropDown(
+                        "topic",
+                        "Topic",
+                        series.stream()
+                                .map(IncidentSeries::topic)
+                                .distinct()
+                                .map(one -> FieldOption.of(one, one.label()))
+                                .toList())
+                .withDefault(initial.topic())
+                .visibleWhen(this::isIncident)
+                .halfWidth();
+        level = FormFields.dropDown(
+                        "level",
+                        "Level",
+                        values -> series.stream()
+                                .filter(one -> one.topic() == values.get(topic))
+                                .map(IncidentSeries::level)
+                                .map(one -> FieldOption.of(
+                                        one,
+                                        one.label() + (one == IncidentLevel.HARD ? ": two causes" : ": one cause")))
+                                .toList())
+                .withDefault(initial.level())
+                .visibleWhen(this::isIncident)
+                .halfWidth();
         mode = FormFields.choice(
                 "mode",
                 "Mode",
                 values -> lab(values).modes().stream()
-                        .map(one -> FieldOption.of(one, one.shown(), GivenWords.help(one)))
+                        .map(one -> FieldOption.of(
+                                one,
+                                one.shown(),
+                                isIncident(values) ? describeIncidentMode(one) : GivenWords.help(one)))
                         .toList());
         seeds = FormFields.choice(
                         "variants",
@@ -48,13 +94,16 @@ final class LabChoiceFields {
                                 FieldOption.of(
                                         SeedKind.SAME_FOR_ALL,
                                         "The same variant for all learners, for class discussion")))
-                .visibleWhen(values -> !DecisionLab.is(lab(values).id())
-                        && !lab(values).variants().areAlike());
+                .visibleWhen(values -> isIncident(values)
+                        || (!DecisionLab.is(lab(values).id())
+                                && !lab(values).variants().areAlike()));
     }
 
     List<FieldSpec<?>> fieldsWith(FieldSpec<String> title) {
         return List.of(
                 labId,
+                topic,
+                level,
                 title.optional()
                         .helpFrom(values -> "Shown to learners. Leave blank for “"
                                 + lab(values).title() + "”."),
@@ -63,10 +112,9 @@ final class LabChoiceFields {
     }
 
     Lab lab(FormValues values) {
-        return labs.stream()
-                .filter(lab -> lab.id().equals(values.get(labId)))
-                .findFirst()
-                .orElseThrow();
+        String id =
+                isIncident(values) ? new IncidentSeries(values.get(topic), values.get(level)).id() : values.get(labId);
+        return labs.stream().filter(lab -> lab.id().equals(id)).findFirst().orElseThrow();
     }
 
     Mode mode(FormValues values) {
@@ -77,7 +125,23 @@ final class LabChoiceFields {
         return values.get(seeds);
     }
 
+    private boolean isIncident(FormValues values) {
+        return values.get(labId).equals(INCIDENT);
+    }
+
+    private static String describeIncidentMode(Mode mode) {
+        return mode == Mode.EXAM
+                ? "The fix is checked only at submission. The debrief opens when you release the grades."
+                : "Learners can check their fix at any time. The debrief opens at submission, and a retry is another incident.";
+    }
+
     private static String describe(Lab lab) {
+        if (lab.isIncident()) {
+            return "Each attempt is one of " + Plural.of(IncidentSeeds.countDraws(lab), "incident") + ", from "
+                    + Plural.of(lab.incident().orElseThrow().causes().size(), "cause")
+                    + ". In a larger class, some learners get the same one. " + lab.minutes() + " min, "
+                    + Plural.of(lab.points(), "point") + ".";
+        }
         return DecisionLab.is(lab.id())
                 ? ""
                 : "The assignment uses revision " + lab.revision() + ". Later revisions apply only if you regrade. "

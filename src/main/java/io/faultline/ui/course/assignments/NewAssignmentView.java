@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Gives a lab to a class, or a scenario.
 @Route(value = Desk.OF_CLASS + "/assignments/new", layout = DeskLayout.class)
@@ -90,7 +91,8 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
             scenario(one, asked.get());
             return;
         }
-        var offered = labs.offeredToClass(one.id().value());
+        var offered = Stream.concat(labs.offeredToClass(one.id().value()).stream(), labs.incidentSeries().stream())
+                .toList();
         if (offered.isEmpty()) {
             add(new Nothing("No labs are available. A lab can be assigned after it passes validation."));
             return;

@@ -3,11 +3,13 @@ package io.faultline.ui.course.assignments;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.lab.Mode;
+import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.ui.form.FieldOption;
 import io.faultline.ui.form.FieldSpec;
 import io.faultline.ui.form.FormFields;
 import io.faultline.ui.form.FormValues;
+import io.faultline.workbench.model.Restrictions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +53,11 @@ final class RestrictionFields {
                 .visibleWhen(this::isExam);
         withhold = FormFields.checkBox("withhold", "Withhold the lab from practice until grades are released")
                 .defaultFrom(values -> stored.map(ExamSettings::withholdLab).orElseGet(() -> isExam(values)))
-                .help("Applies to this class and to all guests: at once, or in a copied class when its term starts.");
+                .helpFrom(
+                        values -> (isIncident(values)
+                                        ? "Closes practice incidents and their debriefs in every topic. "
+                                        : "")
+                                + "Applies to this class and to all guests: at once, or in a copied class when its term starts.");
     }
 
     /// Returns the fields, given the other assignments of the class and those that withhold their lab.
@@ -81,6 +87,10 @@ final class RestrictionFields {
         return mode.apply(values) == Mode.EXAM;
     }
 
+    private boolean isIncident(FormValues values) {
+        return IncidentSeries.ofId(lab.apply(values)).isPresent();
+    }
+
     private Access initialAccess(FormValues values) {
         String id = lab.apply(values);
         return stored.filter(one -> !one.equals(one.withOpenBook(false, id)))
@@ -98,7 +108,11 @@ final class RestrictionFields {
                                 ? " The advisor stays open, because a scenario needs it."
                                 : "")));
         options.add(FieldOption.of(
-                Access.OPEN_BOOK, "Open book", "Closes only the other attempts and results of this lab."));
+                Access.OPEN_BOOK,
+                "Open book",
+                isIncident(values)
+                        ? "Closes only other incidents and their debriefs."
+                        : "Closes only the other attempts and results of this lab."));
         if (initialAccess(values) == Access.UNCHANGED) {
             options.add(
                     FieldOption.of(Access.UNCHANGED, "Keep the current restrictions", describe(stored.orElseThrow())));
@@ -132,7 +146,7 @@ final class RestrictionFields {
 
     private String titles(FormValues values, Stream<Assignment> assignments) {
         return assignments
-                .filter(other -> other.lab().id().equals(lab.apply(values)))
+                .filter(other -> Restrictions.closedWith(other.lab().id()).contains(lab.apply(values)))
                 .map(other -> "“" + other.title() + "”")
                 .collect(Collectors.joining(", "));
     }

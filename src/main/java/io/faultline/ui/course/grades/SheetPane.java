@@ -100,7 +100,7 @@ final class SheetPane extends Section {
         var grade = sheets.gradebook().sheet(id);
         var lab = sheets.labs().of(id, given.lab());
         content.removeAll();
-        content.add(about(grade));
+        content.add(about(grade), sheets.describeIncident(id));
         content.add(new HealthReviewActions(sheets.health(), id, changed)
                 .findings(grade.sheet().inputs(), mayOverride));
         content.add(new SheetTable(grade.sheet(), lab, line -> acts(id, line)));

@@ -74,7 +74,8 @@ record Seat(
     }
 
     Seat withHelpRequest() {
-        var flagged = new SeatContext(context.online(), context.purpose(), context.examTime(), context.paused(), true);
+        var flagged = new SeatContext(
+                context.online(), context.purpose(), context.examTime(), context.paused(), true, context.incident());
         return new Seat(who, state, attempt, doing, says, progress, flagged);
     }
 

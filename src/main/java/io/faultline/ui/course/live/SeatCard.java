@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H4;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.course.incidents.IncidentRecord;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
@@ -66,6 +67,7 @@ final class SeatCard extends Article {
         examTime.setText(seat.context().examTime());
         help.setText(seat.context().wantsHelp() ? "Help requested" : "");
         doing.setText(doing(seat));
+        doing.setClassName("seat-incident", seat.context().incident().isPresent());
         bricks.setVisible(seat.progress().isPresent());
         points.setVisible(seat.progress().isPresent());
         seat.progress().ifPresent(progress -> {
@@ -76,6 +78,11 @@ final class SeatCard extends Article {
 
     /// The step that they are at, or what they are at where there are no steps.
     static String doing(Seat seat) {
+        if (seat.context().incident().isPresent()) {
+            IncidentRecord incident = seat.context().incident().get();
+            return incident.title() + "\n" + incident.describeCauses()
+                    + (incident.status().hasDebrief() ? "\n" + incident.status().label() : "");
+        }
         return seat.progress()
                 .filter(progress -> !progress.isDone() && seat.state() != Seat.State.HANDED_IN)
                 .map(progress -> progress.done() + 1 + " · " + progress.step())

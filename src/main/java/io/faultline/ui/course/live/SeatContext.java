@@ -2,6 +2,7 @@ package io.faultline.ui.course.live;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Presence;
+import io.faultline.course.incidents.IncidentRecord;
 import io.faultline.course.live.ClassActivity;
 import io.faultline.lab.Mode;
 import io.faultline.ui.exam.DurationText;
@@ -15,7 +16,13 @@ import java.util.Optional;
 /// @param online whether the learner has any page open
 /// @param purpose names the assignment, or says that it is practice; empty without an attempt
 /// @param examTime the time left in an open exam and whether it is paused; otherwise empty
-record SeatContext(boolean online, String purpose, String examTime, boolean paused, boolean wantsHelp) {
+record SeatContext(
+        boolean online,
+        String purpose,
+        String examTime,
+        boolean paused,
+        boolean wantsHelp,
+        Optional<IncidentRecord> incident) {
 
     /// Orders the attempts of a learner so that the one for their card is the greatest. Among open tabs the latest
     /// to be opened wins, because the times at which they were last seen keep overtaking each other.
@@ -36,12 +43,16 @@ record SeatContext(boolean online, String purpose, String examTime, boolean paus
                 exam.map(access -> describeTime(access, now)).orElse(""),
                 exam.filter(access -> access.state() == AttemptAccess.State.PAUSED)
                         .isPresent(),
-                false);
+                false,
+                shown.map(one -> activity.incidents().get(one.attempt())));
     }
 
     private static String describePurpose(Presence attempt, ClassActivity activity) {
         String assignment = activity.assignmentTitles().get(attempt.attempt());
         if (assignment == null) {
+            if (activity.incidents().containsKey(attempt.attempt())) {
+                return "Practice incident";
+            }
             return attempt.lab().isEmpty() ? "Sandbox" : "Practice: " + attempt.title();
         }
         boolean exam = attempt.standing().filter(one -> one.mode() == Mode.EXAM).isPresent();

@@ -50,7 +50,11 @@ final class SeatTable extends Grid<Seat> {
                 .setWidth("90px")
                 .setFlexGrow(0);
         addColumn(seat -> seat.context().summary()).setHeader("Working on").setFlexGrow(3);
-        addColumn(SeatCard::doing).setHeader("Current activity").setFlexGrow(3);
+        addColumn(LitRenderer.<Seat>of("<span class=\"${item.style}\">${item.text}</span>")
+                        .withProperty("style", seat -> seat.context().incident().isPresent() ? "seat-incident" : "")
+                        .withProperty("text", SeatCard::doing))
+                .setHeader("Current activity")
+                .setFlexGrow(3);
         addColumn(seat -> seat.progress()
                         .map(progress -> Count.pointsOf(progress.points(), progress.possible()))
                         .orElse(""))

@@ -2,6 +2,7 @@ package io.faultline.ui.course.mine;
 
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.lab.Lab;
+import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.verdict.ModeWords;
 import java.time.Duration;
@@ -41,6 +42,11 @@ final class ExamBriefing {
         String score = given.released()
                 ? ModeWords.SCORE_AFTER_SUBMISSION
                 : "Your score is hidden until your instructor releases the grades.";
+        if (IncidentSeries.ofId(given.lab()).isPresent()) {
+            facts.add("You get one incident, without hints. Your fix is checked only when you submit it.");
+            facts.add(score);
+            return String.join(" ", facts);
+        }
         facts.addAll(lab.map(found -> timed ? ModeWords.examRules(found, score) : ModeWords.beforeExam(found, score))
                 .orElseGet(() -> List.of("Hints and the commands for the tasks are hidden.", score)));
         return String.join(" ", facts);

@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.shell.Ago;
@@ -42,11 +43,20 @@ final class AttemptList extends Section {
         var link = new Anchor((over ? "/result/" : "/bench/") + row.id(), row.title());
         return new ListItem(
                 link,
-                dim(row.task() instanceof Task.OfLab ? row.mode().shown() : "Sandbox"),
+                dim(kind(row)),
                 new Span(row.given() ? "Assignment" : "Practice"),
                 state(row),
                 dim("started " + Ago.words(row.since(), now)),
                 dim("last active " + Ago.words(row.lastSeen(), now)));
+    }
+
+    private static String kind(AttemptRow row) {
+        if (row.task() instanceof Task.OfLab(var lab)) {
+            return IncidentSeries.ofId(lab).isPresent()
+                    ? "Incident"
+                    : row.mode().shown();
+        }
+        return "Sandbox";
     }
 
     private static Span state(AttemptRow row) {

@@ -103,7 +103,7 @@ final class LabCard extends Article {
 
     /// A title may hold a drawn value; here it stands as in everybody's first attempt.
     static String title(Lab lab) {
-        return lab.variant(1).text(lab.title());
+        return lab.isIncident() ? lab.title() : lab.variant(1).text(lab.title());
     }
 
     private static String about(Lab lab) {

@@ -1,5 +1,7 @@
 package io.faultline.ui.shell.start;
 
+import io.faultline.course.incidents.IncidentProgress;
+import io.faultline.course.incidents.Incidents;
 import io.faultline.ui.shell.Ago;
 import io.faultline.ui.shell.Wish;
 import io.faultline.workbench.library.LearningPath;
@@ -53,6 +55,21 @@ record PracticeSuggestion(String label, String reason, String path) {
                 "Continue: " + open.title(),
                 "Last active " + Ago.words(open.lastSeen(), now) + ".",
                 "/bench/" + open.id());
+    }
+
+    /// Suggests the open incident or the next one, unless incidents are unavailable.
+    static Optional<PracticeSuggestion> incident(IncidentProgress progress) {
+        if (progress.total() == 0 || progress.closed().isPresent()) {
+            return Optional.empty();
+        }
+        String reason = progress.history().isEmpty()
+                ? "A ticket and a console, without instructions."
+                : IncidentMeter.describe(progress.solved(), progress.total()) + ".";
+        return Optional.of(progress.open().stream()
+                .findFirst()
+                .map(open -> new PracticeSuggestion("Continue: " + open.title(), reason, "/bench/" + open.attempt()))
+                .orElseGet(() -> new PracticeSuggestion(
+                        "Troubleshoot an incident", reason, "/?lab=" + Incidents.DEFAULT_SERIES.id())));
     }
 
     private static PracticeSuggestion retry(Item item, LabProgress progress) {

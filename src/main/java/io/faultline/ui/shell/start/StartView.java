@@ -13,6 +13,7 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
+import io.faultline.course.incidents.Incidents;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.fabric.FaultHero;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The first page: what this is, the way in, and the labs. `?lab=ID` goes on in that lab, or begins it, with
 /// `&mode=MODE` in that mode; `?free` does so at a bench without a lab, and `?intro` in the introduction.
@@ -57,6 +59,7 @@ public class StartView extends Div implements BeforeEnterObserver {
     private final Workbench workbench;
     private final Labs labs;
     private final Standings standings;
+    private final Incidents incidents;
     private final List<FirstPagePart> parts;
     private final AssignedLabs assigned;
     private final GuestEntry guests;
@@ -67,6 +70,7 @@ public class StartView extends Div implements BeforeEnterObserver {
             Workbench workbench,
             Labs labs,
             Standings standings,
+            Incidents incidents,
             List<FirstPagePart> parts,
             AssignedLabs assigned,
             GuestEntry guests,
@@ -75,6 +79,7 @@ public class StartView extends Div implements BeforeEnterObserver {
         this.workbench = workbench;
         this.labs = labs;
         this.standings = standings;
+        this.incidents = incidents;
         this.parts = parts;
         this.assigned = assigned;
         this.guests = guests;
@@ -189,6 +194,10 @@ public class StartView extends Div implements BeforeEnterObserver {
                 .findFirst()
                 .ifPresent(row -> next.add(PracticeSuggestion.resume(row, clock.instant())));
         next.addAll(PracticeSuggestion.find(path, viewer));
+        PracticeSuggestion.incident(incidents.progress())
+                .filter(incident ->
+                        next.stream().noneMatch(other -> other.path().equals(incident.path())))
+                .ifPresent(next::add);
         return next;
     }
 
@@ -218,6 +227,10 @@ public class StartView extends Div implements BeforeEnterObserver {
 
     /// Continues the open practice attempt, or starts one.
     private void practice(Lab lab, Wish wish, Consumer<String> go) {
+        if (lab.isIncident()) {
+            go.accept("bench/" + incidents.start(lab.id()));
+            return;
+        }
         Optional<Mode> wanted = wish.modeOf(lab);
         open(new Task.OfLab(lab.id()), wanted)
                 .ifPresentOrElse(
@@ -253,6 +266,7 @@ public class StartView extends Div implements BeforeEnterObserver {
     }
 
     private boolean isOffered(Wish wish) {
-        return labs.offered().stream().anyMatch(offered -> offered.id().equals(wish.lab()));
+        return Stream.concat(labs.offered().stream(), labs.incidentSeries().stream())
+                .anyMatch(offered -> offered.id().equals(wish.lab()));
     }
 }

@@ -113,7 +113,8 @@ class RoomTest {
     @Test
     void anAssignmentAndPracticeOfTheSameLabMakeNoChart() {
         var assigned = here(ADA, 1, 1, 0);
-        var activity = new ClassActivity(Set.of(), Map.of(assigned.attempt(), "Midterm"), Map.of(), List.of());
+        var activity =
+                new ClassActivity(Set.of(), Map.of(assigned.attempt(), "Midterm"), Map.of(), List.of(), Map.of());
         var room = Room.of(
                 Learners.ROSTER,
                 List.of(assigned, here(BO, 1, 1, 0)),

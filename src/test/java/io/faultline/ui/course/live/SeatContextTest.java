@@ -82,7 +82,8 @@ class SeatContextTest {
                 Set.of(Learners.ADA.id(), Learners.BO.id()),
                 Map.of(),
                 Map.of(idle.attempt(), AttemptAccess.paused("", Optional.empty())),
-                List.of());
+                List.of(),
+                Map.of());
         var attempts = List.of(Learners.away(Learners.BO, 5), idle);
 
         Room shown = Room.of(Learners.ROSTER, attempts, activity, _ -> Learners.MINUTES, Room.BY_NAME, Learners.NOW);

@@ -1,0 +1,34 @@
+package io.faultline.course.incidents;
+
+/// How an attempt at an incident stands.
+public enum IncidentStatus {
+    OPEN("In progress"),
+    CLOSED("Closed"),
+    AWAITING_RELEASE("Awaiting release"),
+    /// The acceptance tests could not finish.
+    NOT_CHECKED("Not checked"),
+    UNAIDED("Solved unaided"),
+    /// Solved after a hint or a wrong `Repair-Fault` guess.
+    AIDED("Solved with help"),
+    /// Solved after the debrief of the same incident was available.
+    REPEATED("Solved after its debrief"),
+    UNSOLVED("Not solved");
+
+    private final String label;
+
+    IncidentStatus(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    public boolean isSolved() {
+        return this == UNAIDED || this == AIDED || this == REPEATED;
+    }
+
+    public boolean hasDebrief() {
+        return isSolved() || this == UNSOLVED || this == NOT_CHECKED;
+    }
+}
