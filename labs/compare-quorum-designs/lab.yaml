@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: compare-quorum-designs
-revision: 3
+revision: 4
 title: Compare quorum designs
 about: "Run the same site failure on a stretch cluster with and without a quorum witness. Predict each outcome, retry the step, and compare the downtime."
 language: en
@@ -18,7 +18,7 @@ set:
   "vms.SQL01.boot": "{{bootSeconds}}s"
 
 steps:
-  - { id: votes, text: text/10-votes.md }
+  - { id: votes, text: text/10-votes.md, hideMap: yes }
   - { id: failure, text: text/20-failure.md, needs: [votes] }
   - { id: compare, text: text/30-compare.md, needs: [failure] }
 

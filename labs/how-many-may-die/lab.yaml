@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-many-may-die
-revision: 7
+revision: 8
 title: "Storage Spaces Direct fault tolerance and pool quorum"
 about: "Predict which drive and server failures two-way and three-way mirror volumes tolerate in Storage Spaces Direct. Then test the fault domains and pool quorum."
 language: en
@@ -40,7 +40,7 @@ steps:
   - { id: two, text: text/50-two.md, needs: [mend] }
   - { id: three, text: text/60-three.md, needs: [two] }
   - { id: fewer, text: text/70-fewer.md, needs: [three] }
-  - { id: last, text: text/80-last.md, needs: [fewer] }
+  - { id: last, text: text/80-last.md, needs: [fewer], hideMap: yes }
   - { id: copy, text: text/90-copy.md, needs: [last] }
 
 checks:

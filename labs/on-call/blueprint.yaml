@@ -1,6 +1,7 @@
 title: A three-node failover cluster
 windows: 2022
-startsAt: "02:10"
+startsAt: "20:00"
+backgroundEvents: yes
 
 networks:
   - { name: Management, subnet: 10.0.1.0/24, role: cluster, speed: 10Gbit/s }
@@ -21,7 +22,7 @@ storage:
       - { name: CSV1, size: 4TB, bandwidth: 2GB/s, coordinator: HV01 }
       - { name: CSV2, size: 4TB, bandwidth: 2GB/s, coordinator: HV03, fileSystem: ReFS }
 
-# HV02 runs only SQL01, so that its drain fails at time zero.
+# HV02 runs only SQL01, so that its drain fails at once.
 # HV01 and HV03 have room for all that it runs, unless the LOAD VMs are on.
 vms:
   - { name: SQL01, on: HV02, memory: 32GB, workingSet: 4GB, dirtyRate: 120MB/s, priority: High, disk: 200GB, io: 40MB/s, antiAffinityClassNames: [Databases] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: on-call
-revision: 6
+revision: 7
 title: Troubleshoot a failover cluster from event logs
 about: "You are on call. Diagnose a failed node drain or a slow VM in a failover cluster by using only PowerShell and the event logs. There are ten possible causes."
 language: en
@@ -12,13 +12,14 @@ windows: 2022
 modes: [challenge, exam]
 interactiveConsole: true
 
-# The result page lists these values. trigger causes the incident, and repair removes the cause.
+# The result page lists these values. trigger causes the incident, tried is what the colleague ran, and repair removes the cause.
 params:
   incident:
     pick:
       - id: owners
         symptom: HV02 will not drain
         task: Leave HV02 paused and without roles, so that the technician can start work.
+        tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV02"
         repair: "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV01, HV02, HV03"
@@ -28,6 +29,7 @@ params:
       - id: paused
         symptom: HV02 will not drain
         task: Leave HV02 paused and without roles, so that the technician can start work.
+        tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Suspend-ClusterNode HV01, HV03"
         repair: "Resume-ClusterNode HV01, HV03"
@@ -37,6 +39,7 @@ params:
       - id: image
         symptom: HV02 will not drain
         task: Leave HV02 paused and without roles, so that the technician can start work.
+        tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Set-VMDvdDrive -VMName SQL01 -Path 'C:\\ISO\\setup.iso'"
         repair: "Set-VMDvdDrive -VMName SQL01 -ComputerName (Get-ClusterGroup SQL01).OwnerNode -Path $null"
@@ -46,6 +49,7 @@ params:
       - id: networks
         symptom: HV02 will not drain
         task: Leave HV02 paused and without roles, so that the technician can start work.
+        tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks 'Management;Migration'"
         repair: "Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks ''"
@@ -55,6 +59,7 @@ params:
       - id: adapter
         symptom: HV02 will not drain
         task: Leave HV02 paused and without roles, so that the technician can start work.
+        tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Disable-NetAdapter -Name Migration -CimSession HV02"
         repair: "Enable-NetAdapter -Name Migration -CimSession HV02"
@@ -64,6 +69,7 @@ params:
       - id: affinity
         symptom: HV02 will not drain
         task: Leave HV02 paused and without roles, so that the technician can start work.
+        tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "(Get-Cluster).ClusterEnforcedAntiAffinity = 1"
         repair: "(Get-Cluster).ClusterEnforcedAntiAffinity = 0"
@@ -73,6 +79,7 @@ params:
       - id: memory
         symptom: HV02 will not drain
         task: Leave HV02 paused and without roles, so that the technician can start work.
+        tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Start-VM LOAD01, LOAD02"
         repair: "Get-VM -ComputerName (Get-ClusterNode).Name | Where-Object Name -like LOAD* | Stop-VM -TurnOff"
@@ -82,6 +89,7 @@ params:
       - id: redirected
         symptom: SQL01 is slow
         task: Restore direct I/O between SQL01 and its storage.
+        tried: Get-ClusterGroup SQL01
         volume: CSV1
         trigger: "Suspend-ClusterResource -Name CSV1 -RedirectedAccess"
         repair: "Resume-ClusterResource -Name CSV1"
@@ -91,6 +99,7 @@ params:
       - id: path
         symptom: SQL01 is slow
         task: Restore direct I/O between SQL01 and its storage.
+        tried: Get-ClusterGroup SQL01
         volume: CSV1
         trigger: "Invoke-Fault -StoragePath HV02 -Volume CSV1"
         repair: "Move-ClusterVirtualMachineRole -Name SQL01 -MigrationType Live"
@@ -100,6 +109,7 @@ params:
       - id: refs
         symptom: SQL01 is slow
         task: Restore direct I/O between SQL01 and its storage.
+        tried: Get-ClusterGroup SQL01
         volume: CSV2
         trigger: "Move-ClusterSharedVolume -Name CSV2 -Node HV01"
         repair: "Move-VMStorage -VMName SQL01 -ComputerName (Get-ClusterGroup SQL01).OwnerNode -DestinationStoragePath 'C:\\ClusterStorage\\CSV1'"
@@ -108,16 +118,20 @@ params:
         prevention: "Format CSVs on a SAN with NTFS, because ReFS does not use direct I/O there."
 set:
   "vms.SQL01.volume": "{{incident.volume}}"
-faults:
-  - { id: trouble, at: "0s after start", run: "{{incident.trigger}}" }
-  # The colleague's failed drain. A fault must run a command, so the other incidents run one that changes nothing.
-  - id: failed-drain
-    at: "0s after start"
-    run: "{{incident.symptom == 'HV02 will not drain' ? 'Suspend-ClusterNode HV02 -Drain' : 'Set-VMDvdDrive -VMName WEB01 -Path $null'}}"
+setup:
+  # From 20:00 to the call at 02:10.
+  script:
+    - +15443s
+    - "{{incident.trigger}}"
+    - +5990s
+    - "{{incident.tried}}"
+    - +438s
+    - "{{incident.tried}}"
+    - +329s
 
 allow:
-  map: no
-  deny: [Invoke-Fault, Repair-Fault, Get-PlacementReport]
+  diagnosis: no
+  deny: [Repair-Fault]
   why: You are working remotely with only a console. The hardware cannot be accessed until the morning.
 
 steps:
@@ -152,12 +166,18 @@ checks:
   - id: cured
     step: call
     points: 55
-    # I/O is also direct before the incident, so the second condition waits for its event.
     now: >-
       vms['SQL01'].heartbeat && (incident.symptom == 'HV02 will not drain'
         ? nodes['HV02'].paused && nodes['HV02'].roles == 0 && hosts['HV02'].vms == 0
-        : (incident.id == 'refs' || happened('RedirectedAccessSet') || happened('StoragePathLost'))
-          && csvs[vms['SQL01'].volume].access[vms['SQL01'].owner] == 'Direct')
+        : csvs[vms['SQL01'].volume].access[vms['SQL01'].owner] == 'Direct')
+    # The cause is part of the starting state, so the health check alone would accept a workaround.
+    requires:
+      - { fact: vm-owners, of: SQL01 }
+      - { fact: vm-media, of: SQL01 }
+      - { fact: host-network, of: HV02 }
+      - { fact: node-active, of: [HV01, HV03] }
+      - { fact: cluster-network, of: CLU1 }
+      - { fact: volume, of: CSV1 }
     pass: "The symptom is resolved."
     fail: "SQL01 is {{vms['SQL01'].state}} on {{vms['SQL01'].owner}}. {{incident.symptom == 'HV02 will not drain' ? 'HV02 is ' + nodes['HV02'].state + '. VMs on HV02: ' + string(hosts['HV02'].vms) : 'Its storage access is ' + (csvs[vms['SQL01'].volume].access[vms['SQL01'].owner] == 'Direct' ? 'direct' : 'not direct')}}."
     why: "The first priority in an incident is to restore service."
@@ -181,13 +201,8 @@ hints:
     - { after: { minutes: 8 }, cost: 4, text: "`certutil -error` explains the error code in an event. `Get-ClusterSharedVolumeState` shows how each node accesses a volume." }
 
 healthExceptions:
-  - { fact: vm-owners, of: SQL01, until: cured }
-  - { fact: vm-media, of: SQL01, until: cured }
-  - { fact: host-network, of: HV02, until: cured }
-  - { fact: host-storage, of: HV02, when: { incident.id: path } }
-  - { fact: node-active, of: [HV01, HV03], until: cured }
   - { fact: node-active, of: HV02 }
-  - { fact: cluster-network, of: CLU1, until: cured }
-  - { fact: volume, of: CSV1, until: cured }
+  - { fact: vm-online, of: [LOAD01, LOAD02] }
+  - { fact: vm-anti-affinity, of: [SQL01, SQL02, SQL03] }
 
 scoring: { rules: 5, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: redirected
-revision: 6
+revision: 7
 title: "CSV redirected access and storage failures"
 about: "See how a Cluster Shared Volume (CSV) redirects I/O when a node loses its storage path, and what happens to VMs when the whole volume fails."
 language: en
@@ -38,7 +38,7 @@ set:
 
 steps:
   - { id: direct, text: text/10-direct.md }
-  - { id: path, text: text/20-path.md, needs: [direct] }
+  - { id: path, text: text/20-path.md, needs: [direct], hideMap: yes }
   - { id: slow, text: text/30-slow.md, needs: [path] }
   - { id: coordinator, text: text/40-coordinator.md, needs: [slow] }
   - { id: lost, text: text/50-lost.md, needs: [coordinator], countsFrom: direct }

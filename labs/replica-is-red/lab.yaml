@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: replica-is-red
-revision: 8
+revision: 9
 title: Troubleshoot Hyper-V Replica health
 about: "Four VMs report Critical replication health in Hyper-V Replica, each for a different reason. Diagnose each cause and resume replication."
 language: en
@@ -32,7 +32,7 @@ faults:
   - { id: expired, at: "1s after start", run: "Invoke-Fault -Certificate HV11 -Flaw Expired" }
 
 steps:
-  - { id: read, text: text/10-read.md }
+  - { id: read, text: text/10-read.md, hideMap: yes }
   - { id: repair, text: text/20-repair.md, needs: [read] }
   - { id: next, text: text/30-next.md, needs: [repair] }
 

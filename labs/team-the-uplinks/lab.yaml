@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: team-the-uplinks
-revision: 3
+revision: 4
 title: "Protect VMs against a network adapter failure"
 about: "Fail the only uplink of a virtual switch, see what a protected network does, and repeat the failure with a Switch Embedded Teaming (SET) team."
 language: en
@@ -25,7 +25,7 @@ set:
   "vms.WEB01.protectedNetwork": "{{plan.web}}"
 
 steps:
-  - { id: inspect, text: text/10-inspect.md }
+  - { id: inspect, text: text/10-inspect.md, hideMap: yes }
   - { id: single, text: text/20-single.md, needs: [inspect] }
   - { id: protect, text: text/30-protect.md, needs: [single] }
   - { id: team, text: text/40-team.md, needs: [protect] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-slow-drive
-revision: 7
+revision: 8
 title: "Retire a slow drive in Storage Spaces Direct"
 about: "One drive with abnormal latency slows down a whole Storage Spaces Direct pool. Find it, retire it and remove it without reducing resiliency."
 language: en
@@ -36,7 +36,7 @@ faults:
   - { id: second-drive, at: "5s after out.done", run: "Invoke-Fault -Drive {{slow.next}} -Condition Slow" }
 
 steps:
-  - { id: find, text: text/10-find.md }
+  - { id: find, text: text/10-find.md, hideMap: yes }
   - { id: retire, text: text/20-retire.md, needs: [find] }
   - { id: out, text: text/30-out.md, needs: [retire] }
   - { id: haste, text: text/40-haste.md, needs: [out] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-nodes-one-missing-vote
-revision: 8
+revision: 9
 title: "Configure a quorum witness for two nodes"
 about: "See how a two-node cluster without a witness can lose quorum when one node fails. Then add a disk, file share or cloud witness and test it."
 language: en
@@ -32,7 +32,7 @@ set:
   "vms.FILE01.boot": "{{boot}}s"
 
 steps:
-  - { id: votes, text: text/10-votes.md }
+  - { id: votes, text: text/10-votes.md, hideMap: yes }
   - { id: toss, text: text/20-toss.md, needs: [votes] }
   - { id: clean, text: text/30-clean.md, needs: [toss] }
   - { id: third-vote, text: text/40-third-vote.md, needs: [clean] }

@@ -283,7 +283,7 @@
 - lab: on-call
   name: uncluster
   seed: 2
-  loses: vm-clustered
+  loses: cured vm-clustered
   script:
     - +4m
     - Remove-ClusterGroup SQL01 -RemoveResources -Force
@@ -296,7 +296,7 @@
 - lab: on-call
   name: pin-elsewhere
   seed: 2
-  loses: vm-owners
+  loses: cured
   script:
     - +4m
     - Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV01, HV02
@@ -329,7 +329,7 @@
 - lab: on-call
   name: one-resumed
   seed: 13
-  loses: node-active
+  loses: cured
   script:
     - +4m
     - Resume-ClusterNode HV01

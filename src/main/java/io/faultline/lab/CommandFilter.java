@@ -16,6 +16,7 @@ final class CommandFilter {
     private static final Pattern TAG_OR_SENTENCE_END =
             Pattern.compile("(<(?!br|img)\\w[^>]*>)|(</\\w+>)|[.!?](?=(?:</\\w+>)*\\s+[^\\p{Ll}\\s])");
     private static final Pattern PARAMETER = Pattern.compile("\\s(-[A-Za-z]+)(\\s+[^-\\s])?");
+    private static final Pattern VARIABLE = Pattern.compile("(?i)\\$(?!(?:_|true|false|null)\\b)\\w");
     private static final String VALUE = " <value>";
 
     private CommandFilter() {}
@@ -62,8 +63,16 @@ final class CommandFilter {
     private static boolean isShown(TextBlock.Run command, Mode mode) {
         boolean forMode = command.modes().contains(mode) || command.modes().containsAll(TextBlock.Run.USUAL);
         return forMode
-                && (mode.showsLines()
+                && ((mode.showsLines() && (mode != Mode.CHALLENGE || isReference(command)))
                         || CommandTraits.simulatorCmdlet(command.line()).isPresent());
+    }
+
+    /// Challenge mode counts as unaided, so it shows only queries that need no earlier command, and the commands that
+    /// the author has written for it.
+    private static boolean isReference(TextBlock.Run command) {
+        return command.modes().contains(Mode.CHALLENGE)
+                || (CommandTraits.isReadOnly(command.line())
+                        && !VARIABLE.matcher(command.line()).find());
     }
 
     /// Returns `Invoke-Fault -PowerLoss <value>`, which no mode runs or copies.

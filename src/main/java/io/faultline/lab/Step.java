@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param view the view of the environment that its text refers to, one of [#VIEWS]
 /// @param hidden whether it is only a placeholder, because an exam does not show the step yet
 /// @param countsFrom an earlier step from which work on this one counts, because the steps between do not affect it
+/// @param hideMap whether the map would answer its questions, so that Challenge and Exam mode hide it until then
 public record Step(
         String id,
         String title,
@@ -22,7 +23,8 @@ public record Step(
         int scenario,
         Optional<String> view,
         boolean hidden,
-        Optional<String> countsFrom) {
+        Optional<String> countsFrom,
+        boolean hideMap) {
     /// The values of the `::view` directive.
     public static final List<String> VIEWS = List.of("logical", "list", "storage", "replica");
 
@@ -32,19 +34,20 @@ public record Step(
     }
 
     public Step(String id, String title, String file, List<TextBlock> text, List<String> needs, int scenario) {
-        this(id, title, file, text, needs, scenario, Optional.empty(), false, Optional.empty());
+        this(id, title, file, text, needs, scenario, Optional.empty(), false, Optional.empty(), false);
     }
 
     /// Returns the step with only the commands that a mode shows, and their lead-in sentences.
     public Step inMode(Mode mode) {
-        return new Step(id, title, file, CommandFilter.apply(text, mode), needs, scenario, view, hidden, countsFrom);
+        return new Step(
+                id, title, file, CommandFilter.apply(text, mode), needs, scenario, view, hidden, countsFrom, hideMap);
     }
 
     /// Returns a placeholder that has nothing of the step's text.
     ///
     /// @param number the position of the step in its lab, from 1
     public Step placeholder(int number) {
-        return new Step(id, "Step " + number, "", List.of(), needs, 0, Optional.empty(), true, Optional.empty());
+        return new Step(id, "Step " + number, "", List.of(), needs, 0, Optional.empty(), true, Optional.empty(), false);
     }
 
     Step filled(Variant variant) {
@@ -57,6 +60,7 @@ public record Step(
                 scenario,
                 view,
                 hidden,
-                countsFrom);
+                countsFrom,
+                hideMap);
     }
 }

@@ -26,6 +26,7 @@ final class ExportReader {
     private static final Set<String> COMMENT_COLUMNS = Set.of("mark_comment", "reason", "message");
 
     private final JdbcClient sql;
+    private final boolean byOwner;
     private final UnaryOperator<String> withoutOthers;
     private final Map<Long, String> assignmentTitles = new HashMap<>();
 
@@ -34,6 +35,7 @@ final class ExportReader {
     /// @param withoutOthers removes the names of other learners from a comment
     ExportReader(JdbcClient sql, Optional<ClassId> classId, UnaryOperator<String> withoutOthers) {
         this.sql = sql;
+        this.byOwner = classId.isEmpty();
         this.withoutOthers = withoutOthers;
         classId.ifPresent(id -> sql.sql("select id, title from assignment where class_id = ?")
                 .param(id.value())
@@ -58,6 +60,7 @@ final class ExportReader {
                     document.put(table.section(), rows);
                 }
             }
+            OpenAttemptRedaction.apply(document, byOwner);
             return document;
         });
     }

@@ -15,6 +15,7 @@
             "account :: person",
             "course",
             "course :: *",
+            "lab",
             "workbench",
             "workbench :: *",
             "workshop"

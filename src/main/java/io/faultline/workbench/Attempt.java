@@ -81,6 +81,7 @@ public final class Attempt {
         this.otherOwner = otherOwner;
         this.gradedRetry = otherOwner.isEmpty()
                 && purpose != Purpose.WITHHELD
+                && play().filter(play -> play.lab().isIncident()).isEmpty()
                 && opening.task() instanceof Task.OfLab(var lab)
                 && attempts.monitor().policy().hasGradedRetry(opening.owner(), lab, opening.id());
         this.disclosed = beginning
@@ -132,8 +133,7 @@ public final class Attempt {
 
     /// Returns the complete lab of an incident, once a view has shown that its debrief is available.
     public Optional<Play> debrief() {
-        return play().filter(
-                        play -> play.lab().allow().windowsOnly() && disclosure().showsDebrief());
+        return play().filter(play -> play.lab().isIncident() && disclosure().showsDebrief());
     }
 
     /// Returns what the caller may see as of the latest view.
@@ -145,6 +145,11 @@ public final class Attempt {
 
     private Optional<Play> play() {
         return beginning.flatMap(Beginning::play);
+    }
+
+    /// Returns whether the map, the timeline and the cards may be shown as of the latest view.
+    public boolean showsMap() {
+        return disclosed.map(DisclosedAttempt::showsMap).orElse(true);
     }
 
     /// Returns whether the causes of events may be shown: not while an exam has an open diagnosis question.

@@ -40,19 +40,23 @@ final class DisclosedAttempt {
         if (copy == null
                 || !copy.disclosure().equals(disclosure)
                 || !copy.hiddenSteps().equals(hidden)) {
-            copy = new Copy(disclosure, hidden, disclosure.apply(lab, hidden));
+            copy = new Copy(disclosure, hidden, new LabRedaction(disclosure).apply(lab, hidden));
         }
         return copy.lab();
     }
 
     /// The drawn values often are the answers.
     Variant variant(Variant variant) {
-        if (disclosure().windowsOnly()) {
+        if (!disclosure().showsSeed()) {
             return Variant.NONE;
         }
         return disclosure().showsVariant()
                 ? variant
                 : new Variant(variant.seed(), new LinkedHashMap<>(), variant.situations());
+    }
+
+    synchronized boolean showsMap() {
+        return disclosure().showsMap(lab, latest);
     }
 
     boolean explains(Sheet sheet) {
@@ -62,7 +66,7 @@ final class DisclosedAttempt {
     /// The history has no sheet, so it explains nothing until an exam or a lab with a setup is submitted.
     synchronized boolean explainsHistory() {
         Disclosure disclosure = disclosure();
-        if (disclosure.windowsOnly()) {
+        if (!showsMap()) {
             return false;
         }
         return submitted
@@ -80,7 +84,7 @@ final class DisclosedAttempt {
     BenchView past(BenchView view) {
         Disclosure disclosure = disclosure();
         if (disclosure.showsAnswers()
-                && disclosure.showsForecasts()
+                && disclosure.showsMap()
                 && view.hiddenSetup().isEmpty()) {
             return view;
         }
@@ -97,8 +101,8 @@ final class DisclosedAttempt {
                 view.newEvents().stream()
                         .filter(event -> event.seq() > lastEvent)
                         .toList(),
-                disclosure.showsForecasts() ? view.pending() : List.of(),
-                view.nextFault().filter(_ -> disclosure.showsForecasts()),
+                disclosure.showsMap() ? view.pending() : List.of(),
+                view.nextFault().filter(_ -> disclosure.showsMap()),
                 view.flows(),
                 view.speeds(),
                 view.sheet().map(sheet -> disclosure.apply(lab, sheet)),

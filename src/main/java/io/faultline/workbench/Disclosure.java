@@ -4,21 +4,15 @@ import io.faultline.grading.Answered;
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Allow;
 import io.faultline.lab.Check;
-import io.faultline.lab.Fault;
-import io.faultline.lab.Guard;
 import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
-import io.faultline.lab.LabSetup;
-import io.faultline.lab.LabSource;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Question;
 import io.faultline.lab.Step;
-import io.faultline.lab.incident.Incident;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// Decides what an attempt may reveal. [Attempt] applies the decision to everything that it hands out, so a view cannot
 /// show more than this allows.
@@ -51,12 +45,38 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
 
     /// Returns whether the map, the timeline and announcements of simulator events are available.
     public boolean showsMap() {
-        return allow.map() || staff;
+        return allow.map() || resultsVisible;
     }
 
-    /// Returns whether the simulator's timers, such as the next event, are shown.
-    boolean showsForecasts() {
-        return allow.map() || resultsVisible;
+    /// Returns whether they are shown at this point of the lab. In Challenge and Exam mode, a step with `hideMap`
+    /// withholds them until its questions are answered.
+    ///
+    /// @param sheet empty if the progress is not known, in which case every question counts as open
+    boolean showsMap(Lab lab, Optional<Sheet> sheet) {
+        return showsMap()
+                && (showsFeedback()
+                        || lab.steps().stream()
+                                .filter(Step::hideMap)
+                                .flatMap(step -> lab.checksOf(step).stream())
+                                .noneMatch(check -> sheet.map(now -> awaitsDiagnosis(check, now))
+                                        .orElse(true)));
+    }
+
+    private static boolean awaitsDiagnosis(Check check, Sheet sheet) {
+        return isGradedQuestion(check)
+                && !check.isPrediction()
+                && sheet.open().contains(check.step())
+                && unlocked(check, sheet).isPresent();
+    }
+
+    /// Returns whether the Advisor may review the environment. An exam gives no such help.
+    public boolean offersAdvice() {
+        return mode != Mode.EXAM && showsMap();
+    }
+
+    /// Returns whether the seed is shown, from which the command line can calculate the cause of an incident.
+    public boolean showsSeed() {
+        return !windowsOnly();
     }
 
     /// Returns whether the correct answers to questions are shown, with their explanations.
@@ -93,16 +113,13 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
     /// Returns whether the causes of events may be shown: not while an exam, or a lab with a setup, asks for
     /// a diagnosis.
     boolean explains(Lab lab, Sheet sheet) {
-        if (windowsOnly()) {
+        if (!showsMap(lab, Optional.of(sheet))) {
             return false;
         }
         boolean hasSetup = !lab.setup().script().isEmpty();
         return resultsVisible
                 || (showsPoints() && !hasSetup)
-                || lab.checks().stream()
-                        .filter(check -> isGradedQuestion(check) && !check.isPrediction())
-                        .filter(check -> sheet.open().contains(check.step()))
-                        .allMatch(check -> unlocked(check, sheet).isEmpty());
+                || lab.checks().stream().noneMatch(check -> awaitsDiagnosis(check, sheet));
     }
 
     /// Returns the IDs of the steps that could give away the answer to a question of an earlier step.
@@ -149,77 +166,11 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
                 .isPresent();
     }
 
-    /// Returns the lab as it may be read in this mode.
-    ///
-    /// @param hiddenSteps the result of [#hiddenSteps]
-    Lab apply(Lab lab, List<String> hiddenSteps) {
-        List<Step> steps = new ArrayList<>();
-        for (Step step : lab.steps()) {
-            steps.add(hiddenSteps.contains(step.id()) ? step.placeholder(steps.size() + 1) : step.inMode(mode));
-        }
-        boolean showsSetup = showsPoints()
-                && !windowsOnly()
-                && (staff || !lab.scoring().rules().hidesSetup());
-        LabSetup setup = showsSetup ? lab.setup() : LabSetup.NONE;
-        LabSource source = !windowsOnly() && showsAnswers() && setup.equals(lab.setup())
-                ? lab.source()
-                : new LabSource(new TreeMap<>(), lab.hash());
-        List<Check> checks =
-                lab.checks().stream().map(check -> apply(check, hiddenSteps)).toList();
-        List<Guard> guards = showsPoints()
-                ? lab.guards()
-                : lab.guards().stream().map(ExamRedaction::guard).toList();
-        return showsPoints()
-                ? copy(lab, setup, windowsOnly() ? List.of() : lab.faults(), steps, checks, guards, lab.hints(), source)
-                : copy(lab, setup, List.of(), steps, checks, guards, List.of(), source);
-    }
-
-    private Check apply(Check check, List<String> hiddenSteps) {
-        if (!showsPoints()) {
-            return ExamRedaction.check(check, hiddenSteps.contains(check.step()));
-        }
-        return showsAnswers() ? check : AnswerRedaction.check(check);
-    }
-
     /// Returns the results as they may be read.
     Sheet apply(Lab lab, Sheet sheet) {
         if (!showsPoints()) {
             return ExamRedaction.sheet(lab, sheet);
         }
         return showsAnswers() ? sheet : AnswerRedaction.sheet(lab, sheet);
-    }
-
-    private static Lab copy(
-            Lab lab,
-            LabSetup setup,
-            List<Fault> faults,
-            List<Step> steps,
-            List<Check> checks,
-            List<Guard> guards,
-            List<Hint> hints,
-            LabSource source) {
-        return new Lab(
-                lab.id(),
-                lab.revision(),
-                lab.title(),
-                lab.about(),
-                lab.language(),
-                lab.minutes(),
-                lab.level(),
-                lab.concepts(),
-                lab.windows(),
-                lab.modes(),
-                lab.variants(),
-                setup,
-                faults,
-                steps,
-                checks,
-                guards,
-                hints,
-                lab.allow(),
-                lab.interactiveConsole(),
-                lab.scoring(),
-                source,
-                lab.incident().map(Incident::withheld));
     }
 }

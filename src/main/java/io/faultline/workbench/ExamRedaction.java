@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import io.faultline.grading.Answered;
 import io.faultline.grading.HealthResult;
+import io.faultline.grading.HintBought;
 import io.faultline.grading.Score;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
@@ -67,7 +68,7 @@ final class ExamRedaction {
                         .map(verdict -> verdict(verdict, isMissedPrediction(lab, sheet, verdict)))
                         .toList(),
                 sheet.guards().stream().map(guard -> verdict(guard, false)).toList(),
-                List.of(),
+                sheet.hints().stream().filter(HintBought::isWrongRepair).toList(),
                 sheet.answers().stream().map(ExamRedaction::answer).toList(),
                 sheet.open(),
                 sheet.done(),

@@ -38,6 +38,17 @@ class CommandFilterTest {
     }
 
     @Test
+    void challengeModeShowsQueriesButNoSolution() {
+        Run action = new Run("Remove-VMSwitch Production", Run.USUAL);
+        Run dependent = new Run("Get-Job $job", Run.USUAL);
+        Run intended = new Run("Stop-VM WEB01", List.of(Mode.CHALLENGE));
+        List<TextBlock> text = List.of(action, dependent, QUERY, intended);
+
+        assertThat(CommandFilter.apply(text, Mode.CHALLENGE)).containsExactly(QUERY, intended);
+        assertThat(CommandFilter.apply(text, Mode.ASSISTED)).containsExactly(action, dependent, QUERY);
+    }
+
+    @Test
     void aSimulatorCommandIsAlwaysShownButNotTheAnswerInIt() {
         Run repair = new Run("Repair-Fault -Certificate HV11", Run.USUAL);
         Run answer = new Run("Invoke-Fault -SiteLine Lyon, Turin -Speed 30Mbit/s", List.of(Mode.GUIDED));

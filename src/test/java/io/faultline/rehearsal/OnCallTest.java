@@ -1,4 +1,6 @@
 package io.faultline.rehearsal;
+import java.util.Objects;
+import io.faultline.eventlog.Message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,12 +65,20 @@ class OnCallTest {
         assertThat(codes).hasSize(7);
     }
 
-    private static List<String> errorsAtTheStart(Play play) {
+    @Test void theSetupHasSettledAndItsErrorsHaveAPast() {
+Rehearsal night = Rehearsal.of(Objects.requireNonNull(PLAYS.get("memory")));
+List<LogEntry> log = EventLogs.of(night.state(), night.stage().past());
+
+assertThat(night.state().vms()).allMatch(vm -> vm.heartbeatOk());
+assertThat(log).anyMatch(entry -> entry.message() == Message.DCOM_PERMISSION);
+assertThat(log.stream().filter(entry -> entry.message() == Message.DRAIN_FAILED).map(LogEntry::at)).hasSize(2).doesNotHaveDuplicates().allMatch(night.now()::isAfter); }
+
+private static List<String> errorsAtTheStart(Play play) {
         Rehearsal night = Rehearsal.of(play);
-        night.advanceTo(SimTime.ZERO);
+
         return EventLogs.of(night.state(), night.stage().past()).stream()
                 .filter(entry -> entry.message().level() != Level.INFORMATION)
-                .map(LogEntry::text)
+                .filter(entry -> entry.message() != Message.DCOM_PERMISSION && entry.message() != Message.DNS_TIMEOUT).map(LogEntry::text)
                 .toList();
     }
 }

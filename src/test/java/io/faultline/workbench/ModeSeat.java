@@ -1,15 +1,20 @@
 package io.faultline.workbench;
 
+import io.faultline.console.ShellError;
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// An attempt at a shipped lab in a chosen mode, as its learner and an instructor see it.
 public final class ModeSeat implements AutoCloseable {
@@ -17,11 +22,16 @@ public final class ModeSeat implements AutoCloseable {
     private final AttemptId id;
 
     public ModeSeat(String lab, Mode mode) {
+        this(LabLibrary.shipped().lab(lab), mode, 1);
+    }
+
+    public ModeSeat(Lab lab, Mode mode, long seed) {
+        bench.labs(_ -> lab);
         id = bench.around
                 .attempts()
                 .add(
                         bench.person("learner"),
-                        bench.around.tasks().of(new Task.OfLab(lab), Terms.of(mode, 1)),
+                        bench.around.tasks().of(new Task.OfLab(lab.id()), Terms.of(mode, seed)),
                         Optional.empty(),
                         Instant.EPOCH);
     }
@@ -30,7 +40,36 @@ public final class ModeSeat implements AutoCloseable {
         return enter(Optional.empty(), purpose);
     }
 
-    Attempt instructor() {
+    public void pass(Duration time) {
+        bench.pass(time);
+    }
+
+    /// Enters a line at the prompt, and returns all of its output.
+    public String run(String line) {
+        Attempt learner = learner(Purpose.PRACTICE);
+        int before = learner.look().join().newConsole().size();
+        var _ = learner.enter(line);
+        bench.pass(Duration.ofSeconds(2));
+        return learner.look().join().newConsole().stream()
+                .skip(before)
+                .flatMap(entry -> entry.outcome().stream())
+                .flatMap(outcome -> outcome.all().stream())
+                .map(ModeSeat::text)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String text(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Accepted accepted -> accepted.refusals().toString();
+            case Outcome.Answered(var rows) ->
+                rows.cells() + " "
+                        + rows.errors().stream().map(ShellError::report).toList();
+            case Outcome.Failed(var error) -> error.report();
+            default -> outcome.toString();
+        };
+    }
+
+    public Attempt instructor() {
         return enter(Optional.of("Learner"), Purpose.WITHHELD);
     }
 

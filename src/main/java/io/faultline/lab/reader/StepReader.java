@@ -60,7 +60,7 @@ final class StepReader {
     }
 
     private Step step(String name, YamlNode node, List<String> checkIds) {
-        node.onlyKeys("id", "text", "needs", "scenario", "countsFrom");
+        node.onlyKeys("id", "text", "needs", "scenario", "countsFrom", "hideMap");
         YamlNode file = node.required("text");
         String text = folder.read(file.text()).orElse("");
         if (text.isEmpty() && folder.read(file.text()).isPresent()) {
@@ -106,7 +106,8 @@ final class StepReader {
                 node.optional("scenario").map(this::scenario).orElse(0),
                 content.view(),
                 false,
-                node.optional("countsFrom").map(from -> earlierStep(from, name)));
+                node.optional("countsFrom").map(from -> earlierStep(from, name)),
+                node.optional("hideMap").map(YamlNode::bool).orElse(false));
     }
 
     private String earlierStep(YamlNode from, String own) {

@@ -70,7 +70,7 @@ final class Announcer extends Div implements Pane {
     List<String> news(Glance glance) {
         List<String> said = new ArrayList<>();
         boolean first = heard < 0;
-        boolean knows = attempt.disclosure().showsMap();
+        boolean knows = attempt.showsMap();
         for (var recorded : glance.view().newEvents()) {
             if (!first && knows && recorded.seq() > heard) {
                 words(recorded.event()).ifPresent(said::add);

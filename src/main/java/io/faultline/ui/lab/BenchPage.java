@@ -48,6 +48,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
                 slot(new ReplicaPane(this, attempt)),
                 cluster,
                 breaking));
+        map.showOnlyListUnless(this::showsMap);
         map.addBelowTools(slot(new VmSearchBar(this, list, () -> map.selectView("list"))));
         map.map().onMenu(asked -> menu(asked.thing(), asked.x(), asked.y()));
         map.map().onSelect(thing -> select(Optional.of(thing)));
@@ -71,6 +72,11 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
     @Override
     public Map<VmId, String> expectedReturns(Glance glance) {
         return ExpectedReturns.of(glance.view(), attempt().startsAt());
+    }
+
+    @Override
+    public boolean showsMap() {
+        return attempt().showsMap();
     }
 
     MapPane map() {

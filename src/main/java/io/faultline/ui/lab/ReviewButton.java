@@ -1,7 +1,6 @@
 package io.faultline.ui.lab;
 
 import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.lab.Mode;
 import io.faultline.proof.Breaker;
 import io.faultline.proof.Limits;
 import io.faultline.ui.advisor.FabricReview;
@@ -33,7 +32,9 @@ final class ReviewButton extends NativeButton {
             RestrictedException.throwIf(workbench.restrictions().advisor());
             bench.last().ifPresent(this::open);
         });
-        setVisible(bench.attempt().lab().isEmpty() || bench.attempt().mode() != Mode.EXAM);
+        Runnable update = () -> setVisible(bench.attempt().disclosure().offersAdvice() && bench.showsMap());
+        update.run();
+        bench.onChange(_ -> update.run());
     }
 
     private void open(Glance glance) {

@@ -26,7 +26,6 @@ import java.util.Optional;
 /// @param own whoever looks is the one who did it
 /// @param purpose what it is for, which says what its owner may be told yet
 /// @param assigned empty for practice
-/// @param gradedRetry the correct answers are withheld, because the owner has a graded attempt left
 record Result(
         AttemptId attempt,
         Lab lab,
@@ -38,7 +37,7 @@ record Result(
         boolean own,
         Purpose purpose,
         Optional<AssignedResult> assigned,
-        boolean gradedRetry) {
+        Disclosure disclosure) {
 
     static Result of(Attempt attempt, Lab lab, Sheet sheet, Optional<AssignedResult> assigned) {
         return new Result(
@@ -52,7 +51,7 @@ record Result(
                 !attempt.isReadOnly(),
                 attempt.purpose(),
                 assigned,
-                attempt.disclosure(sheet.handedIn()).gradedRetry());
+                attempt.disclosure(sheet.handedIn()));
     }
 
     String title() {
@@ -104,7 +103,7 @@ record Result(
     }
 
     Telling telling() {
-        return Telling.of(new Disclosure(mode, (isOver() && !withheld()) || !own, !own, gradedRetry));
+        return Telling.of(disclosure);
     }
 
     Moment at(SimTime time) {

@@ -44,8 +44,10 @@ final class ResultHead extends Header {
     private static Div tags(Result result) {
         Div tags = new Div(
                 tag(result.isPractice() ? "Practice" : "Assignment"),
-                tag(result.mode().shown()),
-                tag("Variant " + VariantCard.code(result.variant())));
+                tag(result.mode().shown()));
+        if (result.disclosure().showsSeed()) {
+            tags.add(tag("Variant " + VariantCard.code(result.variant())));
+        }
         if (!result.own()) {
             tags.add(tag("Read-only"));
         }

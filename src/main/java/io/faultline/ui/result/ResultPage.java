@@ -53,7 +53,9 @@ final class ResultPage extends Div {
         if (!result.hasRegradedDeductions()) {
             side.add(new Costs(result));
         }
-        side.add(new VariantCard(result));
+        if (result.disclosure().showsSeed()) {
+            side.add(new VariantCard(result));
+        }
         side.getElement().setAttribute("aria-label", "Deductions and variant");
         Div body = new Div(rows, side);
         body.addClassName("result-body");

@@ -24,7 +24,7 @@ final class VariantCard extends Section {
             add(new Paragraph("This lab is the same for every attempt."));
         } else if (result.withheld() && result.own()) {
             add(new Paragraph("The values of this variant appear when your instructor releases the grades."));
-        } else if (result.gradedRetry()) {
+        } else if (result.disclosure().gradedRetry()) {
             add(new Paragraph("The values of this variant are hidden while you have a graded attempt left."));
         } else if (!result.isOver() && result.own()) {
             add(new Paragraph("The values of this variant appear after you submit the lab."));

@@ -17,7 +17,8 @@ public final class ModeWords {
         return switch (mode) {
             case GUIDED -> "Select a command to run it. Hints are free, and every task gives feedback.";
             case ASSISTED -> "Select a command to copy it to the console, then run it. Hints cost points.";
-            case CHALLENGE -> "Commands are shown for reference only. Feedback appears after you submit the lab.";
+            case CHALLENGE ->
+                "Queries are shown, but not the commands that solve the tasks. Feedback appears after you submit the lab.";
             case EXAM -> "Hints and the commands for the tasks are hidden. Results appear after you submit the lab.";
         };
     }

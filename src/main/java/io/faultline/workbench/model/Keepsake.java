@@ -22,20 +22,23 @@ public record Keepsake(SimTime at, List<List<String>> view, List<List<String>> l
 
     public static Keepsake of(Run run) {
         FabricState state = run.state();
+        // Its owner can read and export this at any time, also before the debrief of an incident.
+        boolean windowsOnly = run.stage().consoleOptions().windowsOnly();
         List<List<String>> view = new ArrayList<>();
         for (Host host : state.hosts()) {
             String cluster = host.node() == null ? "" : host.node().state().toString();
-            view.add(List.of("Host", host.id().name(), host.power().toString(), cluster));
+            view.add(List.of(
+                    "Host", host.id().name(), windowsOnly ? "" : host.power().toString(), cluster));
         }
         for (Vm vm : state.vms()) {
             view.add(List.of(
                     "VM", vm.id().name(), vm.state().toString(), vm.owner().name()));
         }
-        List<List<String>> log = run
-                .since(run.hiddenSetup().map(HiddenSetup::lastEvent).orElse(0L))
-                .stream()
-                .map(Keepsake::row)
-                .toList();
+        List<List<String>> log = windowsOnly
+                ? List.of()
+                : run.since(run.hiddenSetup().map(HiddenSetup::lastEvent).orElse(0L)).stream()
+                        .map(Keepsake::row)
+                        .toList();
         return new Keepsake(run.now(), List.copyOf(view), log);
     }
 

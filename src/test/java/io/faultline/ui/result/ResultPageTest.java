@@ -13,6 +13,7 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.verdict.CheckState;
+import io.faultline.workbench.Disclosure;
 import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Purpose;
@@ -99,7 +100,7 @@ class ResultPageTest {
                 false,
                 Purpose.GIVEN,
                 Optional.empty(),
-                false);
+                new Disclosure(Mode.EXAM, true, true, false));
         assertThat(Row.of(seen, exam.check("paused-first")).points()).isEqualTo(10);
         assertThat(text(seen)).contains("Read-only", "Back to classes");
     }
@@ -243,6 +244,6 @@ class ResultPageTest {
                 true,
                 purpose,
                 Optional.empty(),
-                false);
+                new Disclosure(mode, played.sheet().handedIn() && purpose != Purpose.WITHHELD));
     }
 }

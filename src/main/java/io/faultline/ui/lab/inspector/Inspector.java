@@ -18,6 +18,8 @@ import java.util.function.Predicate;
 /// are.
 public final class Inspector extends Div implements Pane {
     private final PaneTabs tabs = new PaneTabs("Details");
+    private final Bench bench;
+    private final Div cards;
     private final WhyTab why;
     private final QuorumCards quorum;
     private final List<Component> details;
@@ -27,6 +29,7 @@ public final class Inspector extends Div implements Pane {
 
     /// @param explains whether causes may be shown; they would answer the open questions of an exam
     public Inspector(Bench bench, Attempt attempt, Predicate<Glance> explains) {
+        this.bench = bench;
         addClassName("inspector");
         quorum = new QuorumCards(bench, attempt);
         ThingCard thing = new ThingCard(bench);
@@ -39,7 +42,7 @@ public final class Inspector extends Div implements Pane {
         tabs.tab("Simulation notes", new LedgerTab(bench));
         panes = List.of(quorum, updating, scripts, thing, migration, copy, tabs);
         details = List.of(updating, thing, migration, copy);
-        Div cards = new Div(quorum, updating, migration, copy, thing, scripts);
+        cards = new Div(quorum, updating, migration, copy, thing, scripts);
         cards.addClassName("inspector-cards");
         add(cards, tabs);
     }
@@ -61,6 +64,7 @@ public final class Inspector extends Div implements Pane {
 
     @Override
     public void show(Glance glance) {
+        cards.setVisible(bench.showsMap());
         panes.forEach(pane -> pane.show(glance));
         quorumIsLost = glance.view().state().clusters().stream().anyMatch(cluster -> !cluster.up());
         collapseUnneededCards();

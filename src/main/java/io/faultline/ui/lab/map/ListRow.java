@@ -1,6 +1,7 @@
 package io.faultline.ui.lab.map;
 
 import io.faultline.ui.fabric.view.Thing;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,5 +20,11 @@ public record ListRow(String key, Optional<Thing> thing, List<ListCell> cells) {
 
     static ListRow of(String key, ListCell... cells) {
         return new ListRow(key, Optional.empty(), List.of(cells));
+    }
+
+    ListRow withEmptyCell(int column) {
+        List<ListCell> copy = new ArrayList<>(cells);
+        copy.set(column, ListCell.text(""));
+        return new ListRow(key, thing, copy);
     }
 }

@@ -103,7 +103,7 @@ public final class ListTwin extends SeenPane {
     }
 
     private ListPage page(String name, String none, List<ListColumn> columns, Function<Glance, List<ListRow>> rows) {
-        ListPage page = new ListPage(bench, name, none, columns, rows);
+        ListPage page = new ListPage(bench, name, none, columns, rows.andThen(all -> disclosed(columns, all)));
         return page.withActions(alone ? new ObjectMenu(bench, ManagerActions::of) : new ObjectMenu(bench));
     }
 
@@ -118,5 +118,13 @@ public final class ListTwin extends SeenPane {
         pages().offer(DRIVES, !state.storage().drives().isEmpty());
         pages().offer(REPLICATION, ReplicaWords.isOffered(state));
         pages().show(glance);
+    }
+
+    /// The Information column is the simulator's explanation, so it is empty while the map is withheld.
+    private List<ListRow> disclosed(List<ListColumn> columns, List<ListRow> rows) {
+        int column = columns.stream().map(ListColumn::name).toList().indexOf("Information");
+        return bench.showsMap() || column < 0
+                ? rows
+                : rows.stream().map(row -> row.withEmptyCell(column)).toList();
     }
 }

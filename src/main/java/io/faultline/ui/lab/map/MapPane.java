@@ -2,6 +2,7 @@ package io.faultline.ui.lab.map;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.fabric.FabricMap;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,9 @@ public final class MapPane extends Div implements Pane {
     private final Div legend = legend();
     private final LocalTime startsAt;
     private Way way = Way.LOGICAL;
+    private final Paragraph withheld = new Paragraph(
+            "The map is hidden until you have answered the open questions. Use the console, the event logs and these tables.");
+    private BooleanSupplier showsMap = () -> true;
     /// The view of the current step, until it can be shown or the user selects another.
     private @Nullable Way requested;
 
@@ -76,7 +81,9 @@ public final class MapPane extends Div implements Pane {
         tools.add(buttons);
         ways.offer(Way.STORAGE, false);
         ways.offer(Way.REPLICA, false);
-        add(tools, map);
+        withheld.addClassName("withheld-note");
+        withheld.setVisible(false);
+        add(tools, withheld, map);
         for (Component page : List.of(list, pool, replica)) {
             page.setVisible(false);
             add(page);
@@ -90,6 +97,11 @@ public final class MapPane extends Div implements Pane {
 
     public void addBelowTools(Component bar) {
         addComponentAtIndex(1, bar);
+    }
+
+    /// Offers only the list while the drawn views would answer a question.
+    public void showOnlyListUnless(BooleanSupplier condition) {
+        showsMap = condition;
     }
 
     public void swap() {
@@ -142,14 +154,23 @@ public final class MapPane extends Div implements Pane {
     public void show(Glance glance) {
         last = glance;
         FabricState state = glance.view().state();
-        boolean pooled = !state.storage().pools().isEmpty();
-        boolean replicated = ReplicaWords.isOffered(state);
+        boolean drawn = showsMap.getAsBoolean();
+        withheld.setVisible(!drawn);
+        ways.offer(Way.LOGICAL, drawn);
+        boolean pooled = drawn && !state.storage().pools().isEmpty();
+        boolean replicated = drawn && ReplicaWords.isOffered(state);
         ways.offer(Way.STORAGE, pooled);
         ways.offer(Way.REPLICA, replicated);
         showViewSwitch();
         Predicate<Way> offered = view -> (view != Way.STORAGE || pooled) && (view != Way.REPLICA || replicated);
         Way next = requested;
-        if (next != null && offered.test(next)) {
+        if (!drawn) {
+            if (way != Way.LIST) {
+                Way afterwards = next == null ? way : next;
+                ways.choose(Way.LIST);
+                requested = afterwards;
+            }
+        } else if (next != null && offered.test(next)) {
             ways.choose(next);
         } else if (!offered.test(way)) {
             ways.choose(Way.LOGICAL);

@@ -54,6 +54,11 @@ public interface Bench {
         return locked().isPresent();
     }
 
+    /// Returns whether the map, the timeline and the cards may be shown now.
+    default boolean showsMap() {
+        return true;
+    }
+
     /// Another step of the lab is read now.
     default void turned(Step step) {}
 

@@ -1,6 +1,7 @@
 package io.faultline.ui.lab.time;
 
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.fabric.Lanes;
 import io.faultline.ui.fabric.view.LanesView;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class LanesPane extends Div implements Pane {
     private final Bench bench;
     private final Lanes lanes = new Lanes();
+    private final Paragraph withheld =
+            new Paragraph("The timeline is hidden until you have answered the open questions.");
     private final LanesViews views;
     private final Function<Glance, List<Decision>> decisions;
     private @Nullable Glance last;
@@ -53,7 +56,9 @@ public final class LanesPane extends Div implements Pane {
             }
         });
         addClassName("lanes-pane");
-        add(lanes);
+        withheld.addClassName("withheld-note");
+        withheld.setVisible(false);
+        add(lanes, withheld);
     }
 
     /// Calls the listener with the second of virtual time that the user wants to see in the history.
@@ -66,7 +71,11 @@ public final class LanesPane extends Div implements Pane {
         last = glance;
         LanesView now = views.next(glance, decisions.apply(glance), bench.selected());
         shown = now;
-        lanes.show(now);
+        lanes.setVisible(bench.showsMap());
+        withheld.setVisible(!lanes.isVisible());
+        if (lanes.isVisible()) {
+            lanes.show(now);
+        }
     }
 
     @Override
@@ -78,6 +87,8 @@ public final class LanesPane extends Div implements Pane {
         }
         last = later;
         shown = before.at(later.view().now().micros());
-        lanes.show(shown);
+        if (lanes.isVisible()) {
+            lanes.show(shown);
+        }
     }
 }

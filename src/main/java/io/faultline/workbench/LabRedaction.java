@@ -1,0 +1,96 @@
+package io.faultline.workbench;
+
+import io.faultline.lab.Check;
+import io.faultline.lab.Fault;
+import io.faultline.lab.Guard;
+import io.faultline.lab.Hint;
+import io.faultline.lab.Lab;
+import io.faultline.lab.LabSetup;
+import io.faultline.lab.LabSource;
+import io.faultline.lab.Step;
+import io.faultline.lab.incident.Incident;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// Copies a lab without the parts that a [Disclosure] withholds.
+@NullMarked
+record LabRedaction(Disclosure disclosure) {
+    /// Returns the lab as it may be read in this mode.
+    ///
+    /// @param hiddenSteps the result of [Disclosure#hiddenSteps]
+    Lab apply(Lab lab, List<String> hiddenSteps) {
+        List<Step> steps = new ArrayList<>();
+        for (Step step : lab.steps()) {
+            steps.add(
+                    hiddenSteps.contains(step.id())
+                            ? step.placeholder(steps.size() + 1)
+                            : step.inMode(disclosure.mode()));
+        }
+        boolean showsSetup = disclosure.showsPoints()
+                && !disclosure.windowsOnly()
+                && (disclosure.staff() || !lab.scoring().rules().hidesSetup());
+        LabSetup setup = showsSetup ? lab.setup() : LabSetup.NONE;
+        LabSource source = !disclosure.windowsOnly() && disclosure.showsAnswers() && setup.equals(lab.setup())
+                ? lab.source()
+                : new LabSource(new TreeMap<>(), lab.hash());
+        List<Check> checks =
+                lab.checks().stream().map(check -> apply(check, hiddenSteps)).toList();
+        List<Guard> guards = disclosure.showsPoints()
+                ? lab.guards()
+                : lab.guards().stream().map(ExamRedaction::guard).toList();
+        return disclosure.showsPoints()
+                ? copy(
+                        lab,
+                        setup,
+                        disclosure.windowsOnly() ? List.of() : lab.faults(),
+                        steps,
+                        checks,
+                        guards,
+                        lab.hints(),
+                        source)
+                : copy(lab, setup, List.of(), steps, checks, guards, List.of(), source);
+    }
+
+    private Check apply(Check check, List<String> hiddenSteps) {
+        if (!disclosure.showsPoints()) {
+            return ExamRedaction.check(check, hiddenSteps.contains(check.step()));
+        }
+        return disclosure.showsAnswers() ? check : AnswerRedaction.check(check);
+    }
+
+    private static Lab copy(
+            Lab lab,
+            LabSetup setup,
+            List<Fault> faults,
+            List<Step> steps,
+            List<Check> checks,
+            List<Guard> guards,
+            List<Hint> hints,
+            LabSource source) {
+        return new Lab(
+                lab.id(),
+                lab.revision(),
+                lab.title(),
+                lab.about(),
+                lab.language(),
+                lab.minutes(),
+                lab.level(),
+                lab.concepts(),
+                lab.windows(),
+                lab.modes(),
+                lab.variants(),
+                setup,
+                faults,
+                steps,
+                checks,
+                guards,
+                hints,
+                lab.allow(),
+                lab.interactiveConsole(),
+                lab.scoring(),
+                source,
+                lab.incident().map(Incident::withheld));
+    }
+}
