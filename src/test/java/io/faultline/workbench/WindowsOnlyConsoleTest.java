@@ -66,6 +66,7 @@ class WindowsOnlyConsoleTest {
             assertThat(learner.submit("Get-PlacementReport SQL01").join()).isInstanceOf(Outcome.Failed.class);
             assertThat(seat.run("Get-Command *-Fault")).contains("Repair-Fault").doesNotContain("Invoke-Fault");
             assertThat(seat.run("Get-ClusterNod")).contains("Get-ClusterNode");
+            learner.subscribe(_ -> {}); // the clock runs only for an open page
             assertThat(seat.run("Start-Sleep 1; 6 * 7")).contains("42");
             FabricState state = learner.look().join().state();
             assertThat(Shell.complete(state, "Invoke-F", 8, learner.consoleOptions()))

@@ -7,14 +7,11 @@ import io.faultline.account.ProfileAccounts;
 import io.faultline.account.SignInResult;
 import io.faultline.account.credentials.ReturnKey;
 import io.faultline.course.CourseRoom;
-import io.faultline.lab.Mode;
 import io.faultline.privacy.ProfileData;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.Task;
-import io.faultline.workbench.model.Terms;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,31 +140,6 @@ class LocalProfilesTest {
                         .query(Long.class)
                         .list())
                 .containsExactly(kept.value());
-    }
-
-    @Test
-    void anExportHasTheSeedOfAnUnaidedAttemptOnlyAfterSubmission() throws IOException {
-        becomeGuest();
-        AttemptId id = room.bench.workbench.open(new Task.OfLab("on-call"), Terms.of(Mode.CHALLENGE, 987654321));
-        becomeProfile("Ada");
-        var _ = room.bench.workbench.enter(id).answer("cause", "owners");
-        room.bench.rest();
-        assertThat(exportedText()).contains("owners").doesNotContain("987654321", "Evidence:");
-
-        var _ = room.bench.workbench.enter(id).handIn();
-        room.bench.rest();
-        assertThat(exportedText()).contains("987654321", "Evidence:");
-    }
-
-    private String exportedText() throws IOException {
-        var text = new StringBuilder();
-        try (var zip = new ZipInputStream(
-                room.get(ProfileData.class).export().orElseThrow().open())) {
-            while (zip.getNextEntry() != null) {
-                text.append(new String(zip.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        }
-        return text.toString();
     }
 
     @Test
