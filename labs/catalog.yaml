@@ -378,6 +378,28 @@ labs:
       - "AZ-802: Troubleshoot storage issues"
       - "AZ-801 (retired): Manage failover clustering"
 
+  - id: build-for-host-failure
+    status: active
+    section: Design and troubleshooting
+    feature: Failover Clustering, Storage Spaces Direct, Switch Embedded Teaming
+    prerequisites: [pull-the-plug, team-the-uplinks, two-node-branch]
+    objectives:
+      - Build a two-node cluster from requirements, without instructions
+      - Verify it against host, drive and adapter failures
+    exams:
+      - "AZ-802: Implement high availability for Hyper-V VMs"
+
+  - id: build-for-site-failure
+    status: active
+    section: Design and troubleshooting
+    feature: Hyper-V Replica
+    prerequisites: [set-up-hyper-v-replica, the-site-is-gone]
+    objectives:
+      - Build a recovery site from an RPO and an RTO, without instructions
+      - Verify it with planned and unplanned failovers
+    exams:
+      - "AZ-802: Configure Hyper-V Replica"
+
   - id: choose-for-the-scenario
     status: active
     section: Design and troubleshooting

@@ -1,0 +1,105 @@
+format: faultline/lab/1
+id: build-for-host-failure
+revision: 1
+title: "Build to requirements: survive a host failure without a SAN"
+about: "Turn two bare servers into a highly available platform of your own design. Simulated failures grade the result."
+language: en
+minutes: 40
+level: 4
+concepts: [cluster.creation, storage.pool, storage.resiliency, quorum.witness, failover.unplanned]
+blueprint: blueprint.yaml
+windows: 2025
+modes: [challenge, exam]
+interactiveConsole: true
+
+params:
+  vmMemory: { number: [12, 24], step: 4 }
+  vmProcessors: { pick: [4, 6, 8] }
+  vmDisk: { number: [100, 250], step: 50 }
+  rtoSeconds: { pick: [120, 150, 180] }
+
+steps:
+  - { id: build, text: text/requirements.md }
+
+# The VMs can have any names, so the tests recognize them by their size.
+checks:
+  - id: host-failure
+    step: build
+    points: 40
+    why: "A failover needs quorum, a second copy of the data and free memory. By default, the cluster also waits 240 seconds for an isolated node."
+    acceptance:
+      - title: Both VMs are online within {{rtoSeconds}} seconds of a host failure.
+        forEach: "['HV01', 'HV02']"
+        script:
+          - &built
+            expect: &online >-
+              size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '' && vms[v].config.startupMemory >= gib(vmMemory)
+                && vms[v].config.processors >= vmProcessors && vms[v].config.diskSize >= gib(vmDisk))) >= 2
+            fail: >-
+              Before the test, {{size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '')) < 2
+              ? 'fewer than two VMs were online on the network' : 'fewer than two online VMs had the required size'}}.
+          - Invoke-Fault -PowerLoss {{item}}
+          - +{{rtoSeconds}}s
+          - { expect: *online, fail: "Offline {{elapsed}} seconds after {{item}} lost power: {{vms.filter(v, !vms[v].online || !vms[v].networkConnected)}}." }
+          - +10m
+        condition: *online
+        fail: "The VMs did not stay online while {{item}} was without power."
+  - id: drive-failure
+    step: build
+    points: 20
+    why: "A mirrored volume keeps a copy of all data on each server."
+    acceptance:
+      - title: No VM goes offline when a data drive fails.
+        forEach: "['HV01-1', 'HV01-4', 'HV02-1', 'HV02-4']"
+        script:
+          - *built
+          - expect: "size(vms.filter(v, vms[v].online && vms[v].volume in virtualDisks)) >= 2"
+            fail: "Not stored on the data drives: {{vms.filter(v, !(vms[v].volume in virtualDisks))}}."
+          - Invoke-Fault -Drive {{item}}
+          - +5m
+        condition: &uninterrupted >-
+          size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '' && !happened('GuestInterrupted', v) && vms[v].config.startupMemory >= gib(vmMemory)
+            && vms[v].config.processors >= vmProcessors && vms[v].config.diskSize >= gib(vmDisk))) >= 2
+        fail: "Offline after the drive {{item}} failed: {{vms.filter(v, happened('GuestInterrupted', v))}}."
+  - id: adapter-failure
+    step: build
+    points: 20
+    why: "Switch Embedded Teaming moves the traffic to the remaining uplink. Protected network moves a VM only after it has lost its connection."
+    acceptance:
+      - title: No VM goes offline when a network adapter fails.
+        forEach: "['NIC1', 'NIC2', 'Management network', 'Storage network']"
+        script:
+          - *built
+          - Invoke-Fault -NetworkPort HV01 -Adapter {{item}}
+          - +2m
+          - Repair-Fault -NetworkPort HV01 -Adapter {{item}}
+          - settle
+          - Invoke-Fault -NetworkPort HV02 -Adapter {{item}}
+          - +2m
+        condition: *uninterrupted
+        fail: "Offline after the adapter {{item}} failed: {{vms.filter(v, happened('GuestInterrupted', v))}}."
+  - id: maintenance
+    step: build
+    points: 20
+    why: "A drain live migrates clustered VMs. The other node needs their storage, enough memory and a switch of the same name."
+    acceptance:
+      - title: Each host can be drained without downtime.
+        forEach: "['HV01', 'HV02']"
+        script:
+          - *built
+          - { expect: "item in nodes", fail: "{{item}} is not a cluster node, so it could not be drained." }
+          - Suspend-ClusterNode {{item}} -Cluster {{nodes[item].cluster}} -Drain
+          - settle
+          - expect: "!vms.exists(v, vms[v].running && vms[v].owner == item)"
+            fail: "Still running on {{item}} after the drain: {{vms.filter(v, vms[v].running && vms[v].owner == item)}}."
+        condition: *uninterrupted
+        fail: "Offline during the drain of {{item}}: {{vms.filter(v, happened('GuestInterrupted', v) || !vms[v].networkConnected)}}."
+
+hints:
+  build:
+    - { after: {}, cost: 5, text: "You need a teamed virtual switch, a failover cluster with a witness, a Storage Spaces Direct volume, and clustered VMs on that volume." }
+    - { after: {}, cost: 5, text: "Compare the RTO with the ResiliencyDefaultPeriod of the cluster." }
+
+equallyValid:
+  - { choice: New-Volume -Size, why: "Any volume that holds both VMs meets the requirements." }
+scoring: { rules: 5, pass: 70 }

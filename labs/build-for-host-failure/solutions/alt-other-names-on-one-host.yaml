@@ -1,0 +1,13 @@
+- New-VMSwitch 'VM traffic' -ComputerName HV01, HV02 -NetAdapterName NIC1, NIC2 -EnableEmbeddedTeaming $true
+- New-Cluster -Name shop-7 -Node HV01, HV02 -StaticAddress 10.0.0.50 -NoStorage
+- Set-ClusterQuorum -FileShareWitness \\ROUTER\Witness
+- (Get-Cluster).ResiliencyDefaultPeriod = 20
+- Enable-ClusterStorageSpacesDirect
+- settle
+- New-Volume -StoragePoolFriendlyName S2D* -FriendlyName VMs -FileSystem CSVFS_ReFS -Size 1TB
+- New-VM files -ComputerName HV01 -Generation 2 -MemoryStartupBytes 26GB -Path C:\ClusterStorage\VMs -NewVHDPath C:\ClusterStorage\VMs\files.vhdx -NewVHDSizeBytes {{vmDisk}}GB -SwitchName 'VM traffic'
+- New-VM 'Point of sale' -ComputerName HV01 -Generation 2 -MemoryStartupBytes 26GB -Path C:\ClusterStorage\VMs -NewVHDPath C:\ClusterStorage\VMs\APP02.vhdx -NewVHDSizeBytes {{vmDisk}}GB -SwitchName 'VM traffic'
+- Get-VM -ComputerName HV01, HV02 | Set-VMProcessor -Count {{vmProcessors}}
+- Get-VM -ComputerName HV01, HV02 | Add-ClusterVirtualMachineRole
+- Get-VM -ComputerName HV01, HV02 | Start-VM
+- settle

@@ -1,0 +1,13 @@
+mustFail: [host-failure, drive-failure, maintenance]
+script:
+  - New-VMSwitch Office -ComputerName HV01, HV02 -NetAdapterName NIC1, NIC2 -EnableEmbeddedTeaming $true
+  - New-Cluster -Name BRANCH -Node HV01, HV02 -StaticAddress 10.0.0.50 -NoStorage
+  - Set-ClusterQuorum -FileShareWitness \\ROUTER\Witness
+  - (Get-Cluster).ResiliencyDefaultPeriod = 0
+  - settle
+  - New-VM APP01 -ComputerName HV01 -Generation 2 -MemoryStartupBytes {{vmMemory}}GB -Path C:\VMs -NewVHDPath C:\VMs\APP01.vhdx -NewVHDSizeBytes {{vmDisk}}GB -SwitchName Office
+  - New-VM APP02 -ComputerName HV02 -Generation 2 -MemoryStartupBytes {{vmMemory}}GB -Path C:\VMs -NewVHDPath C:\VMs\APP02.vhdx -NewVHDSizeBytes {{vmDisk}}GB -SwitchName Office
+  - Get-VM -ComputerName HV01, HV02 | Set-VMProcessor -Count {{vmProcessors}}
+  - Get-VM -ComputerName HV01, HV02 | Add-ClusterVirtualMachineRole
+  - Get-VM -ComputerName HV01, HV02 | Start-VM
+  - settle

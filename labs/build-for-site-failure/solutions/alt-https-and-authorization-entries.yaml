@@ -1,0 +1,11 @@
+- Set-VMReplicationServer -ComputerName HV01 -ReplicationEnabled $true -AllowedAuthenticationType Certificate -CertificateThumbprint (Invoke-Command -ComputerName HV01 { Get-ChildItem Cert:\LocalMachine\My }).Thumbprint -ReplicationAllowedFromAnyServer $false
+- Set-VMReplicationServer -ComputerName {{turin.large}} -ReplicationEnabled $true -AllowedAuthenticationType Certificate -CertificateThumbprint (Invoke-Command -ComputerName {{turin.large}} { Get-ChildItem Cert:\LocalMachine\My }).Thumbprint -ReplicationAllowedFromAnyServer $false
+- New-VMReplicationAuthorizationEntry -ComputerName HV01 -AllowedPrimaryServer {{turin.large}}.contoso.com -ReplicaStorageLocation D:\Replicas -TrustGroup DR
+- New-VMReplicationAuthorizationEntry -ComputerName {{turin.large}} -AllowedPrimaryServer HV01.contoso.com -ReplicaStorageLocation D:\Replicas -TrustGroup DR
+- Enable-NetFirewallRule -CimSession HV01, {{turin.large}} -DisplayName 'Hyper-V Replica HTTPS Listener (TCP-In)'
+- Enable-VMReplication -VMName {{apps.critical}} -ComputerName HV01 -ReplicaServerName {{turin.large}}.contoso.com -ReplicaServerPort 443 -AuthenticationType Certificate -CertificateThumbprint (Invoke-Command -ComputerName HV01 { Get-ChildItem Cert:\LocalMachine\My }).Thumbprint -ReplicationFrequencySec 30
+- Enable-VMReplication -VMName {{apps.standard}} -ComputerName HV01 -ReplicaServerName {{turin.large}}.contoso.com -ReplicaServerPort 443 -AuthenticationType Certificate -CertificateThumbprint (Invoke-Command -ComputerName HV01 { Get-ChildItem Cert:\LocalMachine\My }).Thumbprint -ReplicationFrequencySec 300
+- Get-VM -ComputerName HV01 | Start-VMInitialReplication
+- settle
+- New-VMSwitch Production -ComputerName {{turin.large}} -NetAdapterName NIC1
+- Get-VM -ComputerName {{turin.large}} | Get-VMNetworkAdapter | Connect-VMNetworkAdapter -SwitchName Production

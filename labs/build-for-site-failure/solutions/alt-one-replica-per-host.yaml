@@ -1,0 +1,8 @@
+- Set-VMReplicationServer -ComputerName HV01, HV11, HV12 -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation D:\Replicas
+- Enable-NetFirewallRule -CimSession HV01, HV11, HV12 -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'
+- Enable-VMReplication -VMName {{apps.critical}} -ComputerName HV01 -ReplicaServerName HV11 -ReplicaServerPort 80 -AuthenticationType Kerberos -ReplicationFrequencySec 30
+- Enable-VMReplication -VMName {{apps.standard}} -ComputerName HV01 -ReplicaServerName HV12 -ReplicaServerPort 80 -AuthenticationType Kerberos -ReplicationFrequencySec 30
+- Get-VM -ComputerName HV01 | Start-VMInitialReplication
+- settle
+- New-VMSwitch 'DR network' -ComputerName HV11, HV12 -NetAdapterName NIC1
+- Get-VM -ComputerName HV11, HV12 | Get-VMNetworkAdapter | Connect-VMNetworkAdapter -SwitchName 'DR network'
