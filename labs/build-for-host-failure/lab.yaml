@@ -32,7 +32,7 @@ checks:
         forEach: "['HV01', 'HV02']"
         script:
           - &built
-            expect: &online >-
+            expect: >-
               size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '' && vms[v].config.startupMemory >= gib(vmMemory)
                 && vms[v].config.processors >= vmProcessors && vms[v].config.diskSize >= gib(vmDisk))) >= 2
             fail: >-
@@ -40,7 +40,10 @@ checks:
               ? 'fewer than two VMs were online on the network' : 'fewer than two online VMs had the required size'}}.
           - Invoke-Fault -PowerLoss {{item}}
           - +{{rtoSeconds}}s
-          - { expect: *online, fail: "Offline {{elapsed}} seconds after {{item}} lost power: {{vms.filter(v, !vms[v].online || !vms[v].networkConnected)}}." }
+          - expect: &online >-
+              vms.filter(v, at('test').vms[v].online && vms[v].config.startupMemory >= gib(vmMemory))
+                .all(v, vms[v].online && vms[v].networkConnected)
+            fail: "Offline {{elapsed}} seconds after {{item}} lost power: {{vms.filter(v, !vms[v].online || !vms[v].networkConnected)}}."
           - +10m
         condition: *online
         fail: "The VMs did not stay online while {{item}} was without power."
@@ -53,13 +56,13 @@ checks:
         forEach: "['HV01-1', 'HV01-4', 'HV02-1', 'HV02-4']"
         script:
           - *built
-          - expect: "size(vms.filter(v, vms[v].online && vms[v].volume in virtualDisks)) >= 2"
+          - expect: "vms.all(v, !vms[v].online || vms[v].config.startupMemory < gib(vmMemory) || vms[v].volume in virtualDisks)"
             fail: "Not stored on the data drives: {{vms.filter(v, !(vms[v].volume in virtualDisks))}}."
           - Invoke-Fault -Drive {{item}}
           - +5m
         condition: &uninterrupted >-
-          size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '' && !happened('GuestInterrupted', v) && vms[v].config.startupMemory >= gib(vmMemory)
-            && vms[v].config.processors >= vmProcessors && vms[v].config.diskSize >= gib(vmDisk))) >= 2
+          vms.filter(v, at('test').vms[v].online && vms[v].config.startupMemory >= gib(vmMemory))
+            .all(v, vms[v].online && vms[v].networkConnected && !happened('GuestInterrupted', v))
         fail: "Offline after the drive {{item}} failed: {{vms.filter(v, happened('GuestInterrupted', v))}}."
   - id: adapter-failure
     step: build
@@ -102,4 +105,9 @@ hints:
 
 equallyValid:
   - { choice: New-Volume -Size, why: "Any volume that holds both VMs meets the requirements." }
+  - { choice: New-VM -ComputerName, why: "The VMs can run on either host." }
+  - { choice: New-VM -Generation, why: "No generation is required." }
+  - { choice: New-VM -NewVHDSizeBytes, why: "A larger disk meets the requirements." }
+  - { choice: Set-VMProcessor -Count, why: "More processors meet the requirements." }
+  - { choice: Get-Cluster .ResiliencyDefaultPeriod, why: "Any period that meets the RTO is correct." }
 scoring: { rules: 5, pass: 70 }

@@ -105,5 +105,6 @@ hints:
     - { after: {}, cost: 5, text: "Compare the memory of the hosts in Turin, and look at the network adapter of each replica." }
 
 equallyValid:
-  - { choice: x, why: "a b" }
+  - { choice: Enable-VMReplication -ReplicationFrequencySec, why: "Any frequency that meets the RPO is correct." }
+  - { choice: Set-VMReplicationServer -AllowedAuthenticationType, why: "No authentication type is required." }
 scoring: { rules: 5, pass: 70 }

@@ -24,10 +24,7 @@ public record AcceptanceReport(
     public static AcceptanceReport of(Lab lab, Sheet sheet, HealthResult health, boolean operationRunning) {
         List<TestResult> tests = !health.tests().isEmpty()
                 ? health.tests()
-                : lab.checks().stream()
-                        .flatMap(check ->
-                                check.testTitles().stream().map(title -> TestResult.notChecked(check.id(), title)))
-                        .toList();
+                : HealthResult.notChecked(lab).tests();
         List<String> violations = lab.guards().stream()
                 .flatMap(guard -> sheet.guards().stream()
                         .filter(verdict ->

@@ -277,11 +277,12 @@ public final class Grader {
 
     /// Submits the attempt with the result of its health check.
     public void handIn(HealthResult result) {
-        health = result;
+        health =
+                result.equals(HealthResult.NOT_CHECKED) ? HealthResult.notChecked(lab.filled(views.variant())) : result;
         sheet = null;
         handedIn = now;
         if (lab.hasAcceptanceTests()) {
-            steps.monitors().forEach(monitor -> monitor.submitted(result, now));
+            steps.monitors().forEach(monitor -> monitor.submitted(health, now));
             steps.advance(state, Moment.quiet(now, state, views));
         }
         steps.watched().forEach(StepWatch::gradePredictions);

@@ -1,6 +1,7 @@
 package io.faultline.grading;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Lab;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,18 @@ public record HealthResult(Status status, List<Deduction> deductions, List<Unmet
 
     public HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet) {
         this(status, deductions, unmet, List.of());
+    }
+
+    /// Returns the result of a check that could not finish, with all tests of a lab whose values are filled in.
+    public static HealthResult notChecked(Lab lab) {
+        return new HealthResult(
+                Status.NOT_CHECKED,
+                List.of(),
+                List.of(),
+                lab.checks().stream()
+                        .flatMap(check ->
+                                check.testTitles().stream().map(title -> TestResult.notChecked(check.id(), title)))
+                        .toList());
     }
 
     /// Returns whether there are acceptance tests, all of them passed, and nothing is damaged.

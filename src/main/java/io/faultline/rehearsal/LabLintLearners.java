@@ -92,7 +92,7 @@ final class LabLintLearners {
                                     "This correct solution does not pass the check '" + task.check() + "'" + variant
                                             + ": " + task.reason(),
                                     "Change the solution, or the check's 'requires'.")));
-            if (results.contains(HealthResult.NOT_CHECKED)) {
+            if (results.stream().anyMatch(result -> result.status() == HealthResult.Status.NOT_CHECKED)) {
                 findings.add(
                         "W025",
                         "lab.yaml",

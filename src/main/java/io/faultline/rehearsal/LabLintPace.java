@@ -15,6 +15,7 @@ final class LabLintPace {
     private static final double USUAL_SPEED = 10;
     private static final double FAR_OFF = 2;
     private static final double SLACK = 2;
+    private static final double UNGUIDED = 3;
 
     private LabLintPace() {}
 
@@ -53,7 +54,9 @@ final class LabLintPace {
         long moves = golden.moves().stream().filter(Move::does).count()
                 + golden.implied().size();
         double whole = words / WORDS_A_MINUTE + moves * MINUTES_A_MOVE + longest / USUAL_SPEED;
-        if (lab.minutes() > whole * FAR_OFF + SLACK || lab.minutes() * FAR_OFF + SLACK < whole) {
+        // Without instructions, most of the time goes into finding the commands.
+        double slowest = lab.hasAcceptanceTests() ? whole * UNGUIDED : whole;
+        if (lab.minutes() > slowest * FAR_OFF + SLACK || lab.minutes() * FAR_OFF + SLACK < whole) {
             findings.add(
                     "L070",
                     "lab.yaml",

@@ -45,7 +45,11 @@ final class HealthLabs {
 
     /// Plays commands that are separated by semicolons, none of which may fail.
     static LabRun play(String definition, String script) {
-        LabRun run = LabRun.start(Play.of(LabLibrary.kept("sample", files(definition)), 1, Mode.ASSISTED));
+        return play(files(definition), script);
+    }
+
+    static LabRun play(SequencedMap<String, String> files, String script) {
+        LabRun run = LabRun.start(Play.of(LabLibrary.kept("sample", files), 1, Mode.ASSISTED));
         for (String line : script.split("; ", -1)) {
             run.make(new Move.Typed("", 1, line, Sentence.of(line)));
         }

@@ -47,7 +47,7 @@ public final class HealthCheck {
 
     /// Returns the comparison; empty if a fork exceeds the event limit or violates an invariant.
     public Optional<HealthComparison> compare(Snapshot<FabricState> now) {
-        return ifFinished(() -> compareWithStart(new EnvironmentHealth(now, disks, eventLimit)));
+        return ifFinished(() -> HealthComparison.of(baseline(), new EnvironmentHealth(now, disks, eventLimit)));
     }
 
     /// Compares a lab's environment and runs its acceptance tests; empty as for [#compare].
@@ -58,8 +58,10 @@ public final class HealthCheck {
         }
         return ifFinished(() -> {
             var end = new EnvironmentHealth(now, disks, eventLimit);
-            HealthComparison comparison = compareWithStart(end)
-                    .withoutRestored(EnvironmentHealth.read(beforeSetup, SimTime.ZERO, new DiskHistory()));
+            List<HealthReading> original = EnvironmentHealth.read(beforeSetup, SimTime.ZERO, new DiskHistory());
+            HealthComparison comparison = HealthComparison.of(baseline(), end)
+                    .withoutRestored(original)
+                    .withHidden(original, baseline());
             List<TestResult> tests = new AcceptanceRunner(start, end, disks, variant, console, eventLimit).run(lab);
             return new HealthGrading(lab, variant, sheet.withTestResults(lab, tests), comparison, tests);
         });
@@ -79,11 +81,11 @@ public final class HealthCheck {
         return EnvironmentHealth.isBusy(state);
     }
 
-    private HealthComparison compareWithStart(EnvironmentHealth end) {
+    private EnvironmentHealth baseline() {
         if (baseline == null) {
             baseline = new EnvironmentHealth(start, new DiskHistory(), eventLimit);
         }
-        return HealthComparison.of(baseline, end);
+        return baseline;
     }
 
     static <T> Optional<T> ifFinished(Supplier<T> work) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The health facts of one state, compared with those of another.
 ///
@@ -50,6 +51,21 @@ public record HealthComparison(List<HealthReading> readings, List<Loss> losses, 
                 start.observed().stream()
                         .filter(reading -> reading.fact() == VM_ONLINE && !reading.isUnhealthy())
                         .count());
+    }
+
+    /// Adds the losses of a replication that the setup removed and that was recreated with weaker settings.
+    HealthComparison withHidden(List<HealthReading> original, EnvironmentHealth start) {
+        Map<HealthReading.Key, Long> hidden = new LinkedHashMap<>();
+        original.stream()
+                .filter(reading -> reading.fact() == HealthFact.REPLICATION_SETTINGS
+                        || reading.fact() == HealthFact.REPLICATION_ENCRYPTION)
+                .forEach(reading -> hidden.put(reading.key(), reading.level()));
+        start.observed().forEach(reading -> hidden.remove(reading.key()));
+        Stream<Loss> worse = readings.stream()
+                .filter(reading -> reading.level() < hidden.getOrDefault(reading.key(), Long.MIN_VALUE))
+                .map(reading -> new Loss(reading, false, false));
+        return new HealthComparison(
+                readings, Stream.concat(losses.stream(), worse).toList(), onlineVms);
     }
 
     /// Drops the losses that only undo a setting of the lab's setup, such as memory that it raised too far.

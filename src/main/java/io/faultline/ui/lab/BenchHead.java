@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Sheet;
+import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
@@ -102,6 +103,9 @@ final class BenchHead extends Div implements Pane {
 
     /// Points where the mode tells them, else how far it is.
     static String told(Lab lab, Sheet sheet, Telling telling) {
+        if (!sheet.handedIn() && lab.checks().stream().allMatch(Check::isAcceptance)) {
+            return "Graded at submission";
+        }
         if (!telling.ticks()) {
             return sheet.done().size() + " of " + lab.steps().size() + " steps";
         }

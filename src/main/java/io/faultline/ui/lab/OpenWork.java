@@ -3,6 +3,7 @@ package io.faultline.ui.lab;
 import io.faultline.grading.Answered;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
+import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.verdict.Asking;
@@ -20,6 +21,7 @@ record OpenWork(List<String> steps, List<String> questions) {
         return new OpenWork(
                 lab.steps().stream()
                         .filter(step -> !sheet.done().contains(step.id()))
+                        .filter(step -> lab.checksOf(step).stream().noneMatch(Check::isAcceptance))
                         .map(Step::title)
                         .toList(),
                 lab.checks().stream()

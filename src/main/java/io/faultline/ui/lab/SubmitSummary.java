@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.Sheet;
+import io.faultline.grading.TestResult;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
@@ -52,7 +53,9 @@ final class SubmitSummary extends Div {
         String state = openTasks.isEmpty() ? "not complete" : "also not complete";
         addList("This step is " + state, "These steps are " + state, otherSteps(open, openTasks));
         addList("This question is not answered", "These questions are not answered", open.questions());
-        if (open.isNothing() && undone.isEmpty() && incomplete.isEmpty()) {
+        if (lab.hasAcceptanceTests()) {
+            addTests(health.tests());
+        } else if (open.isNothing() && undone.isEmpty() && incomplete.isEmpty()) {
             add(new Paragraph("All steps are complete and all questions are answered."));
         }
         addHealthNote(health);
@@ -66,6 +69,21 @@ final class SubmitSummary extends Div {
         }
         add(new Paragraph(
                 "You cannot change the attempt after you submit it. You will get a receipt and can view your result."));
+    }
+
+    private void addTests(List<TestResult> tests) {
+        if (tests.isEmpty()) {
+            add(new Paragraph("The acceptance tests run when you submit."));
+        } else if (tests.stream().allMatch(TestResult::hasPassed)) {
+            add(new Paragraph("All acceptance tests pass."));
+        }
+        addList(
+                "This test does not pass",
+                "These tests do not pass",
+                tests.stream()
+                        .filter(test -> !test.hasPassed())
+                        .map(test -> test.title() + " Now: " + test.observed())
+                        .toList());
     }
 
     private void addHealthNote(HealthResult health) {
@@ -91,6 +109,7 @@ final class SubmitSummary extends Div {
     private boolean isOpenTask(Check check) {
         return telling.ticks()
                 && check.tense().isDeed()
+                && !check.isAcceptance()
                 && sheet.open().contains(check.step())
                 && sheet.verdict(check.id())
                         .filter(verdict -> verdict.state() == Verdict.State.OPEN)

@@ -12,15 +12,21 @@ public final class TestResultList extends UnorderedList {
     public TestResultList(List<TestResult> tests) {
         addClassName("test-results");
         for (TestResult test : tests) {
-            CheckState state = switch (test.outcome()) {
-                case PASSED -> CheckState.PASSED;
-                case FAILED -> CheckState.FAILED;
-                case NOT_CHECKED -> CheckState.WAITING;
-            };
-            String outcome = state == CheckState.WAITING ? "Not checked" : state.word();
-            add(new ListItem(
-                    state.glyph(),
-                    new Div(new Div(test.title()), new Paragraph((outcome + ". " + test.observed()).strip()))));
+            add(new ListItem(stateOf(test).glyph(), new Div(new Div(test.title()), new Paragraph(describe(test)))));
         }
+    }
+
+    public static CheckState stateOf(TestResult test) {
+        return switch (test.outcome()) {
+            case PASSED -> CheckState.PASSED;
+            case FAILED -> CheckState.FAILED;
+            case NOT_CHECKED -> CheckState.WAITING;
+        };
+    }
+
+    /// Returns the outcome in words, followed by the observation.
+    public static String describe(TestResult test) {
+        CheckState state = stateOf(test);
+        return ((state == CheckState.WAITING ? "Not checked" : state.word()) + ". " + test.observed()).strip();
     }
 }

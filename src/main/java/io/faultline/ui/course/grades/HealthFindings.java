@@ -7,13 +7,13 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.course.grades.HealthGrade;
 import io.faultline.course.grades.HealthGrade.Damage;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.grading.HealthResult;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Points;
+import io.faultline.ui.verdict.TestResultList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -34,13 +34,15 @@ public final class HealthFindings extends Section {
             return;
         }
         addClassName("health-findings");
-        var list = new UnorderedList();
+        var list = new TestResultList(health.result().tests());
         add(heading, list);
         if (health.isUnfinished()) {
             var text = new Div(
                     new Span("Not checked"),
                     new Paragraph(
-                            "The health check could not finish. The submission is saved, and nothing was deducted."));
+                            health.result().tests().isEmpty()
+                                    ? "The health check could not finish. The submission is saved, and nothing was deducted."
+                                    : "A test could not finish. The submission is saved, but that task earns no points unless an instructor awards them."));
             health.review(overrides).ifPresent(review -> text.add(decision("Reviewed", review)));
             list.add(new ListItem(CheckState.WAITING.glyph(), text));
         } else if (health.result().deductions().isEmpty()) {
@@ -62,7 +64,11 @@ public final class HealthFindings extends Section {
 
     /// Creates the section for a result page.
     public static HealthFindings readOnly(HealthGrade health, List<GradeOverride> overrides) {
-        return new HealthFindings(new H2("Health check"), health, overrides, _ -> List.of());
+        return new HealthFindings(new H2(title(health)), health, overrides, _ -> List.of());
+    }
+
+    static String title(HealthGrade health) {
+        return health.result().tests().isEmpty() ? "Health check" : "Tests and health check";
     }
 
     private static ListItem item(Damage damage, List<Component> actions) {

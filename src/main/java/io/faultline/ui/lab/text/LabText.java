@@ -170,8 +170,8 @@ public final class LabText extends Div implements Pane {
         boolean turned = shown >= 0;
         shown = index;
         Step step = of.steps().get(index);
-        StepText turnedTo =
-                texts.computeIfAbsent(index, _ -> new StepText(step, of, attempt.mode(), bench, attempt.startsAt()));
+        StepText turnedTo = texts.computeIfAbsent(
+                index, _ -> new StepText(step, of, attempt.mode(), bench, attempt.startsAt()).withTests(attempt));
         text = turnedTo;
         article.removeAll();
         article.add(turnedTo);

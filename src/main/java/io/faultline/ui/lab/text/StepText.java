@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.console.CommandTraits;
 import io.faultline.grading.Answered;
 import io.faultline.grading.Sheet;
+import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
@@ -19,11 +20,13 @@ import io.faultline.ui.lab.pane.NoteBlock;
 import io.faultline.ui.lab.pane.Prose;
 import io.faultline.ui.lab.pane.SimulatorOnly;
 import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.Attempt;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,6 +47,7 @@ final class StepText extends Div {
     private final Paragraph waits = new Paragraph();
     private String waitsFor = "";
     private @Nullable Component retryParagraph;
+    private Optional<TestRunPanel> testPanel = Optional.empty();
     /// How many lines were given before the step was open, and read in it all the same: they do not count here.
     private int early;
 
@@ -95,6 +99,16 @@ final class StepText extends Div {
             }
         }
         add(hints);
+    }
+
+    /// Adds **Run tests** above the tasks if the step has acceptance tests, and returns this text.
+    StepText withTests(Attempt attempt) {
+        if (lab.checksOf(step).stream().anyMatch(Check::isAcceptance) && !tasks.isEmpty()) {
+            var panel = new TestRunPanel(attempt, results -> tasks.forEach(task -> task.showTests(results)));
+            addComponentAtIndex(indexOf(tasks.getFirst().getParent().orElseThrow()), panel);
+            testPanel = Optional.of(panel);
+        }
+        return this;
     }
 
     private Component part(TextBlock block) {
@@ -189,6 +203,7 @@ final class StepText extends Div {
             tasks.forEach(TaskLine::diagnose);
         }
         hints.show(sheet);
+        testPanel.ifPresent(panel -> panel.setVisible(!sheet.handedIn()));
         String needed = blockingSteps(sheet).stream()
                 .map(id -> lab.step(id).map(Step::title).orElse(id))
                 .map(title -> "“" + title + "”")

@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Sheet;
+import io.faultline.grading.TestResult;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
@@ -20,6 +21,7 @@ import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.ReadMore;
 import io.faultline.ui.verdict.TaskWords;
 import io.faultline.ui.verdict.Telling;
+import io.faultline.ui.verdict.TestResultList;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +119,7 @@ final class TaskLine extends ListItem {
 
     private boolean isDeed(Verdict verdict) {
         return lab.check(verdict.checkId())
-                .filter(check -> check.tense().isDeed())
+                .filter(check -> check.tense().isDeed() && !check.isAcceptance())
                 .isPresent();
     }
 
@@ -140,6 +142,24 @@ final class TaskLine extends ListItem {
         } else {
             getElement().removeAttribute("aria-current");
         }
+    }
+
+    /// Shows its results from a run of the acceptance tests, until its verdicts change.
+    void showTests(List<TestResult> all) {
+        List<TestResult> own = all.stream()
+                .filter(test -> task.checks().contains(test.check()))
+                .toList();
+        if (own.isEmpty()) {
+            return;
+        }
+        CheckState state =
+                CheckState.combine(own.stream().map(TestResultList::stateOf).toList());
+        tick.removeAll();
+        tick.add(state.glyph());
+        said.setText(state == CheckState.PASSED ? " (passed the last test)" : " (did not pass the last test)");
+        seen.removeAll();
+        own.stream().map(TestResultList::describe).distinct().forEach(text -> seen.add(new Paragraph(text)));
+        details.setOpen(state != CheckState.PASSED);
     }
 
     void show(Sheet sheet, Telling telling) {
@@ -214,6 +234,11 @@ final class TaskLine extends ListItem {
 
     /// What was seen comes first: it is the reason.
     private void tell(Verdict verdict, Telling telling) {
+        if (verdict.seen().isEmpty()
+                && lab.check(verdict.checkId()).filter(Check::isAcceptance).isPresent()) {
+            seen.add(new Paragraph(new Span("Tested at submission. "), worth(verdict)));
+            return;
+        }
         Paragraph what = new Paragraph(CheckState.of(verdict.state()).sign(), new Span(" "), worth(verdict));
         if (!telling.seen()) {
             seen.add(what);

@@ -1,0 +1,48 @@
+package io.faultline.ui.flows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+
+/// A lab that is built to requirements can be tested before submission, except in an exam.
+@NullMarked
+class BuildLabFlowTest extends BrowserlessFlow {
+    private static final String SYMPTOM = "Turin did not have replicas of both VMs.";
+
+    BuildLabFlowTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @Test
+    void theTasksAndTheSubmitDialogShowWhatTheTestsObserve() {
+        SimulatedBrowser learner = newLearner("Bea Builder").open("/?lab=build-for-site-failure&mode=challenge");
+        learner.await(() ->
+                assertThat(learner.text()).contains("Graded at submission").doesNotContain(SYMPTOM));
+
+        learner.press("Run tests")
+                .await(() -> assertThat(learner.text()).contains("Last run: 0 of 4 passed.", SYMPTOM));
+        learner.press("Submit")
+                .await(() -> assertThat(learner.texts(".hand-in"))
+                        .singleElement()
+                        .asString()
+                        .contains(SYMPTOM)
+                        .doesNotContain("not complete"));
+        learner.press("Submit lab")
+                .await(() -> assertThat(learner.texts(".health-findings"))
+                        .singleElement()
+                        .asString()
+                        .contains(SYMPTOM));
+    }
+
+    @Test
+    void anExamHasNoButton() {
+        SimulatedBrowser learner = newLearner("Eli Exam")
+                .open("/?lab=build-for-site-failure&mode=exam")
+                .press("Start exam");
+
+        learner.await(() -> assertThat(learner.text()).contains("the tests run only when you submit"));
+        assertThat(learner.texts("button")).doesNotContain("Run tests");
+    }
+}
