@@ -8,7 +8,8 @@ import { WayBack } from './way-back.js';
 
 const HEAD = 46; // with the grip's line
 const LEAST = HEAD + 128;
-const TEN_LINES = HEAD + 240;
+/** The range of the automatic height. It depends only on the window, so that output never moves the clock or the map. */
+const [AUTO_LEAST, AUTO_MOST] = [HEAD + 180, HEAD + 340];
 /** What the map keeps: when somebody sets the height, and when the dock takes room by itself, so that all hosts stay in sight. */
 const MAP = 300;
 const HOSTS = 450;
@@ -27,8 +28,10 @@ export class BenchDock extends LitElement {
   @property({ reflect: true }) pane: Pane | undefined;
 
   @state() private kept: Kept = recall();
-  /** What the parts have asked for since nobody set a height. */
-  @state() private wish = 0;
+  /** Whether the timeline has something to show. Until then, the console has its space. */
+  @state() private eventful = false;
+  /** Whether the user is working in the console with the pointer, so that its text must not move. */
+  private pointing = false;
   @state() private room = 600;
   @state() private unread = 0;
   @state() private told = '';
@@ -44,6 +47,8 @@ export class BenchDock extends LitElement {
     super.connectedCallback();
     this.watch.observe(this.parentElement!);
     this.way.listen(true);
+    this.addEventListener('fl-eventful', this.revealTimeline);
+    this.revealTimeline();
     this.phone.addEventListener('change', this.fit);
     this.fit();
   }
@@ -63,13 +68,26 @@ export class BenchDock extends LitElement {
   go(to: Pane | 'dock'): void {
     if (to !== 'dock') {
       if (this.pane) this.turn(to);
-      else if (to === 'time' && this.kept.face === 'console') this.show('both');
+      else if (to === 'time' && this.face === 'console') this.show('both');
       if (to !== 'time' && to !== 'console') this.whole = false;
     }
     void this.updateComplete.then(() => {
       if (to === 'dock') this.renderRoot.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus();
       else this.way.to(to);
     });
+  }
+
+  private get face(): Face {
+    return this.kept.face ?? (this.eventful ? 'both' : 'console');
+  }
+
+  private revealTimeline = (): void => {
+    if (!this.pointing && this.querySelector('fault-lanes[eventful]')) this.eventful = true;
+  };
+
+  private point(pointing: boolean): void {
+    this.pointing = pointing;
+    this.revealTimeline();
   }
 
   private get most(): number {
@@ -79,22 +97,19 @@ export class BenchDock extends LitElement {
   private get height(): number {
     const { height } = this.kept;
     if (height) return Math.min(this.most, Math.max(LEAST, height));
-    return Math.round(Math.max(LEAST, Math.min(this.wish, this.room * 0.4, Math.max(TEN_LINES - 60, this.room - HOSTS))));
+    return Math.round(Math.max(LEAST, Math.min(AUTO_MOST, this.room * 0.4, Math.max(AUTO_LEAST, this.room - HOSTS))));
   }
 
-  /** A part says how much height it would like; `fresh` counts lines that have just been answered. */
+  /** The console says how high its latest output is; `fresh` counts lines that have just been answered. */
   private onRoom = (event: CustomEvent<{ height: number; fresh?: number }>): void => {
     const { height, fresh } = event.detail;
-    const before = this.height;
-    this.wish = Math.max(this.wish, HEAD + height, fresh ? TEN_LINES : 0);
     if (!fresh) return;
     if (this.pane) {
       if (this.pane !== 'console') this.unread += fresh;
       return;
     }
-    const opens = this.kept.face === 'time' && !this.firm;
-    if (opens) this.kept = { ...this.kept, face: 'both' };
-    if (opens || this.height > before) {
+    if (this.kept.face === 'time' && !this.firm) {
+      this.kept = { ...this.kept, face: 'both' };
       this.opened = true;
       this.told = 'New output';
     }
@@ -132,7 +147,8 @@ export class BenchDock extends LitElement {
   };
 
   render() {
-    const { face, share } = this.kept;
+    const { face } = this;
+    const { share } = this.kept;
     const shown = this.pane ?? face;
     return html`
       ${this.pane || this.whole ? nothing : this.grip('Height of the bottom panel', 'horizontal', LEAST, this.most, this.height)}
@@ -144,7 +160,8 @@ export class BenchDock extends LitElement {
           <button class="btn" @click=${this.onCopy} title="Copy the console output">${icon(copies)}Copy</button>
           <button class="btn" aria-pressed=${this.whole ? 'true' : 'false'} title="Maximize the bottom panel" @click=${() => (this.whole = !this.whole)}>${icon(corners)}Maximize</button></div>
       </div>
-      <div class="body ${shown}" style="--share:${(share * 100).toFixed(1)}%" @keydown=${this.onKey} @fl-room=${this.onRoom} @pointerdown=${this.read} @focusin=${this.read}>
+      <div class="body ${shown}" style="--share:${(share * 100).toFixed(1)}%" @keydown=${this.onKey} @fl-room=${this.onRoom} @pointerdown=${this.read} @focusin=${this.read}
+        @pointermove=${() => this.point(true)} @pointerleave=${() => this.point(false)} @keyup=${() => this.point(false)}>
         <slot name="time"></slot>
         ${shown === 'both' ? this.grip('Width of the timeline', 'vertical', 20, 80, Math.round(share * 100)) : nothing}
         <slot name="console"></slot>
@@ -167,7 +184,7 @@ export class BenchDock extends LitElement {
     const put = (to: number) => {
       const value = Math.min(most, Math.max(least, to));
       this.told = '';
-      this.set(level ? { height: Math.round(value) } : { share: value / 100 });
+      this.set(level ? { height: Math.round(value) } : { share: value / 100, face: 'both' });
     };
     const drag = (down: PointerEvent) => {
       const grip = down.currentTarget as HTMLElement;
@@ -193,7 +210,7 @@ export class BenchDock extends LitElement {
 
   private reset(height: boolean): void {
     const { height: _, ...rest } = this.kept;
-    this.kept = height ? rest : { ...this.kept, share: FRESH.share };
+    this.kept = height ? rest : { ...FRESH, ...(this.kept.height ? { height: this.kept.height } : {}) };
     keep(this.kept);
   }
 

@@ -5,22 +5,23 @@ export type Pane = 'text' | 'map' | 'inspector' | 'console' | 'time';
 
 /** What this browser remembers of the dock. */
 export interface Kept {
-  face: Face;
-  /** Pixels that somebody has set; without them the dock takes what it needs. */
+  /** What the user has selected; without it, an empty timeline is hidden. */
+  face?: Face;
+  /** Pixels that somebody has set; without them the height follows the window. */
   height?: number;
   /** Of its width, what the timeline gets beside the console. */
   share: number;
 }
 
 const KEY = 'faultline.dock';
-export const FRESH: Kept = { face: 'both', share: 0.32 };
+export const FRESH: Kept = { share: 0.32 };
 
 /** Storage may be closed, or hold what another version wrote. */
 export function recall(): Kept {
   try {
     const found = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Kept>;
     return {
-      face: found.face === 'time' || found.face === 'console' ? found.face : FRESH.face,
+      ...(found.face === 'time' || found.face === 'both' || found.face === 'console' ? { face: found.face } : {}),
       share: typeof found.share === 'number' ? Math.min(0.8, Math.max(0.2, found.share)) : FRESH.share,
       ...(typeof found.height === 'number' && found.height > 0 ? { height: found.height } : {}),
     };

@@ -6,7 +6,7 @@ import { RunningClock, dayLabel, length, timeOfDay } from '../live/clock.js';
 import { LiveElement } from '../live/live-element.js';
 import { inOrder } from '../live/merge-patch.js';
 import { placed, ticks } from './axis.js';
-import { LONG_NAME, laneName } from './lane-name.js';
+import { laneName } from './lane-name.js';
 import { failovers } from './failovers.js';
 import { sheet } from './fault-lanes.sheet';
 import { momentBar, momentList, secondOf, type Moment, type MomentActions } from './moments.js';
@@ -22,6 +22,10 @@ const [TICKS, AXIS, CLOSE] = [25, 21, 17];
 const NAME = 76;
 
 const WEIGHT = { fault: 3, check: 2, command: 1, event: 0 } as const;
+
+const isEventful = ({ commands, runs }: LanesView): boolean =>
+  Object.keys(commands ?? {}).length > 0 ||
+  Object.values(runs ?? {}).some((run) => Object.keys(run.marks ?? {}).length > 0 || Object.values(run.lanes ?? {}).some((lane) => lane.segments.length > 1));
 
 /** The timeline: one lane a thing; solid before now, dashed after it. Several runs stand below each other. */
 @customElement('fault-lanes')
@@ -48,7 +52,6 @@ export class FaultLanes extends LiveElement<LanesView> {
       if (!moment) this.focus();
     },
   };
-  private tall = 0;
   private readonly clock = new RunningClock(this, (now) => (this.now = now));
   @state() private height = 200;
   private readonly watch = new ResizeObserver(([entry]) => {
@@ -95,8 +98,8 @@ export class FaultLanes extends LiveElement<LanesView> {
     const names = Object.values(this.view?.runs ?? {}).flatMap((run) => Object.keys(run.lanes ?? {}));
     const longest = Math.max(0, ...[...names, ...Object.keys(this.view?.failovers?.vms ?? {})].map((name) => name.length));
     // It never shrinks, so that the tracks do not jump when lanes come and go.
-    const wanted = Math.max(this.nameWidth, longest < LONG_NAME ? NAME : 24 + 7 * longest);
-    this.nameWidth = Math.round(Math.max(NAME, Math.min(wanted, 260, this.outerWidth * 0.3)));
+    const wanted = Math.max(this.nameWidth, 24 + 7.5 * longest);
+    this.nameWidth = Math.round(Math.max(NAME, Math.min(wanted, 260, Math.max(114, this.outerWidth * 0.3))));
     this.width = Math.max(200, this.outerWidth - 30 - this.nameWidth);
     this.style.setProperty('--name', `${this.nameWidth}px`);
   }
@@ -207,15 +210,12 @@ export class FaultLanes extends LiveElement<LanesView> {
     return Math.max(CLOSE, Math.min(24, Math.floor((this.height - TICKS - runs.length * AXIS) / Math.max(1, lanes))));
   }
 
-  /** Tells the dock how much height would show it all. */
+  /** Tells the dock when there is first something to show. */
   protected updated(changed: PropertyValues): void {
     super.updated(changed);
-    const runs = Object.values(this.view?.runs ?? {});
-    const lanes = runs.reduce((sum, run) => sum + Object.keys(run.lanes ?? {}).length, 0);
-    const tall = this.parts ? this.renderRoot.querySelector<HTMLElement>('.failovers')!.offsetHeight + 8 : TICKS + runs.length * AXIS + lanes * (CLOSE + 2);
-    if (lanes && tall !== this.tall) {
-      this.tall = tall;
-      this.emit('fl-room', { height: tall });
+    if (this.view && !this.hasAttribute('eventful') && isEventful(this.view)) {
+      this.toggleAttribute('eventful', true);
+      this.emit('fl-eventful', {});
     }
   }
 

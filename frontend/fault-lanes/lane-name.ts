@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 
 /** The number of characters from which a name may not fit. */
-export const LONG_NAME = 13;
+const LONG_NAME = 13;
 
 const TAIL = 4;
 

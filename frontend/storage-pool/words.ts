@@ -43,4 +43,7 @@ export function prospect(v: PoolView): string {
 }
 
 /** A name that may lose its middle, never its end: ACCOUNT…-HV01 and ACCOUNT…-HV02 are two. */
-export const named = (name: string): TemplateResult => html`<span class="long"><span>${name.slice(0, -5)}</span><span>${name.slice(-5)}</span></span>`;
+export const named = (name: string): TemplateResult => {
+  const tail = name.length > 12 ? name.slice(-5) : '';
+  return html`<span class="long"><span style=${tail ? 'min-width:3ch' : ''}>${name.slice(0, name.length - tail.length)}</span><span>${tail}</span></span>`;
+};

@@ -38,7 +38,7 @@ export class TimeControls extends LiveElement<TimeView> {
       <button class="btn" ?disabled=${v.locked || v.nextAt === undefined} aria-label="Step to the next event" title="Step to the next event (.)" @click=${() => this.emit('fl-step', {})}>
         <svg class="ic" viewBox="0 0 16 16" aria-hidden="true">${step}</svg><span class="word">Step</span></button>
       <div class="seg" role="group" aria-label="Speed">${PACES.map((p) => html`<button aria-pressed=${v.pace === p ? 'true' : 'false'}
-        aria-label="${p} times real time" ?disabled=${v.locked} @click=${() => this.emit('fl-pace', { pace: p })}>×${p}</button>`)}</div>
+        aria-label="${p} times real time" title="Run at ${p} times real time" ?disabled=${v.locked} @click=${() => this.emit('fl-pace', { pace: p })}>×${p}</button>`)}</div>
       <div class="next" title=${v.next ?? ''}>${v.next === undefined ? 'No pending events' : html`Next${this.wait(v.nextAt)}: ${v.next}`}</div>
     </div>`;
   }
