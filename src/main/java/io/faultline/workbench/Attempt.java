@@ -318,8 +318,9 @@ public final class Attempt {
         return ifAccepted(live -> live.change(Pace::started));
     }
 
+    /// Runs the clock at this speed, also if it was paused.
     public CompletableFuture<Void> speed(Speed speed) {
-        return ifAccepted(live -> live.change(pace -> pace.at(speed)));
+        return ifAccepted(live -> live.change(pace -> pace.at(speed).started()));
     }
 
     /// Stops the clock and moves to the next event.

@@ -10,6 +10,7 @@ import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.StorableText;
 import io.faultline.workbench.model.Task;
+import io.faultline.workbench.store.RetryTable;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
@@ -17,6 +18,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
 import org.springframework.security.access.AccessDeniedException;
@@ -31,6 +34,9 @@ public class SavedEnvironments {
 
     /// An environment in a list.
     public record Summary(long id, String name, Instant updatedAt) {}
+
+    /// A sandbox from before the latest changes to an environment.
+    public record EarlierSandbox(AttemptId id, String title) {}
 
     /// An environment as it is stored.
     ///
@@ -125,7 +131,7 @@ public class SavedEnvironments {
             throw new AccessDeniedException("The environment of this sandbox cannot be edited.");
         }
         var document = EnvironmentDocument.read("Sandbox", ScriptFile.blueprintOf("Sandbox", file));
-        return sql
+        long id = sql
                 .sql("""
                         select id, revision, blueprint from saved_environment where owner_id = ?
                         order by case when name = ? then 0 else 1 end, updated_at desc""")
@@ -137,6 +143,25 @@ public class SavedEnvironments {
                 .map(Stored::id)
                 .findFirst()
                 .orElseGet(() -> create(document));
+        sql.sql("update saved_environment set sandbox_id = ? where id = ?")
+                .params(sandbox.value(), id)
+                .update();
+        return id;
+    }
+
+    /// Returns the current try of the sandbox that an environment was last started as or edited from. The result is
+    /// empty if that sandbox has exactly this environment.
+    @ForSignedIn
+    public Optional<EarlierSandbox> findEarlierSandbox(long id) {
+        return sql.sql("""
+                        select a.id, a.title from saved_environment e
+                        join attempt a on a.id = e.sandbox_id and a.owner_id = e.owner_id
+                        where e.id = ? and e.owner_id = ? and a.blueprint <> e.blueprint""")
+                .params(id, owner())
+                .query((row, _) -> new EarlierSandbox(new AttemptId(row.getLong(1)), row.getString(2)))
+                .optional()
+                .map(found -> new EarlierSandbox(
+                        new RetryTable(sql).triesOf(found.id()).getLast().id(), found.title()));
     }
 
     /// Replaces an environment and returns it with its next revision.
@@ -154,6 +179,12 @@ public class SavedEnvironments {
             throw new InvalidEditException(
                     "This environment was changed or deleted in another tab. Reload the page, and make the change again.");
         }
+        // An environment that an earlier release started has no link yet.
+        findSandbox(previous.yaml())
+                .ifPresent(sandbox -> sql.sql(
+                                "update saved_environment set sandbox_id = ? where id = ? and sandbox_id is null")
+                        .params(sandbox.value(), previous.id())
+                        .update());
         return new Stored(previous.id(), previous.revision() + 1, document.yaml());
     }
 
@@ -171,10 +202,26 @@ public class SavedEnvironments {
     /// @throws io.faultline.workbench.model.RestrictedException if an exam closes the sandbox
     @ForSignedIn
     public AttemptId start(EnvironmentDocument document) {
+        return start(document, title -> workbench.open(new Prepared(title, document.yaml(), List.of(), SimTime.ZERO)));
+    }
+
+    /// Opens a sandbox under a name that the caller does not use yet, and links the environment to it.
+    AttemptId start(EnvironmentDocument document, Function<String, AttemptId> open) {
         if (!document.canStart()) {
             throw new InvalidEditException("Add at least one host first.");
         }
-        AttemptId sandbox = workbench.open(new Prepared(document.name(), document.yaml(), List.of(), SimTime.ZERO));
+        Set<String> taken = sql.sql("select title from attempt where owner_id = ? and lab_id is null")
+                .param(owner())
+                .query((row, _) -> row.getString(1))
+                .set();
+        String title = document.name();
+        for (int number = 2; taken.contains(title); number++) {
+            title = document.name() + ", sandbox " + number;
+        }
+        AttemptId sandbox = open.apply(title);
+        sql.sql("update saved_environment set sandbox_id = ? where owner_id = ? and blueprint = ?")
+                .params(sandbox.value(), owner(), document.yaml())
+                .update();
         var _ = workbench.enter(sandbox).start();
         return sandbox;
     }
@@ -182,11 +229,15 @@ public class SavedEnvironments {
     /// Returns the caller's latest sandbox that started from exactly this environment.
     @ForSignedIn
     public Optional<AttemptId> findSandbox(EnvironmentDocument document) {
+        return findSandbox(document.yaml());
+    }
+
+    private Optional<AttemptId> findSandbox(String blueprint) {
         return sql.sql("""
                     select id from attempt
                     where owner_id = ? and lab_id is null and not replaced and closed_at is null and blueprint = ?
                     order by id desc fetch first 1 rows only""")
-                .params(owner(), document.yaml())
+                .params(owner(), blueprint)
                 .query(Long.class)
                 .optional()
                 .map(AttemptId::new);

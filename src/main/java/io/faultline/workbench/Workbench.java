@@ -323,7 +323,7 @@ public class Workbench {
         return caller.id();
     }
 
-    private PersonId newSandboxOwner() {
+    PersonId newSandboxOwner() {
         RestrictedException.throwIf(restrictions().sandbox());
         return newOwner();
     }

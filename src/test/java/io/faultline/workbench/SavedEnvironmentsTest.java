@@ -99,6 +99,25 @@ class SavedEnvironmentsTest {
     }
 
     @Test
+    void anEditedEnvironmentLinksItsOwnerToTheEarlierSandboxUntilThatIsDeleted() {
+        Admission ada = room.learner("Ada");
+        AttemptId sandbox = environments.start(twoHosts);
+        long id = environments.create(twoHosts);
+        assertThat(environments.findEarlierSandbox(id)).isEmpty();
+
+        environments.save(environments.find(id).orElseThrow(), twoHosts.withName("Renamed"));
+        assertThat(environments.findEarlierSandbox(id))
+                .contains(new SavedEnvironments.EarlierSandbox(sandbox, "Two hosts"));
+        room.atTheDesk();
+        assertThat(environments.findEarlierSandbox(id)).isEmpty();
+
+        room.accounts.actAs(ada);
+        workbench.deleteSandboxes(List.of(sandbox));
+        assertThat(environments.findEarlierSandbox(id)).isEmpty();
+        assertThat(environments.find(id)).isPresent();
+    }
+
+    @Test
     void anImportedInventoryIsNotCopiedOutOfItsWorkshop() {
         room.learner("Ada");
         AttemptId sandbox = workbench

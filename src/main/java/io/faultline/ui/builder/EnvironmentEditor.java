@@ -1,7 +1,5 @@
 package io.faultline.ui.builder;
 
-import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Header;
@@ -19,8 +17,8 @@ import io.faultline.ui.form.FormFields;
 import io.faultline.ui.form.FormModal;
 import io.faultline.ui.form.FormSpec;
 import io.faultline.ui.form.FormValues;
+import io.faultline.workbench.SandboxReplays;
 import io.faultline.workbench.SavedEnvironments;
-import io.faultline.workbench.model.RestrictedException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -45,20 +43,20 @@ final class EnvironmentEditor extends Div {
     private final Told message = new Told();
     private final NativeButton renameButton = BuilderControls.button("Rename", this::rename);
     private final NativeButton undoButton = new NativeButton("Undo", _ -> undo());
-    private final Anchor continueLink = new Anchor("", "Continue sandbox");
+    private final SandboxLauncher launcher;
     private final EnvironmentPreview preview;
     private EnvironmentDocument document;
     /// A download reads it without the session lock.
     private volatile SavedEnvironments.Stored stored;
 
-    EnvironmentEditor(SavedEnvironments environments, SavedEnvironments.Stored initial) {
+    EnvironmentEditor(SavedEnvironments environments, SandboxReplays replays, SavedEnvironments.Stored initial) {
         this.environments = environments;
         stored = initial;
         document = initial.document();
         preview = new EnvironmentPreview(() -> document, this::edit);
         addClassName("builder");
         undoButton.addClassName("btn");
-        continueLink.addClassName("btn");
+        launcher = new SandboxLauncher(environments, replays, message);
         status.getElement().setAttribute("role", "status");
         var lists = new Div();
         lists.addClassName("builder-items");
@@ -71,7 +69,7 @@ final class EnvironmentEditor extends Div {
                 renameButton,
                 undoButton,
                 BuilderControls.download(() -> stored),
-                continueLink,
+                launcher.link(),
                 BuilderControls.button("Start environment", this::start, "primary"));
         add(new Header(new Div(heading, status), actions, message), lists, preview);
         refresh();
@@ -81,9 +79,7 @@ final class EnvironmentEditor extends Div {
         heading.setText(document.name());
         undoButton.setEnabled(!undoSteps.isEmpty());
         sections.forEach((kind, section) -> section.show(document.items(kind)));
-        var sandbox = environments.findSandbox(document);
-        continueLink.setVisible(sandbox.isPresent());
-        sandbox.ifPresent(id -> continueLink.setHref("/bench/" + id));
+        launcher.refresh(stored.id(), document);
         preview.refresh();
         message.hush();
     }
@@ -186,10 +182,6 @@ final class EnvironmentEditor extends Div {
     }
 
     private void start() {
-        try {
-            UI.getCurrent().navigate("bench/" + environments.start(document));
-        } catch (InvalidEditException | RestrictedException refused) {
-            message.refuse("The environment was not started.", String.valueOf(refused.getMessage()));
-        }
+        launcher.start(stored, document);
     }
 }

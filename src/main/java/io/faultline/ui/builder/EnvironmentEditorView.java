@@ -11,6 +11,7 @@ import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import io.faultline.account.person.Role;
 import io.faultline.ui.shell.MainLayout;
+import io.faultline.workbench.SandboxReplays;
 import io.faultline.workbench.SavedEnvironments;
 import jakarta.annotation.security.RolesAllowed;
 
@@ -22,8 +23,10 @@ import jakarta.annotation.security.RolesAllowed;
 public class EnvironmentEditorView extends Div implements BeforeEnterObserver {
 
     private final SavedEnvironments environments;
+    private final SandboxReplays replays;
 
-    EnvironmentEditorView(SavedEnvironments environments) {
+    EnvironmentEditorView(SavedEnvironments environments, SandboxReplays replays) {
+        this.replays = replays;
         this.environments = environments;
     }
 
@@ -34,7 +37,8 @@ public class EnvironmentEditorView extends Div implements BeforeEnterObserver {
                 .get("environment")
                 .filter(id -> id.matches("\\d{1,18}"))
                 .flatMap(id -> environments.find(Long.parseLong(id)))
-                .ifPresentOrElse(stored -> add(new EnvironmentEditor(environments, stored)), this::showNotFound);
+                .ifPresentOrElse(
+                        stored -> add(new EnvironmentEditor(environments, replays, stored)), this::showNotFound);
     }
 
     private void showNotFound() {

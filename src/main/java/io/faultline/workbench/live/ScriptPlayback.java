@@ -1,6 +1,7 @@
 package io.faultline.workbench.live;
 
 import io.faultline.blueprint.Script;
+import io.faultline.blueprint.ScriptFile.TimedCommand;
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.blueprint.Wait;
 import io.faultline.console.ScriptHost;
@@ -9,6 +10,7 @@ import io.faultline.rehearsal.Rehearsal;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.JournalLine;
+import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.replay.Run;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,11 +105,22 @@ public final class ScriptPlayback {
         return true;
     }
 
+    /// Runs a command of a journal at its time. It does not wait, because the next command has its own time.
+    public Outcome repeat(TimedCommand command) {
+        try {
+            return submitAt(command.at(), command.text());
+        } finally {
+            given.abandon();
+        }
+    }
+
     /// Starts a command at a time, or now if that has passed, without waiting for it.
-    public void submitAt(SimTime time, String command) {
+    public Outcome submitAt(SimTime time, String command) {
         advanceTo(time);
-        console.add(run.now(), command, given.carryOut(run, command, new ArrayList<>()));
+        Outcome outcome = given.carryOut(run, command, new ArrayList<>());
+        console.add(run.now(), command, outcome);
         tasks.type(run);
+        return outcome;
     }
 
     public void advanceTo(SimTime time) {

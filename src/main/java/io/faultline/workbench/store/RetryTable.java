@@ -11,7 +11,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class RetryTable {
     private final JdbcClient sql;
 
-    RetryTable(JdbcClient sql) {
+    public RetryTable(JdbcClient sql) {
         this.sql = sql;
     }
 
