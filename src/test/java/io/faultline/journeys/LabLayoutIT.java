@@ -1,70 +1,81 @@
 package io.faultline.journeys;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
-import com.microsoft.playwright.options.BoundingBox;
-import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.BeforeEach;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+import java.util.List;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/// The lab page on a small laptop.
-@NullMarked
+/// How the lab page divides its space, and that its commands and buttons can be read and reached.
 class LabLayoutIT extends Journey {
-    private static final IsInViewportOptions COMPLETELY = new IsInViewportOptions().setRatio(0.99);
 
-    @BeforeEach
-    void useLaptopScreen() {
+    @Test
+    void theConsoleHasTheSpaceOfEmptyPanelsUnlessTheUserChoosesOtherwise() {
         page.setViewportSize(1366, 768);
+        JoinIT.join(page, "Lena Layout");
+        var editor = new EnvironmentEditorPage(page, false)
+                .createEmpty()
+                .addHost("HV01", "Site1")
+                .addHost("HV02", "Site1");
+        editor.start();
+        assertThat(page.locator("fabric-map")).containsText("HV02");
+        assertThat(page.locator(".bench-console")).hasCSS("width", "1366px");
+        double top = page.locator("bench-dock").boundingBox().y;
+        picture("layout-empty");
+
+        enter("New-Cluster PROD -Node HV01, HV02; Set-ClusterQuorum -NoWitness; New-VM APP01 -ComputerName HV01");
+        assertThat(page.locator("fault-lanes")).isVisible();
+        assertThat(page.locator("fabric-map")).containsText("APP01");
+        Assertions.assertThat(page.locator("bench-dock").boundingBox().y).isEqualTo(top);
+        editor.press("Both");
+        page.getByLabel("Height of the bottom panel").press("Home");
+
+        editor.press("Edit environment");
+        editor.press("Remove host HV02");
+        editor.press("Start environment");
+        assertThat(editor.button("Start and run commands")).isFocused();
+        picture("replay-offer");
+        page.keyboard().press("Enter");
+        assertThat(page.getByLabel("Failed commands")).containsText("HV02");
+        Assertions.assertThat(Axe.serious(page, "failed commands")).isEmpty();
+        page.setViewportSize(390, 768);
+        picture("replay-report");
+        page.setViewportSize(1366, 768);
+        editor.press("Start without commands");
+        assertThat(page.locator("fault-lanes")).isVisible();
+        assertThat(page.locator("bench-dock")).hasCSS("height", "174px");
     }
 
     @Test
-    void submenusFitTheScreenAndAFaultIsVisibleWithItsExplanation() {
-        JoinIT.joinAndOpen(page, "Sam Submenu", "lab=set-up-hyper-v-replica");
-        Locator host = page.locator("fabric-map [data-key='host:HV11']");
-        Locator menus = page.locator(".menu:popover-open");
-        Locator focused = page.locator(".menu :focus > .menu-words");
+    void longCommandsRunningJobsAndTheExamButtonAreInView() {
+        page.setViewportSize(1366, 768);
+        JoinIT.join(page, "Ava Azure");
+        open("/?lab=fail-over-to-azure&mode=guided");
+        assertThat(page.locator(".run .unbroken").first()).isVisible();
+        Assertions.assertThat(page.locator(".run .unbroken:not(:has-text('/'))")
+                        .evaluateAll(
+                                "names => names.filter(name => name.offsetHeight > 20).map(name => name.textContent)"))
+                .isEqualTo(List.of());
+        picture("layout-long-commands");
+        JoinIT.button(page, "New recovery plan…").click();
+        JoinIT.button(page, "Create").click();
+        assertThat(page.locator(".plan")).isVisible();
+        page.locator(".replica-pane").evaluate("pane => pane.scrollTo(0, 0)");
+        enter("Start-AzRecoveryServicesAsrTestFailoverJob -Direction PrimaryToRecovery"
+                + " -RecoveryPlan (Get-AzRecoveryServicesAsrRecoveryPlan)");
+        assertThat(page.locator(".plan [aria-current]")).isInViewport();
+        picture("layout-job");
 
-        BoundingBox site = page.locator("fabric-map .ground").last().boundingBox();
-        BoundingBox volume =
-                page.locator("fabric-map [data-key^='volume:']").first().boundingBox();
-        assertThat(volume.x).isBetween(site.x, site.x + site.width - volume.width);
-        assertThat(volume.y).isBetween(site.y, site.y + site.height - volume.height);
-
-        host.press("Shift+F10");
-        assertThat(focused).hasText("Pause");
-        page.keyboard().press("ArrowRight");
-        assertThat(focused).hasText("Drain Roles");
-        page.keyboard().press("Escape");
-        assertThat(focused).hasText("Pause");
-        assertThat(menus).hasCount(1);
-
-        Menus.item(page, "Inject or Repair Fault").hover();
-        assertThat(menus).hasCount(2);
-        assertThat(menus.last().getByText("Power loss…")).isVisible();
-        assertThat(menus.last().locator("button").last()).isInViewport(COMPLETELY);
-        assertThat(Axe.serious(page, "a submenu")).isEmpty();
-        page.keyboard().press("ArrowRight");
-        page.keyboard().press("Tab");
-        assertThat(host).isFocused();
-
-        JoinIT.button(page, "Inject fault").press("Enter");
-        Menus.press(page, "HV11", "Power loss");
-        JoinIT.button(page, "Cut power to HV11").click();
-        assertThat(page.locator(".why-tab").getByText("HV11 lost power").first())
-                .isInViewport(COMPLETELY);
-        assertThat(host).isInViewport(COMPLETELY);
+        page.setViewportSize(1280, 600);
+        open("/?lab=replica-is-red&mode=exam");
+        assertThat(JoinIT.button(page, "Start exam"))
+                .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+        picture("layout-exam");
     }
 
-    @Test
-    void commandsInATableAreNotCutOff() {
-        JoinIT.joinAndOpen(page, "Tara Table", "lab=on-call");
-        Locator table = page.locator(".lab-text table");
-
-        assertThat(table).containsText("Get-ClusterSharedVolumeState");
-        assertThat(table.evaluate("table => table.scrollWidth - table.clientWidth"))
-                .isEqualTo(0);
+    private void enter(String command) {
+        page.locator("command-line textarea").fill(command);
+        page.keyboard().press("Enter");
     }
 }

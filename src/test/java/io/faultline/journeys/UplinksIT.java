@@ -46,7 +46,7 @@ class UplinksIT extends Journey {
         LabByConsoleIT.type(page, "'HV01', 'HV02' | ForEach-Object { Invoke-Fault -NetworkPort $_ -Adapter NIC1 }");
         JoinIT.button(page, "60 times real time").click();
 
-        assertThat(page.locator(".card.migration.collapsed")).containsText("Completed");
+        assertThat(page.locator(".card.migration.collapsed")).containsText("Live migrated");
         assertThat(page.locator("fault-lanes .away").first()).containsText(Pattern.compile("\\d:\\d\\d"));
         Assertions.assertThat(Axe.serious(page, "failed uplinks")).isEmpty();
         for (int width : new int[] {1920, 1366, 390}) {

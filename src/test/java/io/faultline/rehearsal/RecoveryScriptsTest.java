@@ -47,7 +47,8 @@ class RecoveryScriptsTest {
         List<Entry.Answered> answers = out.run().answers();
         assertThat(answers.get(answers.size() - 3).rows().text())
                 .contains("Suspended", "WaitingForManualAction: Tell the customers");
-        assertThat(answers.getLast().rows().text()).contains("Tell the customers", "Group 2 answers", "Look at it");
+        assertThat(answers.getLast().rows().text())
+                .contains("Tell the customers", "Wait for group 2 to come online", "Look at it");
         assertThat(out.run().refusals()).isEmpty();
     }
 

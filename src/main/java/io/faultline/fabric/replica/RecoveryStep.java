@@ -72,4 +72,12 @@ public record RecoveryStep(Kind kind, int group, List<VmId> vms, RecoveryAction 
             case ANSWER -> "Group " + group + " answers";
         };
     }
+
+    /// Rewords a step name or a reason for waiting. Events contain these texts, so the originals cannot change.
+    public static String forDisplay(Object stored) {
+        return stored.toString()
+                .replaceFirst("^Group (\\d+) answers$", "Wait for group $1 to come online")
+                .replaceFirst("did not answer$", "did not come online")
+                .replaceFirst("could not be shut down and sent$", "could not be shut down and replicated");
+    }
 }

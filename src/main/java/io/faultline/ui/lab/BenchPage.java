@@ -55,6 +55,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
         lanes.onMoment(this::openHistory);
         layout().map(above, map);
         layout().lanes(lanes);
+        attempt.lab().ifPresent(layout()::fitCommandsOf);
         layout().inspector(inspector);
     }
 

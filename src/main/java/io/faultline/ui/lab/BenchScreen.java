@@ -191,7 +191,7 @@ public class BenchScreen extends Div
                 new SandboxTools(workbench, environments, attempt, bench, retries.filter(_ -> rehearsal.isEmpty())));
         rehearsal.ifPresentOrElse(
                 pane -> bench.layout().text(bench.slot(pane.withTools(tools))),
-                () -> bench.layout().text(tools));
+                () -> bench.layout().belowText(tools));
     }
 
     private void lookBack(UI ui, Attempt attempt, SimTime time) {

@@ -54,7 +54,7 @@ class LedgerView extends Div implements BeforeEnterObserver {
         var head = new Div(
                 new H1("Simulation notes"),
                 new Paragraph(
-                        "How closely each simulated behavior matches Windows Server, with its source and the test that verifies it. Disputed behavior is never graded."));
+                        "How closely each simulated behavior matches Windows Server, with its source and the test that verifies it. Unconfirmed behavior is never graded."));
         head.addClassName("lead");
         var filter = new Div(text, count);
         filter.addClassName("filter");

@@ -21,7 +21,7 @@ final class Standing extends Span {
             case MODELLED -> "Simulated";
             case SIMPLIFIED -> "Simplified";
             case ABSENT -> "Not simulated";
-            case DISPUTED -> "Disputed";
+            case DISPUTED -> "Unconfirmed";
         };
     }
 

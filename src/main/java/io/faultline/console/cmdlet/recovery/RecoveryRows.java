@@ -14,6 +14,7 @@ import io.faultline.fabric.replica.RecoveryJob;
 import io.faultline.fabric.replica.RecoveryPart;
 import io.faultline.fabric.replica.RecoveryPlan;
 import io.faultline.fabric.replica.RecoveryState;
+import io.faultline.fabric.replica.RecoveryStep;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.kernel.SimTime;
 import java.time.Duration;
@@ -133,9 +134,9 @@ final class RecoveryRows {
 
     private static String description(RecoveryJob job) {
         return job.state() == RecoveryState.SUSPENDED
-                ? "WaitingForManualAction: " + job.waits()
+                ? "WaitingForManualAction: " + RecoveryStep.forDisplay(job.waits())
                 : job.isUnderWay()
-                        ? job.step().toString()
+                        ? RecoveryStep.forDisplay(job.step())
                         : job.state() == RecoveryState.SUCCEEDED ? RecoveryJobObjects.COMPLETED : "";
     }
 
@@ -156,7 +157,7 @@ final class RecoveryRows {
 
     private static Row step(String name, String state, Duration duration) {
         return Row.of(Kind.RECOVERY_TASK)
-                .with("Name", name)
+                .with("Name", RecoveryStep.forDisplay(name))
                 .with("State", state)
                 .with("Duration", duration);
     }

@@ -6,6 +6,7 @@ import io.faultline.fabric.event.RecoveryEvent.*;
 import io.faultline.fabric.replica.RecoveryKind;
 import io.faultline.fabric.replica.RecoveryPart;
 import io.faultline.fabric.replica.RecoveryState;
+import io.faultline.fabric.replica.RecoveryStep;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.time.Duration;
@@ -20,9 +21,10 @@ public final class RecoveryWords {
             case RecoveryPlanRemoved e -> "The recovery plan " + e.recoveryPlan() + " was removed";
             case RecoveryStarted e -> "The recovery plan " + e.recoveryPlan() + " started " + kind(e.kind());
             case RecoveryWaits e ->
-                "The recovery plan " + e.recoveryPlan() + " is waiting for you: " + forDisplay(e.waitsFor());
+                "The recovery plan " + e.recoveryPlan() + " is waiting for you: "
+                        + RecoveryStep.forDisplay(e.waitsFor());
             case RecoveryStepEnded e ->
-                e.recoveryPlan() + ": " + forDisplay(e.recoveryStep())
+                e.recoveryPlan() + ": " + RecoveryStep.forDisplay(e.recoveryStep())
                         + (e.goesOnWithout() ? " failed; the plan continues" : " completed");
             case RecoveryEnded e -> ended(e);
             case RecoveryEvent.VaultContextSet e -> "The vault context was set to " + e.recoveryVault();
@@ -30,14 +32,6 @@ public final class RecoveryWords {
             case RecoveryEvent.VaultJobCompleted e ->
                 "The Site Recovery job " + e.vaultJobType() + " for " + e.vaultJobTarget() + " completed";
         };
-    }
-
-    /// Rewords a step name or a reason for waiting. Events contain these texts, so the originals cannot change.
-    public static String forDisplay(Object stored) {
-        return stored.toString()
-                .replaceFirst("^Group (\\d+) answers$", "Wait for group $1 to come online")
-                .replaceFirst("did not answer$", "did not come online")
-                .replaceFirst("could not be shut down and sent$", "could not be shut down and replicated");
     }
 
     private static String groups(RecoveryPlanSet event) {

@@ -62,7 +62,7 @@ final class ReplicationWords {
             case ReplicationResumed e -> "Replication of " + vm + " resumed" + side(e.vm(), e.side());
             case ChangeRateSet e ->
                 e.bytesPerSecond() > 0
-                        ? vm + " writes " + Units.size(e.bytesPerSecond()) + " of changes to replicate"
+                        ? vm + " writes " + Units.byteRate(e.bytesPerSecond()) + " of changes to replicate"
                         : vm + " stopped writing" + (e.torn() ? "; its replication log was not closed" : "");
             case ResynchronizationRequired e ->
                 vm + " requires resynchronization: " + ReplicationTrouble.words(e.reason());

@@ -213,7 +213,7 @@ final class VmActions {
                 continue;
             }
             List<Refusal> refusals = StorageMovePreconditions.refusals(state, vm.id(), volume.id());
-            why = refusals.isEmpty() ? why : refusals.getFirst().text();
+            why = refusals.isEmpty() ? why : reason(vm, volume, refusals.getFirst());
             possible |= refusals.isEmpty();
         }
         if (state.volumes().size() < 2) {
@@ -223,7 +223,14 @@ final class VmActions {
                 "Move > Virtual Machine Storage…",
                 "Move-VMStorage -VMName " + CommandText.quote(vm.id().title()) + " -DestinationStoragePath …",
                 current -> MoveStorageWizard.of(current, vm.id()),
-                possible ? "" : "no other volume can store the VM" + (why.isEmpty() ? "" : ": " + bare(why))));
+                possible ? "" : "no other volume can store the VM" + (why.isEmpty() ? "" : ". " + bare(why))));
+    }
+
+    /// Returns why a volume cannot store the VM. The Windows error is about a path, which nobody has entered yet.
+    private static String reason(Vm vm, Volume volume, Refusal refusal) {
+        return refusal.reason().equals("DestinationUnavailable")
+                ? vm.owner() + " cannot access " + volume.id()
+                : refusal.text();
     }
 
     /// Without its full stop, as the end of a sentence that sets one itself.

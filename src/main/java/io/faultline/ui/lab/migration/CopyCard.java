@@ -93,6 +93,8 @@ public final class CopyCard extends TransferCard<CopyStory> {
     private static StateView state(CopyStory story) {
         return story.end() == null
                 ? StateView.of(Mark.MOVING, "Copying disks")
-                : story.failed() ? StateView.of(Mark.DOWN, "Failed") : StateView.of(Mark.DONE, "Completed");
+                : story.failed()
+                        ? StateView.of(Mark.DOWN, "Storage move failed")
+                        : StateView.of(Mark.DONE, "Storage moved");
     }
 }

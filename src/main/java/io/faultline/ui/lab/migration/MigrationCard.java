@@ -107,9 +107,9 @@ public final class MigrationCard extends TransferCard<MigrationStory> {
                     : StateView.of(Mark.MOVING, "Blackout");
         }
         return switch (end.event()) {
-            case MigrationEvent.LiveMigrationCompleted e -> StateView.of(Mark.DONE, "Completed");
-            case MigrationEvent.LiveMigrationCancelled e -> StateView.of(Mark.PAUSED, "Canceled");
-            default -> StateView.of(Mark.DOWN, "Failed");
+            case MigrationEvent.LiveMigrationCompleted e -> StateView.of(Mark.DONE, "Live migrated");
+            case MigrationEvent.LiveMigrationCancelled e -> StateView.of(Mark.PAUSED, "Migration canceled");
+            default -> StateView.of(Mark.DOWN, "Migration failed");
         };
     }
 }

@@ -2,6 +2,8 @@ package io.faultline.ui.lab.pane;
 
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.dom.Element;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,15 +14,25 @@ public final class CommandCode extends Code {
     private static final Pattern WORD = Pattern.compile("\\S+?(?:\\)(?=\\.)|(?!\\S))");
 
     private static final Pattern CODE = Pattern.compile("<code>([^<]*)</code>");
-    private static final String UNBROKEN = "<span class=\"unbroken\">$0</span>";
+
+    /// Where a name that is wider than its line may wrap: between its words, and after a slash or comma.
+    private static final Pattern PART = Pattern.compile("(?<=[a-z])(?=[A-Z])|(?<=\\w[\\\\/,])");
+
+    /// Shorter names fit into every pane.
+    private static final int LONG_NAME = 28;
 
     public CommandCode(String command) {
         setClassName("simulator-only", SimulatorOnly.isUsedIn(command));
         int end = 0;
         for (Matcher word = WORD.matcher(command); word.find(); ) {
-            if (word.group().contains("-")) {
+            if (needsSpan(word.group())) {
                 addText(command.substring(end, word.start()));
-                Span unbroken = new Span(word.group());
+                List<String> parts = parts(word.group());
+                Span unbroken = new Span(parts.getFirst());
+                parts.stream()
+                        .skip(1)
+                        .forEach(part ->
+                                unbroken.getElement().appendChild(new Element("wbr"), Element.createText(part)));
                 unbroken.addClassName("unbroken");
                 add(unbroken);
                 end = word.end();
@@ -32,11 +44,24 @@ public final class CommandCode extends Code {
     /// Gives the `code` elements of sanitized HTML the same wrapping and mark.
     public static String format(String html) {
         return CODE.matcher(html).replaceAll(code -> {
-            String words =
-                    WORD.matcher(code.group(1)).replaceAll(word -> word.group().contains("-") ? UNBROKEN : "$0");
+            String words = WORD.matcher(code.group(1))
+                    .replaceAll(word -> needsSpan(word.group())
+                            ? Matcher.quoteReplacement(
+                                    "<span class=\"unbroken\">" + String.join("<wbr>", parts(word.group())) + "</span>")
+                            : "$0");
             String tag = SimulatorOnly.isUsedIn(code.group(1)) ? "<code class=\"simulator-only\">" : "<code>";
             return Matcher.quoteReplacement(tag + words + "</code>");
         });
+    }
+
+    private static boolean needsSpan(String word) {
+        return word.contains("-") || word.length() >= LONG_NAME;
+    }
+
+    private static List<String> parts(String word) {
+        return word.length() < LONG_NAME
+                ? List.of(word)
+                : PART.splitAsStream(word).toList();
     }
 
     private void addText(String text) {

@@ -41,7 +41,11 @@ public final class LedgerBook {
 
     /// Returns the feature and its status, such as `Dynamic quorum: simulated`, or the id if it is unknown.
     static String label(String id) {
-        return entry(id).map(entry -> feature(id) + ": " + status(entry)).orElse(id);
+        return entry(id)
+                .map(entry -> feature(id)
+                        + (entry.status() == Entry.Status.DISPUTED ? ": Windows behavior " : ": ")
+                        + status(entry))
+                .orElse(id);
     }
 
     /// Returns the status as it is displayed; [#word] is its CSS class.
@@ -50,7 +54,7 @@ public final class LedgerBook {
             case MODELLED -> "simulated";
             case SIMPLIFIED -> "simplified";
             case ABSENT -> "not simulated";
-            case DISPUTED -> "disputed";
+            case DISPUTED -> "unconfirmed";
         };
     }
 

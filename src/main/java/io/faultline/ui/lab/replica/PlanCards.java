@@ -45,10 +45,22 @@ final class PlanCards extends Div {
         if (now.equals(shown)) {
             return;
         }
+        List<PlanView> before = shown == null ? List.of() : shown;
         shown = now;
         removeAll();
-        now.forEach(plan -> add(card(plan)));
+        for (PlanView plan : now) {
+            Section card = card(plan);
+            add(card);
+            if (isRunning(plan) && before.stream().noneMatch(old -> old.name().equals(plan.name()) && isRunning(old))) {
+                // The plans are below the sites, where a job that starts would go unnoticed.
+                card.getElement().executeJs("requestAnimationFrame(() => this.scrollIntoView({block: 'nearest'}))");
+            }
+        }
         add(make);
+    }
+
+    private static boolean isRunning(PlanView plan) {
+        return plan.rows().stream().anyMatch(row -> row.state() == PlanView.State.NEXT);
     }
 
     private void make() {

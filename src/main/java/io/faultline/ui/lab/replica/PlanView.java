@@ -10,7 +10,6 @@ import io.faultline.fabric.replica.RecoveryStep;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.fabric.text.Amounts;
-import io.faultline.ui.fabric.text.RecoveryWords;
 import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.actions.RecoveryActions;
 import io.faultline.units.Units;
@@ -59,7 +58,7 @@ record PlanView(String name, String state, List<Row> rows, List<Action> actions,
         boolean runs = job.filter(RecoveryJob::isUnderWay).isPresent();
         State state = at < now ? State.DONE : at == now && runs ? State.NEXT : State.LATER;
         return new Row(
-                RecoveryWords.forDisplay(step),
+                RecoveryStep.forDisplay(step),
                 Amounts.names(step.vms().stream().map(VmId::title).toList()),
                 state,
                 job.filter(of -> at < of.at())

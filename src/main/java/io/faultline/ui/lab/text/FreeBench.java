@@ -18,6 +18,7 @@ final class FreeBench extends Article {
         this.bench = bench;
         addClassName("step-text");
         add(new H2("Sandbox"));
+        setClassName("brief", task.equals(Task.FreeBench.OWN) || task.equals(Task.FreeBench.CONFIDENTIAL));
         if (task.equals(Task.FreeBench.OWN)) {
             add(
                     new Paragraph(
