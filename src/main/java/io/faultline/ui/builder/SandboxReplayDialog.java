@@ -62,10 +62,12 @@ final class SandboxReplayDialog extends Dialog {
                 + " there, including those from wizards and menus. Run them again to rebuild your"
                 + " configuration on the edited hardware. Injected faults are repeated too.");
         progress.setVisible(false);
+        var link = new Anchor("/bench/" + earlier.id(), earlier.title());
+        link.setRouterIgnore(true); // loading the page also closes the dialog
         add(
                 new Paragraph(
                         new Text("This starts a new sandbox. Your earlier sandbox, "),
-                        new Anchor("/bench/" + earlier.id(), earlier.title()),
+                        link,
                         new Text(", stays as it is.")),
                 status,
                 progress);
