@@ -1,9 +1,11 @@
 package io.faultline.cli;
 
 import io.faultline.lab.Lab;
+import io.faultline.lab.reader.IncidentLibrary;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.rehearsal.Finding;
 import io.faultline.rehearsal.LabLint;
+import io.faultline.rehearsal.incident.IncidentLint;
 import io.faultline.source.Nearest;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +32,7 @@ final class LintCommand implements Callable<Integer> {
 
     private static final int FINDINGS = 1;
 
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "lab IDs or folders; default: all labs")
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "lab IDs, folders or `incidents`; default: all")
     private List<String> named = List.of();
 
     @Option(
@@ -64,10 +67,10 @@ final class LintCommand implements Callable<Integer> {
                     Problem.at("--seeds", 0, String.valueOf(seeds), "The number of seeds must be between 1 and 10000.")
                             .maybe("Use a value such as --seeds 200."));
         }
-        List<Target> targets = (named.isEmpty() || all ? labs.ids() : named)
+        List<Target> targets = (named.isEmpty() || all ? allIds(labs) : named)
                 .stream().map(name -> resolve(labs, name)).toList();
         targets.parallelStream()
-                .map(lab -> new Proof(lab.library(), lab.id(), LabLint.check(lab.library(), lab.id(), seeds)))
+                .map(lab -> new Proof(lab.library(), lab.id(), check(lab)))
                 .forEachOrdered(proof -> {
                     proof.found().forEach(out::println);
                     int warnings = (int)
@@ -79,11 +82,27 @@ final class LintCommand implements Callable<Integer> {
                 });
     }
 
+    private static List<String> allIds(LabLibrary labs) {
+        return labs.incidents().isEmpty()
+                ? labs.ids()
+                : Stream.concat(labs.ids().stream(), Stream.of(IncidentLibrary.FOLDER))
+                        .toList();
+    }
+
+    private List<Finding> check(Target target) {
+        return target.library().namesIncidents(target.id())
+                ? IncidentLint.check(target.library(), IncidentLint.Depth.forSeeds(seeds))
+                : LabLint.check(target.library(), target.id(), seeds);
+    }
+
     /// What was found in a lab.
     private record Proof(LabLibrary library, String id, List<Finding> found) {}
 
     /// Where not all points decide it, one has to be told which.
     private static String pass(LabLibrary labs, Proof proof) {
+        if (labs.namesIncidents(proof.id())) {
+            return "";
+        }
         Lab lab = labs.lab(proof.id());
         return lab.passing() == lab.points()
                 ? ""
@@ -113,7 +132,13 @@ final class LintCommand implements Callable<Integer> {
     /// Finds a lab by its ID or folder. `labs/ID` also names a lab of the library if there is no such folder.
     private static Target resolve(LabLibrary labs, String name) {
         Path path = Path.of(name);
-        if (!labs.ids().contains(name) && Files.isDirectory(path)) {
+        if (!allIds(labs).contains(name) && Files.isDirectory(path)) {
+            Path full = path.toAbsolutePath().normalize();
+            if (full.endsWith(IncidentLibrary.FOLDER)
+                    && Files.isDirectory(full.resolve("causes"))
+                    && !Files.exists(full.resolve("lab.yaml"))) {
+                return new Target(LabLibrary.in(full.resolve("..").normalize()), IncidentLibrary.FOLDER);
+            }
             LabLibrary single = LabLibrary.ofLab(path);
             return new Target(single, single.ids().getFirst());
         }
@@ -123,9 +148,9 @@ final class LintCommand implements Callable<Integer> {
                     .maybe("Check the path, or use the ID of a lab."));
         }
         String id = String.valueOf(path.getFileName());
-        if (!labs.ids().contains(id)) {
+        if (!allIds(labs).contains(id)) {
             throw ProblemException.of(Problem.at("catalog.yaml", 0, id, "The lab '" + id + "' was not found.")
-                    .maybe(Nearest.maybe(id, labs.ids())));
+                    .maybe(Nearest.maybe(id, allIds(labs))));
         }
         return new Target(labs, id);
     }

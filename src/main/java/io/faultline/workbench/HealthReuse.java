@@ -3,6 +3,7 @@ package io.faultline.workbench;
 import io.faultline.grading.HealthResult;
 import io.faultline.lab.Lab;
 import io.faultline.lab.TaskEvidence;
+import io.faultline.lab.reader.IncidentLabs;
 import io.faultline.rehearsal.Play;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.model.Beginning;
@@ -60,7 +61,7 @@ final class HealthReuse {
             return false;
         }
         try {
-            Lab earlier = tasks.revision(lab.id(), labHash);
+            Lab earlier = IncidentLabs.forSeed(tasks.revision(lab.id(), labHash), opening.seed());
             return earlier.scoring().rules().checksHealth()
                     && earlier.scoring().health().equals(lab.scoring().health())
                     && actions(earlier).equals(actions(lab))

@@ -92,7 +92,7 @@ public final class Bench {
                         bench replica                      500 VMs are replicated over a day
                         bench precopy                      live migration and disk mirrors compared with measured ones
                         bench migrations                   1,000 live migrations queued over 64 nodes
-                        bench lab                          replay, heap and cost of attempts, size of the journal
+                        bench lab [--incidents]            opening an incident; replay, heap and cost of attempts, journal size
                         bench learners [--pages N]         a class of 1,000 open lab pages compared with one of 20
                         bench learners --costly N          200 pages, with and without N of them running costly scripts
                         bench learners --postgresql        the same on H2 and on PostgreSQL, and the database load per learner

@@ -11,6 +11,10 @@ final class LabBench {
     private LabBench() {}
 
     static void run(Options options) throws IOException, InterruptedException {
+        IncidentBench.run(options);
+        if (options.has("--incidents")) {
+            return;
+        }
         int times = options.number("--times", FreshJvm.TIMES);
         int attempts = options.number("--attempts", 300);
         replay(times);

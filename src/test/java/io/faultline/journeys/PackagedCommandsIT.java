@@ -141,6 +141,7 @@ class PackagedCommandsIT {
         assertThat(run("lint", LAB, "--seeds", "1").out())
                 .startsWith(LAB + ": ")
                 .doesNotContain("finding");
+        assertThat(run("incident", "local-iso", "--repair").out()).contains("Ticket ", "Solved");
         Path rules = Files.createDirectories(folder.resolve("rules/pool"));
         String rule = "before-2019-no-mirror-is-nested";
         Files.writeString(rules.resolveSibling("index.txt"), "pool/" + rule + "\n");
@@ -201,6 +202,7 @@ class PackagedCommandsIT {
                         "simulate",
                         "advise",
                         "lint",
+                        "incident",
                         "help");
         assertThat(run("help").out()).contains("simulate", "restore");
         assertFails(run("move-to-postgresql"), "No database is specified", "--database");

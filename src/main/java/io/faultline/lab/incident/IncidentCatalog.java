@@ -10,16 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 /// The environments, symptoms and causes from which incidents are drawn.
 import java.util.function.UnaryOperator;
 
 public final class IncidentCatalog {
     public static final List<String> FOLDERS = List.of("environments", "symptoms", "causes");
+    public static final String INDEX = "catalog.yaml";
     public static final String EXTENSION = ".yaml";
 
     private final SequencedMap<String, String> files;
     private final List<IncidentCause> causes;
+    private final int revision;
+    private final Map<IncidentSeries, List<IncidentCause>> bySeries = new ConcurrentHashMap<>();
     private final Map<String, List<IncidentCause>> partners = new TreeMap<>();
 
     /// Reads a catalog. Scripts, tests and blueprints are read when they are drawn.
@@ -29,6 +33,8 @@ public final class IncidentCatalog {
     /// @throws ProblemException with the problems of the first folder that has any
     public IncidentCatalog(Map<String, String> files, UnaryOperator<String> naming) {
         this.files = Collections.unmodifiableSequencedMap(new TreeMap<>(files));
+        this.revision = Yaml.read(naming.apply(INDEX), files.getOrDefault(INDEX, "revision: 1"), root ->
+                (int) root.onlyKeys("revision").required("revision").number(1, 1_000_000));
         List<IncidentTarget> targets = read(files, "environments", naming, IncidentEnvironment::read).values().stream()
                 .flatMap(List::stream)
                 .toList();
@@ -75,6 +81,10 @@ public final class IncidentCatalog {
         return read;
     }
 
+    public int revision() {
+        return revision;
+    }
+
     public SequencedMap<String, String> files() {
         return files;
     }
@@ -97,6 +107,10 @@ public final class IncidentCatalog {
 
     /// Returns the causes that a series draws. A series without any does not exist.
     public List<IncidentCause> causesOf(IncidentSeries series) {
+        return bySeries.computeIfAbsent(series, this::findCauses);
+    }
+
+    private List<IncidentCause> findCauses(IncidentSeries series) {
         return causes.stream()
                 .filter(cause -> series.topic().includes(cause.summary().topic()))
                 .filter(cause -> series.level() == IncidentLevel.STANDARD

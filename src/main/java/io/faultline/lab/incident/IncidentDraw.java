@@ -7,7 +7,6 @@ import io.faultline.source.Replacement;
 import io.faultline.source.YamlTemplate;
 import java.time.LocalTime;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +28,11 @@ public record IncidentDraw(IncidentSymptom symptom, IncidentTarget target, List<
 
     /// Returns the objects to which all of the causes apply.
     public static List<IncidentTarget> commonTargets(List<IncidentCause> causes) {
-        return causes.getFirst().targets().stream()
-                .filter(target ->
-                        causes.stream().allMatch(cause -> cause.targets().contains(target)))
-                .toList();
+        List<IncidentTarget> common = new ArrayList<>(causes.getFirst().targets());
+        for (IncidentCause other : causes.subList(1, causes.size())) {
+            common.retainAll(other.targets());
+        }
+        return common;
     }
 
     /// Draws an environment, and then one of its objects.
@@ -56,8 +56,18 @@ public record IncidentDraw(IncidentSymptom symptom, IncidentTarget target, List<
     /// Picks evenly and by name, so that a new choice changes only the draws that it wins.
     static <T> T pick(long seed, String kind, List<T> choices, Function<T, String> name) {
         var dice = new Dice(seed);
-        String stream = "incident." + kind;
-        return Collections.min(choices, Comparator.comparingDouble(choice -> dice.roll(stream, name.apply(choice), 0)));
+        T best = choices.getFirst();
+        double lowest = 1;
+        for (T choice : choices) {
+            // String.hashCode is specified and cached. Choosing the next incident takes a thousand draws.
+            double roll = dice.roll(
+                    "", "", ((long) kind.hashCode() << 32) + name.apply(choice).hashCode());
+            if (roll < lowest) {
+                lowest = roll;
+                best = choice;
+            }
+        }
+        return best;
     }
 
     public Key key() {

@@ -150,7 +150,7 @@ public final class IncidentLabs {
         boolean hard = series.level() == IncidentLevel.HARD;
         return new Lab(
                 series.id(),
-                base.revision(),
+                incident.catalog().orElseThrow().revision(),
                 incident.ticket().isPresent() ? base.title() : series.title(),
                 "Resolve a ticket with " + (hard ? "two causes" : "one cause")
                         + ". Each attempt draws its own incident.",

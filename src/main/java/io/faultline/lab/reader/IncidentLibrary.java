@@ -48,9 +48,17 @@ public final class IncidentLibrary {
                             .filter(name -> name.endsWith(IncidentCatalog.EXTENSION) && !name.startsWith("."))
                             .map(name -> kind + "/" + name))
                     .forEach(path -> root.read(path).ifPresent(text -> found.put(path, text))));
+            if (!found.isEmpty()) {
+                folder.flatMap(root -> root.read(IncidentCatalog.INDEX))
+                        .ifPresent(text -> found.put(IncidentCatalog.INDEX, text));
+            }
             files = Collections.unmodifiableSequencedMap(found);
         }
         return files;
+    }
+
+    public boolean isEmpty() {
+        return files().isEmpty();
     }
 
     /// Returns the series that have something to draw. The first one has all causes.
@@ -58,7 +66,7 @@ public final class IncidentLibrary {
     /// @throws io.faultline.source.ProblemException if the catalog is invalid
     public synchronized List<Lab> series() {
         if (series == null) {
-            series = files().isEmpty()
+            series = isEmpty()
                     ? List.of()
                     : IncidentLabs.seriesOf(
                             new IncidentCatalog(files(), folder.orElseThrow()::named), IncidentSeries.all());

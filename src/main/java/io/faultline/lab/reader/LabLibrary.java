@@ -108,6 +108,16 @@ public final class LabLibrary {
         return folder.below(id);
     }
 
+    /// Returns the same labs with the incidents that their folder has now.
+    public LabLibrary withCurrentIncidents() {
+        return new LabLibrary(folder, entries);
+    }
+
+    /// Returns whether an ID stands for the incident catalog, and not for a lab of that name.
+    public boolean namesIncidents(String id) {
+        return id.equals(IncidentLibrary.FOLDER) && !ids().contains(id);
+    }
+
     public IncidentLibrary incidents() {
         return incidents;
     }

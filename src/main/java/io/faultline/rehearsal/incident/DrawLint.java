@@ -1,7 +1,6 @@
 package io.faultline.rehearsal.incident;
 
 import io.faultline.blueprint.ScriptLine;
-import io.faultline.console.CommandTraits;
 import io.faultline.grading.AcceptanceReport;
 import io.faultline.grading.TestResult;
 import io.faultline.lab.Lab;
@@ -49,7 +48,7 @@ final class DrawLint {
     private void checkCause(Play play, IncidentCause cause) {
         CauseDetails details = draw.detailsOf(cause);
         IncidentRun idle = startSettled(play);
-        checkEvidence(idle, details);
+        EvidenceLint.check(series, draw, idle).forEach(problem -> add("L104", problem));
         expectUnsolved(idle, "L101", at(cause, "setup"), "Doing nothing");
         idle.run(ScriptLine.of("+1d"));
         expectUnsolved(idle, "L101", at(cause, "setup"), "Waiting a day");
@@ -57,14 +56,14 @@ final class DrawLint {
             finish(idle);
             expectUnsolved(idle, "L101", at(cause, "setup"), "The symptom's 'finish' script without a repair");
         }
-        checkWithoutVm(idle, cause, true);
+        checkWithoutVm(idle, cause);
 
         var repaired = new IncidentRun(play);
-        details.repair().forEach(repaired::run);
+        repaired.attemptRepair(details.repair());
         repaired.errors().forEach(problem -> add("L102", problem));
         finish(repaired);
         expectSolved(repaired, at(cause, "repair"), "The repair");
-        checkWithoutVm(repaired, cause, false);
+        checkWithoutVm(repaired, cause);
 
         String file = cause.template().file();
         for (CauseDetails.Approach other : details.alternatives()) {
@@ -86,15 +85,7 @@ final class DrawLint {
         String pair = String.join(" and ", draw.key().causeIds());
         IncidentRun both = startSettled(play);
         for (IncidentCause cause : draw.causes()) {
-            if (draw.detailsOf(cause).evidence().stream()
-                    .noneMatch(evidence -> evidence.isShownBy(both.run(evidence.query())))) {
-                add(
-                        "L104",
-                        at(cause, "evidence")
-                                .problem(
-                                        "With " + pair + ", no query shows this cause.",
-                                        "Add a query for the setting itself, or list the other cause in 'conflicts'."));
-            }
+            EvidenceLint.checkInPair(draw, cause, both).ifPresent(problem -> add("L104", problem));
             if (play(play, draw.detailsOf(cause).repair(), true).check().isSolved()) {
                 add(
                         "L106",
@@ -121,49 +112,18 @@ final class DrawLint {
         return run;
     }
 
-    private void checkEvidence(IncidentRun broken, CauseDetails details) {
-        var healthy = new IncidentRun(
-                IncidentRun.playOf(series, new IncidentDraw(draw.symptom(), draw.target(), List.of(), draw.seed())));
-        for (CauseDetails.Evidence evidence : details.evidence()) {
-            ScriptLine query = evidence.query();
-            var position = new Position(query.file(), query.line());
-            String expected = (evidence.present() ? "show '" : "lack '") + evidence.marker() + "'";
-            if (!CommandTraits.isReadOnly(query.command())
-                    || CommandTraits.simulatorCmdlet(query.command()).isPresent()) {
-                add(
-                        "L104",
-                        position.problem(
-                                "'" + query.command() + "' is not a read-only Windows command.",
-                                "Use a pipeline of queries, without assignments or method calls."));
-            } else if (!evidence.isShownBy(broken.run(query))) {
-                add(
-                        "L104",
-                        position.problem(
-                                "The output of '" + query.command() + "' does not " + expected + ".",
-                                "Look at the output with --run."));
-            } else if (evidence.isShownBy(healthy.run(query))) {
-                add(
-                        "L104",
-                        position.problem(
-                                "The output of '" + query.command() + "' would " + expected
-                                        + " without the cause, too.",
-                                "Narrow the query, or expect a more specific text."));
-            }
-        }
-    }
-
     /// Continues a run by turning off the affected VM, and then by removing it.
-    private void checkWithoutVm(IncidentRun run, IncidentCause cause, boolean unrepaired) {
+    private void checkWithoutVm(IncidentRun run, IncidentCause cause) {
         String vm = draw.target().vm();
         var position = Position.of(cause.symptom().template(), "acceptance");
         run.turnOff(vm);
-        if (unrepaired) {
+        if (!run.isRepairAttempted()) {
             tryToFinish(run);
             run.turnOff(vm);
         }
         expectUnsolved(run, "L105", position, "Turning off " + vm);
         run.remove(vm);
-        if (unrepaired) {
+        if (!run.isRepairAttempted()) {
             tryToFinish(run);
         }
         expectUnsolved(run, "L105", position, "Removing " + vm);
@@ -179,7 +139,7 @@ final class DrawLint {
 
     private IncidentRun play(Play play, List<ScriptLine> script, boolean finish) {
         var run = new IncidentRun(play);
-        script.forEach(run::run);
+        run.attemptRepair(script);
         if (finish) {
             finish(run);
         }
@@ -207,7 +167,8 @@ final class DrawLint {
     private void expectUnsolved(IncidentRun run, String code, Position position, String what) {
         AcceptanceReport report = run.check();
         // Without a repair, passed tests would earn points even if there is damage.
-        boolean earnsPoints = code.equals("L101") && report.tests().stream().allMatch(TestResult::hasPassed);
+        boolean earnsPoints =
+                !run.isRepairAttempted() && report.tests().stream().allMatch(TestResult::hasPassed);
         if (report.isSolved() || earnsPoints) {
             add(code, position.problem(what + " resolves the incident.", STRICTER));
         } else if (!report.finished()) {

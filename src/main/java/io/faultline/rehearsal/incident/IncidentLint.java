@@ -1,6 +1,5 @@
 package io.faultline.rehearsal.incident;
 
-import io.faultline.blueprint.Blueprint;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.incident.IncidentCatalog;
@@ -12,13 +11,13 @@ import io.faultline.lab.reader.IncidentLabs;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.lab.view.LabView;
 import io.faultline.rehearsal.Finding;
+import io.faultline.rehearsal.LabLint;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 /// Validates an incident catalog: that each cause can be found and repaired, and that nothing else passes.
@@ -35,7 +34,15 @@ public final class IncidentLint {
         /// Also one hard incident.
         STANDARD,
         /// Every object and variant, and every pair in each environment.
-        EXHAUSTIVE
+        EXHAUSTIVE;
+
+        /// Returns the depth that corresponds to a number of seeds for a lab.
+        public static Depth forSeeds(int seeds) {
+            if (seeds == LabLint.SEEDS) {
+                return STANDARD;
+            }
+            return seeds > LabLint.SEEDS ? EXHAUSTIVE : SINGLE;
+        }
     }
 
     private final LabLibrary library;
@@ -51,8 +58,11 @@ public final class IncidentLint {
         this.series = library.incidents().series().getFirst();
     }
 
-    /// Returns the findings of all causes.
+    /// Returns the findings of all causes; none if the library has no incidents.
     public static List<Finding> check(LabLibrary library, Depth depth) {
+        if (library.incidents().isEmpty()) {
+            return List.of();
+        }
         try {
             var lint = new IncidentLint(library);
             return distinct(
@@ -65,9 +75,10 @@ public final class IncidentLint {
     /// Returns the findings of one cause, on those of its objects that the filter accepts.
     public List<Finding> check(IncidentCause cause, Depth depth, Predicate<IncidentTarget> filter) {
         List<IncidentTarget> targets = cause.targets().stream().filter(filter).toList();
-        List<Finding> invalid = distinct(everyDraw(cause, targets).flatMap(this::read));
-        if (!invalid.isEmpty()) {
-            return invalid;
+        List<Finding> read = distinct(
+                Stream.concat(everyDraw(cause, targets).flatMap(this::read), checkReferences(cause, targets).stream()));
+        if (!read.stream().allMatch(Finding::isWarning)) {
+            return read;
         }
         List<IncidentCause> partners = catalog.partnersOf(cause, IncidentTopic.ALL);
         Stream<IncidentDraw> draws = switch (depth) {
@@ -80,12 +91,7 @@ public final class IncidentLint {
             case EXHAUSTIVE -> Stream.concat(everyDraw(cause, targets), pairs(cause, partners, filter));
         };
         return distinct(
-                Stream.concat(checkReferences(cause, targets).stream(), draws.flatMap(draw -> check(draw).stream())));
-    }
-
-    /// Plays one draw and returns its findings.
-    public List<Finding> check(IncidentDraw draw) {
-        return new DrawLint(series, draw).check();
+                Stream.concat(read.stream(), draws.flatMap(draw -> new DrawLint(series, draw).check().stream())));
     }
 
     private List<Finding> checkReferences(IncidentCause cause, List<IncidentTarget> targets) {
@@ -117,19 +123,12 @@ public final class IncidentLint {
 
     private Stream<Finding> read(IncidentDraw draw) {
         try {
-            Blueprint blueprint = IncidentLabs.forDraw(series, draw).blueprint();
-            Set<String> vms = LabView.of(blueprint.state(), SimTime.ZERO).vms().keySet();
-            IncidentTarget target = draw.target();
-            return vms.contains(target.vm())
-                    ? Stream.empty()
-                    : Stream.of(new Finding(
-                            "L001",
-                            Problem.unknown(
-                                    target.environment().blueprint().file(),
-                                    target.line(),
-                                    "The VM",
-                                    target.vm(),
-                                    vms)));
+            draw.target()
+                    .requireVmAmong(LabView.of(draw.blueprint().state(), SimTime.ZERO)
+                            .vms()
+                            .keySet());
+            return IncidentLabs.forDraw(series, draw).blueprint().warnings().stream()
+                    .map(warning -> new Finding("W022", warning));
         } catch (ProblemException invalid) {
             return unreadable(invalid);
         }

@@ -22,6 +22,7 @@ public final class IncidentRun {
     private final Rehearsal rehearsal;
     private final ConsoleOptions console;
     private final List<Problem> errors = new ArrayList<>();
+    private boolean repairAttempted;
 
     /// Runs the setup of a drawn incident.
     public IncidentRun(Play play) {
@@ -89,6 +90,15 @@ public final class IncidentRun {
 
     public Stage stage() {
         return rehearsal.stage();
+    }
+
+    void attemptRepair(List<ScriptLine> script) {
+        repairAttempted = true;
+        script.forEach(this::run);
+    }
+
+    boolean isRepairAttempted() {
+        return repairAttempted;
     }
 
     List<Problem> errors() {

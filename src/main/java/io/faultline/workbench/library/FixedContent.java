@@ -8,6 +8,8 @@ import io.faultline.kernel.Sha256;
 import io.faultline.lab.Lab;
 import io.faultline.lab.reader.CatalogEntry;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.rehearsal.Finding;
+import io.faultline.rehearsal.incident.IncidentLint;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +51,17 @@ public final class FixedContent {
     ///
     /// @throws ProblemException if a lab on offer cannot be read, or the rules fail their test suites
     public static FixedContent read(Optional<Path> labs, Optional<Path> rules) {
-        return new FixedContent(labs.map(LabLibrary::in).orElseGet(LabLibrary::shipped), rules);
+        LabLibrary library = labs.map(LabLibrary::in).orElseGet(LabLibrary::shipped);
+        if (labs.isPresent() && !library.incidents().isEmpty()) {
+            List<Problem> problems = IncidentLint.check(library, IncidentLint.Depth.READ).stream()
+                    .filter(finding -> finding.code().equals("L001"))
+                    .map(Finding::problem)
+                    .toList();
+            if (!problems.isEmpty()) {
+                throw new ProblemException(problems);
+            }
+        }
+        return new FixedContent(library, rules);
     }
 
     private static Advisor validated(Path folder) {
@@ -64,7 +76,9 @@ public final class FixedContent {
 
     /// Returns a hash of the catalog and of everything in its labs that can change a score or a text.
     public String labsHash() {
-        return hash(library.entries().stream().map(this::describe));
+        return hash(Stream.concat(
+                library.entries().stream().map(this::describe),
+                library.incidents().files().entrySet().stream().map(Object::toString)));
     }
 
     private String describe(CatalogEntry entry) {

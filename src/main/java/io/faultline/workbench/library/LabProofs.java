@@ -1,8 +1,11 @@
 package io.faultline.workbench.library;
 
+import io.faultline.lab.Lab;
+import io.faultline.lab.reader.IncidentLibrary;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.rehearsal.Finding;
 import io.faultline.rehearsal.LabLint;
+import io.faultline.rehearsal.incident.IncidentLint;
 import io.faultline.source.Problem;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -11,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +44,16 @@ public final class LabProofs {
 
     /// In the order of the catalogue.
     public List<LabProof> all() {
-        return labs.library().ids().stream().map(this::proof).toList();
+        boolean hasIncidents = !labs.incidentSeries().isEmpty()
+                || !proved.getOrDefault(IncidentLibrary.FOLDER, Proved.NOT_YET)
+                        .findings()
+                        .isEmpty();
+        return Stream.concat(
+                        labs.library().ids().stream(),
+                        Stream.of(IncidentLibrary.FOLDER).filter(_ -> hasIncidents))
+                .distinct()
+                .map(this::proof)
+                .toList();
     }
 
     /// Returns whether a changed lab is offered once it has passed. It is not on servers that share a
@@ -67,10 +80,16 @@ public final class LabProofs {
     }
 
     private Proved prove(String id) {
-        LabLibrary library = labs.library();
-        List<Finding> findings = LabLint.check(library, id);
+        LabLibrary library = labs.library().withCurrentIncidents();
+        boolean incidents = library.namesIncidents(id);
+        List<Finding> findings =
+                incidents ? IncidentLint.check(library, IncidentLint.Depth.STANDARD) : LabLint.check(library, id);
         if (findings.stream().allMatch(Finding::isWarning)) {
-            labs.offer(library.lab(id));
+            if (incidents) {
+                labs.offerIncidents(library.incidents());
+            } else {
+                labs.offer(library.lab(id));
+            }
             return new Proved(LabProof.Phase.SOUND, findings, Optional.of(clock.instant()));
         }
         LOG.warn(
@@ -82,7 +101,10 @@ public final class LabProofs {
 
     private LabProof proof(String id) {
         Proved known = proved.getOrDefault(id, Proved.NOT_YET);
-        int offered = labs.readable(id).map(lab -> lab.revision()).orElse(0);
+        Optional<Lab> current = labs.library().namesIncidents(id)
+                ? labs.incidentSeries().stream().findFirst()
+                : labs.readable(id);
+        int offered = current.map(lab -> lab.revision()).orElse(0);
         return new LabProof(id, known.phase(), offered, known.findings(), known.at());
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.workbench.library;
 
+import io.faultline.lab.reader.IncidentLibrary;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.source.ProblemException;
 import java.nio.file.Path;
@@ -40,6 +41,16 @@ public final class LabWatch {
             if (!stamps.equals(seen.put(id, stamps))) {
                 proofs.check(id);
             }
+        }
+        lookAtIncidents();
+    }
+
+    private void lookAtIncidents() {
+        String id = IncidentLibrary.FOLDER;
+        List<String> stamps = FolderStamps.of(folder.resolve(id), 2);
+        if (labs.library().namesIncidents(id) && !stamps.equals(seen.getOrDefault(id, List.of()))) {
+            seen.put(id, stamps);
+            proofs.check(id);
         }
     }
 

@@ -283,6 +283,13 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         revisions.keep(passed, clock.instant());
     }
 
+    /// Offers an incident catalog that has passed lint. Attempts and assignments keep their stored series.
+    void offerIncidents(IncidentLibrary passed) {
+        if (!isFixed()) {
+            incidents = passed;
+        }
+    }
+
     @Override
     public Lab current(String id) {
         return lab(id);

@@ -1,0 +1,2 @@
+# Raise this with each change to the catalog, as in a lab.
+revision: 1

@@ -1,0 +1,10 @@
+title: A node that was left paused
+topic: failover-clustering
+symptom: move-fails
+setup: ["Suspend-ClusterNode {{other}}"]
+evidence:
+  - { query: Get-ClusterNode, shows: Paused, text: The destination is paused. }
+repair: ["Resume-ClusterNode {{other}}"]
+explanation: "{{other}} was paused, so it accepted no roles."
+prevention: Resume each node after its maintenance.
+lab: drain-a-node
