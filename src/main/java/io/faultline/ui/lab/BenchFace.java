@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What fills the screen of a bench: panes that are told what is, and what stands in the bar above them.
-abstract sealed class BenchFace extends Div implements Bench permits BenchPage, OnCallBench, SituationBench {
+abstract sealed class BenchFace extends Div implements Bench permits BenchPage, IncidentPage, SituationBench {
     private final Attempt attempt;
-    private final BenchLayout layout = new BenchLayout();
+    private @Nullable BenchLayout layout;
     private final List<Pane> panes = new ArrayList<>();
     private final List<Consumer<Glance>> listeners = new ArrayList<>();
     private @Nullable Glance last;
@@ -32,7 +32,6 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     BenchFace(Attempt attempt) {
         this.attempt = attempt;
         addClassName("open-bench");
-        add(layout);
     }
 
     /// What stands in the bar above it.
@@ -46,6 +45,10 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     }
 
     BenchLayout layout() {
+        if (layout == null) {
+            layout = new BenchLayout();
+            addComponentAsFirst(layout);
+        }
         return layout;
     }
 

@@ -134,20 +134,13 @@ public class BenchScreen extends Div
             add(ClosedBench.of(attempt, attempt.closed().get(), () -> workbench.goOnFrom(attempt.id())));
         } else if (attempt.lab().filter(lab -> !lab.hasFabric()).isPresent()) {
             open(ui, new SituationBench(attempt));
-        } else if (isOnCall(attempt)) {
-            open(ui, new OnCallBench(attempt));
+        } else if (IncidentPage.isUsedFor(attempt, at.isPresent())) {
+            open(ui, new IncidentPage(attempt));
         } else if (at.isPresent() && (attempt.isReadOnly() || attempt.access().state() != AttemptAccess.State.PAUSED)) {
             lookBack(ui, attempt, at.get());
         } else {
             open(ui, new OpenBench(attempt));
         }
-    }
-
-    /// Once it is handed in everything may be looked at, and whoever teaches may always.
-    static boolean isOnCall(Attempt attempt) {
-        return !attempt.isReadOnly()
-                && attempt.handedIn().isEmpty()
-                && attempt.lab().filter(lab -> !lab.allow().map()).isPresent();
     }
 
     private void open(UI ui, BenchFace bench) {

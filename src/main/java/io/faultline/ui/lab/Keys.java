@@ -21,7 +21,8 @@ final class Keys {
                     && {KeyS: 'text', KeyM: 'map', KeyL: 'inspector', KeyT: 'time', KeyD: 'dock'}[event.code];
                 if (pane) {
                     event.preventDefault();
-                    bench.querySelector('bench-dock').go(pane);
+                    bench.querySelector('bench-dock')?.go(pane);
+                bench.querySelector(`.incident-page [data-pane=${pane}]`)?.focus();
                     return;
                 }
                 let name = '';

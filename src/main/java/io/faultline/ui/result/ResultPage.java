@@ -69,6 +69,10 @@ final class ResultPage extends Div {
     private static Div ways(Result result, Runnable again, Optional<LearningPath.Item> next, boolean assigned) {
         Div ways = new Div();
         ways.addClassName("act");
+        if (result.lab().isIncident()) {
+            ways.add(back("/result/" + result.attempt(), "View debrief"));
+            return ways;
+        }
         Anchor bench = new Anchor("/bench/" + result.attempt(), bench(result));
         bench.addClassName("btn");
         if (!result.own()) {

@@ -11,6 +11,7 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouteAlias;
 import io.faultline.course.AttemptReports;
 import io.faultline.course.Rubrics;
+import io.faultline.course.incidents.Incidents;
 import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
@@ -50,6 +51,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
     private final AssignedLabs assignedLabs;
     private final AttemptReports reports;
     private final AttemptLabs attemptLabs;
+    private final Incidents incidents;
     private final InstantSource clock;
     private String title = "Result";
     private long visits;
@@ -62,7 +64,9 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
             AssignedLabs assignedLabs,
             AttemptReports reports,
             AttemptLabs attemptLabs,
+            Incidents incidents,
             InstantSource clock) {
+        this.incidents = incidents;
         this.workbench = workbench;
         this.standings = standings;
         this.labs = labs;
@@ -90,8 +94,27 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
             event.forwardTo("bench/" + attempt.id());
         } else if (attempt.closed().isPresent()) {
             add(closed(attempt, attempt.closed().get()));
+        } else if (attempt.lab().filter(Lab::isIncident).isPresent()) {
+            showIncident(event, attempt);
         } else {
             show(event.getUI(), attempt);
+        }
+    }
+
+    private void showIncident(BeforeEnterEvent event, Attempt attempt) {
+        if (attempt.handedIn().isEmpty() && !attempt.isReadOnly()) {
+            event.forwardTo("bench/" + attempt.id());
+        } else if (event.getLocation().getSegments().contains("grade")
+                && attempt.disclosure(true).showsDebrief()) {
+            show(event.getUI(), attempt);
+        } else {
+            long visit = visits;
+            var reader = DebriefPage.ReaderContext.of(labs.path(), incidents, attempt.id());
+            Later.show(event.getUI(), attempt.look(), view -> {
+                if (visit == visits) {
+                    add(new DebriefPage(attempt, view, reader));
+                }
+            });
         }
     }
 

@@ -30,6 +30,18 @@ public final class ManagerActions {
                 .toList();
     }
 
+    /// Returns the same menus without wizards, whose validation can name a cause.
+    public static List<ActionGroup> withoutWizards(FabricState state, Thing thing) {
+        return of(state, thing).stream()
+                .map(group -> new ActionGroup(
+                        group.submenu(),
+                        group.actions().stream()
+                                .filter(action -> !(action instanceof Action.Wizard))
+                                .toList()))
+                .filter(group -> !group.actions().isEmpty())
+                .toList();
+    }
+
     private static boolean isOffered(Action action, Thing thing) {
         String cmdlet = action.line().replace("(", "").split(" ", 2)[0];
         String module = Shell.module(cmdlet).orElse("");

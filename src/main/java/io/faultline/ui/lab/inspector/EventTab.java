@@ -6,7 +6,6 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.pane.Segments;
 import io.faultline.workbench.Attempt;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
@@ -16,7 +15,7 @@ final class EventTab extends Div implements Pane {
 
     EventTab(Attempt attempt, LongConsumer why, Predicate<Glance> explains) {
         addClassName("event-tab");
-        LogPane logs = new LogPane(attempt, Optional.of(why));
+        LogPane logs = new LogPane(attempt, why);
         HappeningsPane truth = new HappeningsPane(attempt, why, explains);
         truth.setVisible(false);
         panes = List.of(logs, truth);

@@ -20,7 +20,6 @@ import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.Attempt;
 import java.time.LocalTime;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
@@ -28,14 +27,14 @@ import java.util.stream.Collectors;
 public final class LogPane extends SeenPane {
     private final LocalTime startsAt;
     private final HostLogs logs;
-    private final Optional<LongConsumer> why;
+    private final LongConsumer why;
     private final LogFilter filter = new LogFilter(() -> last().ifPresent(this::draw));
     private final NativeButton opener = new NativeButton("Filter", click -> open(!filter.isVisible()));
     private final Paragraph none = new Paragraph();
     private final NewestFirst<LogEntry> list = new NewestFirst<>(this::item);
 
-    /// @param why asked when an entry is chosen; none where nobody may know
-    public LogPane(Attempt attempt, Optional<LongConsumer> why) {
+    /// @param why asked when an entry is chosen
+    public LogPane(Attempt attempt, LongConsumer why) {
         this.startsAt = attempt.startsAt();
         this.logs = new HostLogs(attempt.stretches());
         this.why = why;
@@ -82,13 +81,11 @@ public final class LogPane extends SeenPane {
         id.addClassNames("num", "event-id");
         Div head = new Div(level, time, id);
         head.addClassName("event-head");
-        HtmlContainer text = why.filter(_ -> entry.cause() > 0)
-                .<HtmlContainer>map(ask -> {
-                    NativeButton button = new NativeButton(entry.text(), click -> ask.accept(entry.cause()));
-                    button.getElement().setAttribute("title", "Show the cause");
-                    return button;
-                })
-                .orElseGet(() -> new Div(entry.text()));
+        HtmlContainer text = new Div(entry.text());
+        if (entry.cause() > 0) {
+            text = new NativeButton(entry.text(), click -> why.accept(entry.cause()));
+            text.setTitle("Show the cause");
+        }
         text.addClassName(text instanceof NativeButton ? "why-what" : "event-text");
         Span where = new Span(entry.hosts().stream().map(HostId::name).collect(Collectors.joining(", ")) + " · "
                 + message.log().title());

@@ -3,7 +3,7 @@ package io.faultline.ui.lab.inspector;
 import com.vaadin.flow.component.Component;
 
 /// A list of buttons is one stop of the Tab key; arrows walk through it.
-final class OneStop {
+public final class OneStop {
     private static final String KEEP = """
             const list = this;
             const buttons = () => [...list.querySelectorAll('button')];
@@ -22,7 +22,7 @@ final class OneStop {
 
     private OneStop() {}
 
-    static void on(Component list) {
+    public static void on(Component list) {
         list.addAttachListener(attach -> list.getElement().executeJs(KEEP));
     }
 }

@@ -179,14 +179,13 @@ public final class ListRows {
                 ListColumn.wide("Information"));
     }
 
-    /// @param truth what the cluster does not know of them is told, too
-    static List<ListRow> nodes(Glance glance, boolean truth) {
+    static List<ListRow> nodes(Glance glance) {
         FabricState state = glance.view().state();
         SortedMap<String, String> parts = Parts.names(state);
         List<ListRow> rows = new ArrayList<>();
         for (Host host : state.hosts()) {
             Node node = host.node();
-            StateView is = truth ? States.truth(host) : null;
+            StateView is = States.truth(host);
             rows.add(ListRow.of(
                     Things.host(host.id().name()),
                     text(host.id().name()),

@@ -1,7 +1,6 @@
 package io.faultline.ui.lab.map;
 
 import io.faultline.fabric.state.FabricState;
-import io.faultline.ui.lab.actions.ManagerActions;
 import io.faultline.ui.lab.menus.ObjectMenu;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
@@ -17,8 +16,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The picture's twin in tables, in the manner of Failover Cluster Manager's tree: it shows all that the picture
-/// shows, and does all that the picture does, by keyboard too. Where a lab has no map it is all that one sees: what
-/// the cluster knows, and the actions of Failover Cluster Manager.
+/// shows, and does all that the picture does, by keyboard too.
 public final class ListTwin extends SeenPane {
     private static final String ROLES = "Roles";
     private static final String DRIVES = "Physical Disks";
@@ -27,26 +25,18 @@ public final class ListTwin extends SeenPane {
     private final Bench bench;
     private final Attempt attempt;
     private final LongConsumer why;
-    private final boolean alone;
+
     private @Nullable PaneTabs pages;
     private VmFilter filter = VmFilter.NONE;
 
     /// @param why asked when an event is chosen
     public ListTwin(Bench bench, Attempt attempt, LongConsumer why) {
-        this(bench, attempt, why, false);
-    }
 
-    private ListTwin(Bench bench, Attempt attempt, LongConsumer why, boolean alone) {
         this.bench = bench;
         this.attempt = attempt;
         this.why = why;
-        this.alone = alone;
-        addClassName("list-twin");
-    }
 
-    /// Without a picture.
-    public static ListTwin alone(Bench bench, Attempt attempt) {
-        return new ListTwin(bench, attempt, _ -> {}, true);
+        addClassName("list-twin");
     }
 
     /// Shows the Roles table with the VMs that match.
@@ -69,9 +59,9 @@ public final class ListTwin extends SeenPane {
     private PaneTabs tables() {
         LocalTime startsAt = attempt.startsAt();
         PaneTabs pages = new PaneTabs("Failover Cluster Manager");
-        boolean large = !alone
-                && last().filter(glance -> EnvironmentSize.isLarge(glance.view().state()))
-                        .isPresent();
+        boolean large = last().filter(
+                        glance -> EnvironmentSize.isLarge(glance.view().state()))
+                .isPresent();
         pages.tab(
                 ROLES,
                 large
@@ -81,9 +71,7 @@ public final class ListTwin extends SeenPane {
                                 ListRows.largeRoleColumns(),
                                 glance -> ListRows.largeRoles(glance, filter, bench.expectedReturns(glance)))
                         : page(ROLES, "No roles.", ListRows.roleColumns(), glance -> ListRows.roles(glance, filter)));
-        pages.tab(
-                "Nodes",
-                page("Nodes", "No hosts.", ListRows.nodeColumns(large), glance -> ListRows.nodes(glance, !alone)));
+        pages.tab("Nodes", page("Nodes", "No hosts.", ListRows.nodeColumns(large), ListRows::nodes));
         pages.tab("Storage", page("Storage", "No disks.", ListRows.diskColumns(large), ListRows::disks));
         pages.tab(DRIVES, page(DRIVES, "No physical disks.", DriveRows.columns(), DriveRows::of));
         pages.offer(DRIVES, false);
@@ -104,7 +92,7 @@ public final class ListTwin extends SeenPane {
 
     private ListPage page(String name, String none, List<ListColumn> columns, Function<Glance, List<ListRow>> rows) {
         ListPage page = new ListPage(bench, name, none, columns, rows.andThen(all -> disclosed(columns, all)));
-        return page.withActions(alone ? new ObjectMenu(bench, ManagerActions::of) : new ObjectMenu(bench));
+        return page.withActions(new ObjectMenu(bench));
     }
 
     @Override

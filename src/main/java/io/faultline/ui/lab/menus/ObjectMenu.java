@@ -21,6 +21,8 @@ public final class ObjectMenu {
     private final Bench bench;
     private final BiFunction<FabricState, Thing, List<ActionGroup>> actions;
 
+    private boolean showsStatus = true;
+
     public ObjectMenu(Bench bench) {
         this(bench, Actions::of);
     }
@@ -49,11 +51,17 @@ public final class ObjectMenu {
         menu.open(ui, x, y);
     }
 
-    private static void head(MenuPopup menu, FabricState state, Thing thing) {
+    /// Omits the status from the heading, because it can say more than Windows would.
+    public ObjectMenu withoutStatus() {
+        showsStatus = false;
+        return this;
+    }
+
+    private void head(MenuPopup menu, FabricState state, Thing thing) {
         Span name = new Span(Things.title(state, thing));
         name.addClassName("menu-name");
         Optional<StateView> is = Things.belief(state, thing);
-        if (is.isPresent()) {
+        if (showsStatus && is.isPresent()) {
             Span word = new Span(new Glyph(is.get().mark()), new Span(is.get().word()));
             word.addClassNames("st", Things.tone(is.get().mark()));
             menu.heading(name, word);

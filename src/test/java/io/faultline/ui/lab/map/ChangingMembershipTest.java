@@ -36,7 +36,7 @@ class ChangingMembershipTest {
         Glance glance = Glances.of(story);
         assertThat(MapViews.of(glance, TEN).hosts()).hasSameSizeAs(story.state().hosts());
         assertThat(ListRows.roles(glance)).hasSameSizeAs(story.state().vms());
-        assertThat(ListRows.nodes(glance, true)).hasSameSizeAs(story.state().hosts());
+        assertThat(ListRows.nodes(glance)).hasSameSizeAs(story.state().hosts());
         assertThat(ListRows.disks(glance)).hasSameSizeAs(story.state().volumes());
         assertThat(ListRows.networks(glance)).hasSameSizeAs(story.state().networks());
         assertThat(EventLines.of(glance.events(), new TreeMap<>())).hasSameSizeAs(glance.events());

@@ -22,7 +22,7 @@ class SitesTest {
                 .extracting(view -> view.site())
                 .isEqualTo("Turin");
         assertThat(Facts.of(story.state(), host)).containsEntry("Site", "Turin");
-        assertThat(ListRows.nodes(Glances.of(story), true).getFirst().cells().toString())
+        assertThat(ListRows.nodes(Glances.of(story)).getFirst().cells().toString())
                 .contains("In Lyon", "4 of 96 GB");
     }
 

@@ -12,14 +12,14 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /// A lab without a map tells what a cluster tells, and nothing of what really happened.
-@ViewPackages(classes = OnCallBenchTest.class)
-class OnCallBenchTest extends BrowserlessTest {
+@ViewPackages(classes = IncidentPageTest.class)
+class IncidentPageTest extends BrowserlessTest {
     private final StringBuilder sent = new StringBuilder();
 
     @Test
     void logsAndStatesAreSentAndTheTruthIsNot() {
         try (Seat seat = Seat.at("on-call")) {
-            OnCallBench bench = new OnCallBench(seat.attempt());
+            IncidentPage bench = new IncidentPage(seat.attempt());
             UI ui = UI.getCurrent();
             ui.add(bench.head(), bench.act(), bench);
             seat.attempt().subscribe(view -> {
@@ -31,7 +31,7 @@ class OnCallBenchTest extends BrowserlessTest {
             seat.pass(Duration.ofSeconds(60));
         }
 
-        assertThat(sent).containsPattern("Event \\d{4}");
+        assertThat(sent).containsPattern("event \\d{4}");
         assertThat(EventKinds.all().sequencedKeySet()).noneMatch(name -> sent.indexOf(name) >= 0);
         assertThat(sent).doesNotContain("Actual state", "caused by the lab scenario", "fabric-map");
     }
@@ -40,8 +40,8 @@ class OnCallBenchTest extends BrowserlessTest {
     void onlyALabThatSaysSoHasNoMap() {
         try (Seat night = Seat.at("on-call");
                 Seat day = Seat.at("pull-the-plug")) {
-            assertThat(BenchScreen.isOnCall(night.attempt())).isTrue();
-            assertThat(BenchScreen.isOnCall(day.attempt())).isFalse();
+            assertThat(IncidentPage.isUsedFor(night.attempt(), false)).isTrue();
+            assertThat(IncidentPage.isUsedFor(day.attempt(), false)).isFalse();
         }
     }
 }

@@ -1,0 +1,177 @@
+package io.faultline.ui.lab.incident;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.Text;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeTable;
+import com.vaadin.flow.component.html.NativeTableCell;
+import com.vaadin.flow.component.html.NativeTableRow;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.ui.fabric.Glyph;
+import io.faultline.ui.lab.menus.ObjectMenu;
+import io.faultline.ui.lab.menus.Place;
+import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.pane.Pane;
+import io.faultline.ui.lab.pane.PaneTabs;
+import io.faultline.ui.lab.words.ReplicaWords;
+import io.faultline.workbench.model.BenchView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Shows the status of the environment as far as the Windows management tools would.
+public final class StatusPanel extends Section implements Pane {
+    private final PaneTabs tabs = new PaneTabs("Status");
+    private final Optional<ObjectMenu> menu;
+
+    /// Creates the panel.
+    ///
+    /// @param menu opens when the name of an object is selected; if empty, names are plain text
+    public StatusPanel(Optional<ObjectMenu> menu) {
+        this.menu = menu;
+        addClassName("incident-status");
+        getElement().setAttribute("aria-label", "Status");
+        tabs.tab("Overview", new TablePage(OverviewTables::of));
+        tabs.tab("Storage", new TablePage(ResourceTables::storage));
+        tabs.tab("Networks", new TablePage(ResourceTables::networks));
+        tabs.tab("Replication", new TablePage(ResourceTables::replication));
+        add(tabs);
+    }
+
+    @Override
+    public void show(Glance glance) {
+        FabricState state = glance.view().state();
+        tabs.offer("Networks", !state.clusters().isEmpty());
+        tabs.offer("Replication", ReplicaWords.isOffered(state));
+        tabs.show(glance);
+    }
+
+    @Override
+    public void pass(Glance later) {
+        tabs.pass(later);
+    }
+
+    private final class TablePage extends Div implements Pane {
+        private final Function<BenchView, List<StatusTable>> source;
+        /// Updated in place, so that their buttons keep the focus.
+        private final List<StatusRow> rows = new ArrayList<>();
+        private @Nullable List<StatusTable> shown;
+        private @Nullable Glance latest;
+
+        TablePage(Function<BenchView, List<StatusTable>> source) {
+            this.source = source;
+        }
+
+        /// Replication health changes with time alone.
+        @Override
+        public void pass(Glance later) {
+            show(later);
+        }
+
+        @Override
+        public void show(Glance glance) {
+            latest = glance;
+            List<StatusTable> tables = source.apply(glance.view()).stream()
+                    .filter(table -> !table.isEmpty())
+                    .toList();
+            if (tables.equals(shown)) {
+                return;
+            }
+            if (shown == null || !names(shown).equals(names(tables))) {
+                rebuild(tables);
+            }
+            shown = tables;
+            var items = tables.stream().flatMap(table -> table.rows().stream()).iterator();
+            rows.forEach(row -> row.show(items.next()));
+        }
+
+        private static List<?> names(List<StatusTable> tables) {
+            return tables.stream()
+                    .map(table -> List.of(
+                            table.scope(),
+                            table.columns(),
+                            table.rows().stream()
+                                    .map(row -> List.of(row.name(), row.target()))
+                                    .toList()))
+                    .toList();
+        }
+
+        private void rebuild(List<StatusTable> tables) {
+            removeAll();
+            rows.clear();
+            String scope = "";
+            for (StatusTable table : tables) {
+                if (!table.scope().equals(scope)) {
+                    scope = table.scope();
+                    add(new H2(scope));
+                }
+                add(table.rows().isEmpty() ? new Paragraph(table.note()) : render(table));
+            }
+            if (tables.isEmpty()) {
+                add(new Paragraph("No items found."));
+            }
+        }
+
+        private NativeTable render(StatusTable table) {
+            var html = new NativeTable();
+            NativeTableRow header = html.getHead().addRow();
+            table.columns().forEach(column -> header.addHeaderCell().setText(column));
+            for (StatusTable.Item item : table.rows()) {
+                var row = new StatusRow(name(item));
+                rows.add(row);
+                html.getBody().add(row);
+            }
+            return html;
+        }
+
+        private Component name(StatusTable.Item item) {
+            if (menu.isEmpty() || item.target().isEmpty()) {
+                return new Text(item.name());
+            }
+            var button = new NativeButton(item.name());
+            button.setAriaLabel("Actions for " + item.name());
+            button.getElement()
+                    .setAttribute("aria-haspopup", "menu")
+                    .addEventListener(
+                            "click",
+                            click -> menu.orElseThrow()
+                                    .open(
+                                            item.target().orElseThrow(),
+                                            Objects.requireNonNull(latest),
+                                            click.getEventData().get(Place.LEFT).asInt(),
+                                            click.getEventData()
+                                                    .get(Place.BELOW)
+                                                    .asInt()))
+                    .addEventData(Place.LEFT)
+                    .addEventData(Place.BELOW);
+            return button;
+        }
+    }
+
+    private static final class StatusRow extends NativeTableRow {
+        private final NativeTableCell status = new NativeTableCell();
+        private final NativeTableCell detail = new NativeTableCell();
+        private StatusTable.@Nullable Item shown;
+
+        StatusRow(Component name) {
+            add(new NativeTableCell(name), status, detail);
+        }
+
+        void show(StatusTable.Item item) {
+            if (!item.equals(shown)) {
+                shown = item;
+                status.removeAll();
+                status.add(
+                        new Glyph(item.status().mark()), new Text(item.status().word()));
+                detail.setText(item.detail());
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.faultline.ui.lab.text;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.console.rows.DateFormat;
+import io.faultline.console.rows.DateTime;
+import io.faultline.grading.WrongRepairs;
+import io.faultline.kernel.SimTime;
+import io.faultline.lab.Guard;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Step;
+import io.faultline.lab.incident.Ticket;
+import io.faultline.ui.lab.pane.Bench;
+import io.faultline.ui.lab.pane.Glance;
+import io.faultline.ui.lab.pane.Pane;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.model.HiddenSetup;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The ticket of an incident, with its acceptance tests, constraints and hints.
+public final class TicketPanel extends Div implements Pane {
+    private final Attempt attempt;
+    private final Ticket ticket;
+    private final Step step;
+    private final Paragraph origin = new Paragraph();
+    private final HintBar hintOffer;
+    private final HintsRead hints;
+
+    public TicketPanel(Bench bench, Attempt attempt) {
+        this.attempt = attempt;
+        Lab lab = attempt.lab().orElseThrow();
+        ticket = lab.incident().orElseThrow().ticket().orElseThrow();
+        step = lab.steps().getFirst();
+        hintOffer = new HintBar(lab, attempt.mode(), bench, attempt::timeAt);
+        hints = new HintsRead(lab, step.id());
+        addClassName("ticket");
+        getElement().setAttribute("tabindex", "0");
+        origin.addClassNames("s", "faint");
+        var tests = new UnorderedList();
+        lab.checks().stream()
+                .flatMap(check -> check.testTitles().stream())
+                .map(ListItem::new)
+                .forEach(tests::add);
+        var constraints = new Paragraph(Stream.concat(
+                        Stream.of(ticket.permitted()), lab.guards().stream().map(Guard::rule))
+                .filter(rule -> !rule.isBlank())
+                .distinct()
+                .collect(Collectors.joining(" ")));
+        constraints.addClassName("dim");
+        var technician = new Paragraph(WrongRepairs.RULE);
+        technician.addClassNames("xs", "faint");
+        add(
+                origin,
+                new H2(ticket.title()),
+                new Paragraph(ticket.text()),
+                new H3("Resolved when"),
+                tests,
+                constraints,
+                technician,
+                hints,
+                hintOffer);
+    }
+
+    @Override
+    public void show(Glance glance) {
+        SimTime opened = glance.view().hiddenSetup().map(HiddenSetup::end).orElse(SimTime.ZERO);
+        origin.setText("Ticket " + ticket.number() + " · "
+                + DateFormat.format(new DateTime(attempt.startsAt(), opened.micros()), "MM/dd/yyyy HH:mm") + " · "
+                + ticket.from());
+        glance.view().sheet().ifPresent(sheet -> {
+            hintOffer.show(step, sheet);
+            hints.show(sheet);
+        });
+    }
+}

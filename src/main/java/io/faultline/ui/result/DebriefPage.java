@@ -1,0 +1,168 @@
+package io.faultline.ui.result;
+
+import com.vaadin.flow.component.dependency.StyleSheet;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Footer;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Header;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.course.incidents.IncidentProgress;
+import io.faultline.course.incidents.IncidentStatus;
+import io.faultline.course.incidents.Incidents;
+import io.faultline.grading.AcceptanceReport;
+import io.faultline.grading.TestResult;
+import io.faultline.grading.WrongRepairs;
+import io.faultline.kernel.SimTime;
+import io.faultline.lab.incident.Incident;
+import io.faultline.ui.shell.start.IncidentMeter;
+import io.faultline.ui.verdict.AcceptanceList;
+import io.faultline.units.Plural;
+import io.faultline.units.Units;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.library.LearningPath;
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.model.HiddenSetup;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The result of an incident: the verdict, the tests, the cause and what to do next. Until the grades of an exam
+/// are released, it is only a receipt.
+@StyleSheet("incident.css")
+final class DebriefPage extends Div {
+    private final Result result;
+
+    /// What the services know about the reader.
+    ///
+    /// @param repeated the learner had already seen the debrief of the same incident
+    record ReaderContext(LearningPath path, IncidentProgress progress, boolean repeated) {
+        static ReaderContext of(LearningPath path, Incidents incidents, AttemptId attempt) {
+            return new ReaderContext(
+                    path,
+                    incidents.progress(),
+                    incidents
+                            .find(attempt)
+                            .filter(found -> found.status() == IncidentStatus.REPEATED)
+                            .isPresent());
+        }
+    }
+
+    DebriefPage(Attempt attempt, BenchView view, ReaderContext reader) {
+        result = Result.of(attempt, attempt.lab().orElseThrow(), view.sheet().orElseThrow(), Optional.empty());
+        addClassName("debrief");
+        var trail = new Div(
+                result.isPractice() ? new Anchor("/incidents", "Incidents") : new Span(attempt.title()),
+                new Span("/"),
+                new Span(result.lab().title()));
+        attempt.otherOwner().ifPresent(name -> trail.add(new Span("/"), new Span(name)));
+        trail.addClassName("trail");
+        var header = new Header(trail);
+        add(header);
+        Optional<Incident> incident =
+                attempt.debrief().flatMap(play -> play.lab().incident());
+        if (incident.isEmpty()) {
+            header.add(
+                    new H1("Your incident is submitted."),
+                    new Paragraph("The result and the debrief appear when your instructor releases the grades."));
+            receipt().ifPresent(header::add);
+            header.add(button("/", "Back to labs"));
+            return;
+        }
+        var history = new CommandHistory(view.newConsole());
+        var work = new Div();
+        if (result.isOver()) {
+            var report = AcceptanceReport.of(result.lab(), result.sheet());
+            header.add(
+                    new H1(headline(report, result.sheet().hints().isEmpty())),
+                    new Paragraph(summary(report, reader.repeated())));
+            work.add(new Section(new H2("Acceptance tests"), new AcceptanceList(report)));
+        } else {
+            header.add(
+                    new H1("This incident is in progress."),
+                    new Paragraph("The learner cannot see this page yet. The acceptance tests run at submission."));
+        }
+        work.add(activity(history, view));
+        var columns = new Div(work, new RootCauseCards(incident.orElseThrow(), history, reader.path(), result.own()));
+        columns.addClassName("columns");
+        add(columns, footer(reader.progress()));
+    }
+
+    static String headline(AcceptanceReport report, boolean unaided) {
+        if (report.isSolved()) {
+            return unaided ? "Solved unaided." : "Solved with help.";
+        }
+        if (!report.finished()) {
+            return "The check could not finish.";
+        }
+        if (report.tests().stream().anyMatch(test -> test.outcome() != TestResult.Outcome.PASSED)) {
+            return "Not solved: the ticket is still open.";
+        }
+        return report.violations().isEmpty()
+                ? "Not solved: the fix works, but it caused damage."
+                : "Not solved: the fix works, but a constraint was violated.";
+    }
+
+    private String summary(AcceptanceReport report, boolean repeated) {
+        long guesses = WrongRepairs.count(result.sheet().hints());
+        long hints = result.sheet().hints().size() - guesses;
+        return (report.finished() ? AcceptanceList.summarize(report) : "The submission is saved.")
+                + (guesses == 0
+                        ? ""
+                        : " The technician found nothing to repair on " + Plural.of(guesses, "visit") + ".")
+                + (hints == 0 ? "" : " " + Plural.of(hints, "hint was", "hints were") + " used.")
+                + (repeated
+                        ? " It does not count toward progress, because the same incident was explained before."
+                        : "");
+    }
+
+    private Optional<ReceiptLine> receipt() {
+        return result.receipt().map(receipt -> new ReceiptLine(receipt, Optional.empty(), result.purpose()));
+    }
+
+    private Section activity(CommandHistory history, BenchView view) {
+        var card = new Section(new H2(result.own() ? "Your work" : "The learner's work"));
+        SimTime opened = view.hiddenSetup().map(HiddenSetup::end).orElse(SimTime.ZERO);
+        card.add(new Paragraph((history.isComplete() ? "" : "At least ")
+                + Plural.of(history.entries().size(), "command") + " in "
+                + Units.elapsed(Duration.ofSeconds(view.now().microsSince(opened) / 1_000_000))
+                + " of simulated time."));
+        if (!result.isPractice()) {
+            receipt().ifPresent(card::add);
+        }
+        String page = "/bench/" + result.attempt();
+        var links = new Div(
+                button(page, "View ticket and console"),
+                button(page + "?at=" + view.now().micros() / 1_000_000, "Replay on the map"));
+        links.addClassName("links");
+        card.add(links);
+        return card;
+    }
+
+    private Footer footer(IncidentProgress progress) {
+        var links = new Div();
+        links.addClassName("links");
+        if (!result.isPractice() && result.isOver()) {
+            links.add(button("/result/" + result.attempt() + "/grade", "View grade"));
+        }
+        if (!result.own()) {
+            links.add(button("/teach", "Back to classes"));
+            return new Footer(links);
+        }
+        Anchor next = result.isPractice()
+                ? button("/?lab=" + result.lab().id(), "Start next incident")
+                : button("/", "Back to assignments");
+        next.addClassName("primary");
+        links.add(button("/incidents", "All incidents"), next);
+        return new Footer(new IncidentMeter(progress.solved(), progress.total()), links);
+    }
+
+    private static Anchor button(String address, String label) {
+        var link = new Anchor(address, label);
+        link.addClassName("btn");
+        return link;
+    }
+}

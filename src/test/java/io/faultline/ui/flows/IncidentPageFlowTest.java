@@ -1,0 +1,168 @@
+package io.faultline.ui.flows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.course.Assignments;
+import io.faultline.course.Gradebook;
+import io.faultline.course.assignments.AssignmentId;
+import io.faultline.course.assignments.AssignmentPlan;
+import io.faultline.course.assignments.AssignmentResult;
+import io.faultline.course.assignments.AttemptRule;
+import io.faultline.course.assignments.Dates;
+import io.faultline.course.assignments.LateRule;
+import io.faultline.course.assignments.SeedKind;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
+import io.faultline.lab.incident.Incident;
+/// Plays incidents from the ticket to the debrief.
+import io.faultline.lab.incident.RootCause;
+import io.faultline.lab.reader.IncidentLabs;
+import io.faultline.workbench.Workbench;
+import io.faultline.workbench.library.Labs;
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.Task;
+import io.faultline.workbench.model.Terms;
+import java.math.BigDecimal;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+
+class IncidentPageFlowTest extends BrowserlessFlow {
+    private static final String SERIES = "incidents-all-standard";
+    private final ApplicationContext beans;
+    private final long seed;
+    private final Incident incident;
+
+    IncidentPageFlowTest(ApplicationContext beans) {
+        super(beans);
+        this.beans = beans;
+        Lab series = beans.getBean(Labs.class).lab(SERIES);
+        seed = LongStream.range(1, 10_000)
+                .filter(candidate ->
+                        series.incident().orElseThrow().causeIds(candidate).contains("local-iso"))
+                .findFirst()
+                .orElseThrow();
+        incident = IncidentLabs.forSeed(series, seed).incident().orElseThrow();
+    }
+
+    @Test
+    void aFailedCheckKeepsTheCauseHiddenAndAPassedOneOpensTheDebrief() {
+        SimulatedBrowser learner = practice("Sol Solver");
+        RootCause cause = incident.rootCauses().getFirst();
+        String page = learner.path();
+        assertThat(learner.open(page.replace("bench", "result")).path()).isEqualTo(page);
+        awaitText(learner.open(page + "?at=1"), "Drain failed");
+
+        awaitText(learner.press("Check my fix"), "acceptance tests passed");
+        assertThat(learner.text())
+                .contains("Unaided", "Resolved when", "Select an event")
+                .doesNotContain(".iso", "DVD", cause.title());
+        learner.press("Keep working")
+                .press("×60")
+                .enterCommand(cause.evidence().getFirst().query());
+        run(learner, incident.solution());
+        awaitText(learner.press("Check my fix"), "Solved unaided.");
+
+        assertThat(learner.text()).contains(cause.title(), cause.prevention(), "You ran this", "Start next incident");
+        assertThat(learner.texts(".incident-meter").getFirst()).startsWith("1 of");
+        String replay = learner.attributes(".debrief .links a", "href").get(1);
+        awaitText(learner.open(replay), "in the history");
+        awaitText(learner.open(page), "View debrief");
+        assertThat(learner.texts("button")).doesNotContain("Check my fix", "Show solution");
+    }
+
+    @Test
+    void aViolationIsFinalAndTheIncidentCanBeSubmittedAsIs() {
+        SimulatedBrowser learner = practice("Vic Violator").press("×60");
+        run(
+                learner,
+                List.of(
+                        "Repair-Fault -PowerLoss "
+                                + learner.texts(".incident-status td").getFirst(),
+                        "Get-VM -ComputerName (Get-ClusterNode).Name | Stop-VM -TurnOff -Force"));
+        assertThat(learner.texts(".incident-head .tag")).containsExactly("With help");
+
+        awaitText(learner.press("Check my fix"), "A violation cannot be undone");
+        awaitText(learner.press("Submit as is"), "Not solved");
+
+        assertThat(learner.text())
+                .contains("Violated", "nothing to repair on 1 visit", "Not run")
+                .doesNotContain("You ran this");
+    }
+
+    @Test
+    void givingUpAnAssignmentNamesItsCostAndLinksToTheGrade() {
+        assign(Mode.CHALLENGE);
+        SimulatedBrowser learner = startAssignment("Gil Graded");
+
+        assertThat(learner.press("Show solution").text()).contains("earns 0 points");
+        awaitText(learner.press("Give up and show solution"), "Root cause");
+
+        String grade = learner.path() + "/grade";
+        assertThat(learner.attributes(".debrief a", "href")).contains(grade);
+        awaitText(learner.open(grade), "0 of 100 points");
+    }
+
+    @Test
+    void anExamGivesOnlyAReceiptUntilItIsReleased() {
+        AssignmentId exam = assign(Mode.EXAM);
+        SimulatedBrowser learner = startAssignment("Eva Exam");
+        assertThat(learner.texts(".incident-actions button")).containsExactly("Submit");
+
+        awaitText(learner.press("Submit").press("Submit incident"), "Your incident is submitted.");
+        String result = learner.path();
+        awaitText(learner.open(result + "/grade"), "Receipt");
+        assertThat(learner.text()).doesNotContain("Root cause", "Acceptance tests");
+        awaitText(learner.open(result.replace("result", "bench") + "?at=1"), "View receipt");
+
+        // This thread has the learner's session.
+        CompletableFuture.supplyAsync(() ->
+                        asInstructor(beans, () -> beans.getBean(Gradebook.class).release(exam)))
+                .join();
+        awaitText(learner.open(result), "Root cause");
+    }
+
+    private SimulatedBrowser practice(String name) {
+        SimulatedBrowser learner = newLearner(name);
+        AttemptId id = learner.onView(
+                Object.class,
+                _ -> beans.getBean(Workbench.class).open(new Task.OfLab(SERIES), Terms.of(Mode.CHALLENGE, seed)));
+        return awaitText(learner.open("/bench/" + id), "Drain failed");
+    }
+
+    private AssignmentId assign(Mode mode) {
+        var plan = new AssignmentPlan(
+                SERIES,
+                "Week 1",
+                mode,
+                Dates.from(beans.getBean(InstantSource.class).instant()),
+                AttemptRule.ANY_NUMBER,
+                new LateRule.NotAccepted(),
+                SeedKind.PER_LEARNER,
+                BigDecimal.ONE);
+        var result = asInstructor(beans, () -> beans.getBean(Assignments.class).create(classId(), plan));
+        return ((AssignmentResult.Done) result).assignment().id();
+    }
+
+    private SimulatedBrowser startAssignment(String name) {
+        SimulatedBrowser learner = newLearner(name);
+        learner.press(
+                learner.attributes(".your-assignments button", "aria-label").getFirst());
+        if (!learner.path().startsWith("/bench/")) {
+            learner.press("Start exam");
+        }
+        return awaitText(learner, "Saved");
+    }
+
+    private static void run(SimulatedBrowser learner, List<String> commands) {
+        commands.forEach(learner::enterCommand);
+        awaitText(learner.enterCommand("'all' + 'done'"), "alldone");
+    }
+
+    private static SimulatedBrowser awaitText(SimulatedBrowser browser, String text) {
+        return browser.await(() -> assertThat(browser.text()).contains(text));
+    }
+}
