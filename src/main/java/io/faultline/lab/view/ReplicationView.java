@@ -2,9 +2,13 @@ package io.faultline.lab.view;
 
 import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.DataDisk;
+import io.faultline.fabric.vm.HardDrive;
+import io.faultline.fabric.vm.VmDrives;
 import io.faultline.kernel.SimTime;
 import io.faultline.replica.ReplicationCheck;
 import io.faultline.replica.ReplicationStanding;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -27,6 +31,8 @@ import java.util.TreeMap;
 /// @param missed         that were late, since then
 /// @param changeRate     bytes that the VM writes anew each second; 0 while it does not run
 /// @param recoveryHistory number of additional recovery points that the replica is configured to keep
+/// @param replica        the key of the replica in `vms`
+/// @param hasAllDisks    whether every disk of the primary is replicated to a disk that is at least as large
 public record ReplicationView(
         String state,
         String health,
@@ -47,7 +53,9 @@ public record ReplicationView(
         long recoveryHistory,
         boolean primaryOnline,
         boolean replicaOnline,
-        boolean testVm) {
+        boolean testVm,
+        String replica,
+        boolean hasAllDisks) {
 
     static Map<String, ReplicationView> all(FabricState state, SimTime now) {
         Map<String, ReplicationView> all = new TreeMap<>();
@@ -79,6 +87,22 @@ public record ReplicationView(
                 r.settings().recoveryHistory(),
                 LabView.isOnline(state, state.vm(r.primary())),
                 LabView.isOnline(state, state.vm(r.replica())),
-                r.test() != null);
+                r.test() != null,
+                r.replica().name(),
+                hasAllDisks(state, r));
+    }
+
+    private static boolean hasAllDisks(FabricState state, Replication replication) {
+        List<HardDrive> copies = VmDrives.of(state.vm(replication.replica()));
+        return VmDrives.of(state.vm(replication.primary())).stream()
+                .allMatch(drive -> (drive.implicit()
+                                || !replication.settings().excludes(drive.path().file()))
+                        && copies.stream().anyMatch(copy -> canHold(copy, drive)));
+    }
+
+    private static boolean canHold(HardDrive copy, HardDrive original) {
+        return DataDisk.name(copy.path().file())
+                        .equalsIgnoreCase(DataDisk.name(original.path().file()))
+                && copy.file().bytes() >= original.file().bytes();
     }
 }

@@ -6,6 +6,7 @@ import io.faultline.fabric.vm.DynamicMemory;
 import io.faultline.fabric.vm.RolePolicy;
 import io.faultline.fabric.vm.RoleProperty;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.fabric.vm.VmDrives;
 import io.faultline.fabric.vm.VmPort;
 import io.faultline.fabric.vm.VmSpec;
 import java.util.Collections;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 /// @param changeRate     bytes per second that its workload changes on disk
 /// @param dirtyRate      bytes per second that its workload writes to memory
 /// @param antiAffinityPeers the other VMs that have one of its anti-affinity classes
+/// @param diskVolumes    the volumes that hold its virtual hard disks
 /// @param roleProperties the properties of its cluster group and resource, such as `FailoverThreshold`
 public record VmConfigView(
         long processors,
@@ -42,6 +44,7 @@ public record VmConfigView(
         long changeRate,
         long dirtyRate,
         List<String> antiAffinityPeers,
+        List<String> diskVolumes,
         Map<String, Long> roleProperties) {
 
     private static final Map<String, Long> DEFAULT_PROPERTIES = propertiesOf(RolePolicy.USUAL);
@@ -76,6 +79,10 @@ public record VmConfigView(
                 Math.round(spec.disks().changes()),
                 Math.round(state.residents().loads().get(vm.id().index()).dirtyBytesPerSecond()),
                 findPeers(state, vm),
+                VmDrives.of(vm).stream()
+                        .map(drive -> drive.path().volume().name())
+                        .distinct()
+                        .toList(),
                 spec.policy().values().equals(RolePolicy.USUAL.values())
                         ? DEFAULT_PROPERTIES
                         : propertiesOf(spec.policy()));
