@@ -15,7 +15,8 @@ public final class ReplicationTrouble {
             case "ReplicaDiskFull" -> "there is not enough space on the replica's volume (0x80070070)";
             case "ReplicaFailedOver" -> "the VM has failed over to the replica";
             case "NotAReplicaServer" -> "the destination host is not enabled as a Replica server";
-            case "AuthenticationNotAllowed" -> "the Replica server does not accept this authentication type";
+            case "AuthenticationNotAllowed" ->
+                "the Replica server does not accept this authentication type on this port";
             case "NotAuthorized" -> "the Replica server does not allow replication from this host";
             case "NoCommonDomain" -> "the two hosts are not in the same domain or in trusted domains";
             case "HttpsInspected" -> "a proxy between the hosts inspects HTTPS traffic";

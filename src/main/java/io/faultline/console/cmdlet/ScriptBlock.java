@@ -24,12 +24,12 @@ public interface ScriptBlock {
     }
 
     /// The same as a remote session on that host would do it.
-    default List<@Nullable Object> on(HostId host, boolean credSsp, List<@Nullable Object> arguments) {
-        return call(arguments);
+    default List<Listing> on(HostId host, boolean credSsp, List<@Nullable Object> arguments) {
+        return List.of(Listing.of(call(arguments).stream().map(Objects::row).toList()));
     }
 
     /// Runs it in an open session, which keeps the variables and functions that it defines.
-    default List<@Nullable Object> in(PowerShellSessions.Entry session, List<@Nullable Object> arguments) {
+    default List<Listing> in(PowerShellSessions.Entry session, List<@Nullable Object> arguments) {
         return on(session.host(), false, arguments);
     }
 }

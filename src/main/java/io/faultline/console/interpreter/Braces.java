@@ -6,9 +6,11 @@ import io.faultline.console.budget.ValueHolder;
 import io.faultline.console.cmdlet.Output;
 import io.faultline.console.cmdlet.PowerShellSessions;
 import io.faultline.console.cmdlet.ScriptBlock;
+import io.faultline.console.rows.Listing;
 import io.faultline.console.syntax.Routine;
 import io.faultline.console.syntax.Span;
 import io.faultline.fabric.HostId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -52,7 +54,7 @@ record Braces(Routine routine) implements ScriptBlock, ValueHolder {
 
     /// What it tells the fabric is told from there, between coming and going.
     @Override
-    public List<@Nullable Object> on(HostId host, boolean credSsp, List<@Nullable Object> arguments) {
+    public List<Listing> on(HostId host, boolean credSsp, List<@Nullable Object> arguments) {
         Evaluator evaluator = Evaluator.current();
         evaluator.variables().travel();
         try {
@@ -63,7 +65,7 @@ record Braces(Routine routine) implements ScriptBlock, ValueHolder {
     }
 
     @Override
-    public List<@Nullable Object> in(PowerShellSessions.Entry session, List<@Nullable Object> arguments) {
+    public List<Listing> in(PowerShellSessions.Entry session, List<@Nullable Object> arguments) {
         Variables variables = Evaluator.current().variables();
         variables.travel();
         try {
@@ -95,13 +97,16 @@ record Braces(Routine routine) implements ScriptBlock, ValueHolder {
     }
 
     /// `exit` and `break` end only the remote script.
-    private List<@Nullable Object> remotely(List<@Nullable Object> arguments, boolean inPlace) {
-        return Budget.recursive(() -> Evaluator.collect(output -> {
+    private List<Listing> remotely(List<@Nullable Object> arguments, boolean inPlace) {
+        return Budget.recursive(() -> {
+            List<Listing> results = new ArrayList<>();
+            Budget.hold((ValueHolder) visitor -> visitor.accept(results));
             try {
-                Functions.call(Evaluator.current(), routine, arguments, inPlace, output);
+                Functions.call(Evaluator.current(), routine, arguments, inPlace, results::add);
             } catch (Jump _) {
                 // The results so far are returned.
             }
-        }));
+            return Budget.track(results);
+        });
     }
 }

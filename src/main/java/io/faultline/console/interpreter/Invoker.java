@@ -13,6 +13,7 @@ import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Output;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Remoting;
+import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
@@ -284,6 +285,10 @@ final class Invoker {
                 && row.kind().type().isDeclared()
                 && row.names().contains("Cluster")) {
             return Map.of(taker.name(), List.of(handle), "Cluster", List.of(Cells.text(row.get("Cluster"))));
+        }
+        if (row.kind() == Kind.REPLICA_ENTRY && taker.from().contains(Kind.REPLICA_ENTRY)) {
+            return Map.of(
+                    taker.name(), List.of(handle), VmNames.COMPUTER, List.of(Cells.text(row.get(VmNames.COMPUTER))));
         }
         boolean remote = cmdlet.parameters().stream().anyMatch(p -> p.isCalled("CimSession"));
         return remote && row.get("PSComputerName") instanceof String host

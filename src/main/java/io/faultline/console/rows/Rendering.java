@@ -120,8 +120,7 @@ record Rendering(List<Row> rows, List<Column> all, boolean defaultView, Rows.For
         int limit = ScriptContext.current().map(ScriptContext::enumerationLimit).orElse(-1);
         boolean cut = limit >= 0 && items.size() > limit;
         List<?> shown = items.stream().limit(cut ? limit : items.size()).toList();
-        String text = Cells.joined(
-                shown, ", ", item -> item instanceof Collection<?> ? Cells.inner(item) : Cells.formatted(item));
+        String text = Cells.joined(shown, ", ", Rendering::formatItem);
         return "{" + text + (cut ? "…}" : "}");
     }
 
@@ -138,5 +137,13 @@ record Rendering(List<Row> rows, List<Column> all, boolean defaultView, Rows.For
                 .flatMap(List::stream)
                 .mapToLong(cell -> label + cell.length())
                 .sum();
+    }
+
+    /// Shows a hard disk drive by its path, because its handle means nothing to a reader.
+    private static String formatItem(@Nullable Object item) {
+        if (item instanceof Row row && row.kind() == Kind.VM_DISK) {
+            return Cells.text(row.get("Path"));
+        }
+        return item instanceof Collection<?> ? Cells.inner(item) : Cells.formatted(item);
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.host;
 
+import io.faultline.console.Rows;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -65,7 +66,7 @@ public final class InvokeCommand {
         if (targets.isEmpty()) {
             return Listing.of(block.call(arguments).stream().map(Objects::row).toList());
         }
-        List<Row> rows = new ArrayList<>();
+        List<Listing> results = new ArrayList<>();
         List<ShellError> errors = new ArrayList<>();
         for (String target : targets) {
             PowerShellSessions.Entry session = call.has("Session") || target.startsWith("[PSSession]")
@@ -77,16 +78,40 @@ public final class InvokeCommand {
                 continue;
             }
             String name = session == null ? target : session.computerName();
-            for (Object value : session == null
+            for (Listing result : session == null
                     ? block.on(host, call.text("Authentication").equals(Optional.of("CredSSP")), arguments)
                     : block.in(session, arguments)) {
-                Row row = Objects.row(value);
-                rows.add(
-                        row.kind().columns().isEmpty() && row.kind() != Kind.SELECTED
-                                ? row
-                                : row.with("PSComputerName", name));
+                if (!result.rows().isEmpty()) {
+                    results.add(result.with(result.rows().stream()
+                            .map(row -> received(row, name))
+                            .toList()));
+                }
             }
         }
-        return Listing.of(rows, errors);
+        return combine(results, errors);
+    }
+
+    private static Row received(Row remote, String computer) {
+        Row row = Objects.row(Objects.value(remote));
+        return row.kind().columns().isEmpty() && row.kind() != Kind.SELECTED
+                ? row
+                : row.with("PSComputerName", computer);
+    }
+
+    /// Keeps the effect of `Format-List` and `Format-Table`. A listing has one format, so different ones become text.
+    private static Listing combine(List<Listing> results, List<ShellError> errors) {
+        Listing first = results.isEmpty() ? Listing.of(List.of()) : results.getFirst();
+        boolean oneFormat = first.format() != Rows.Format.AUTO
+                && results.stream()
+                        .allMatch(result -> result.format() == first.format()
+                                && result.columns().equals(first.columns()));
+        List<Row> rows = new ArrayList<>();
+        for (Listing result : results) {
+            rows.addAll(
+                    oneFormat || result.format() == Rows.Format.AUTO
+                            ? result.rows()
+                            : List.of(Objects.row(result.opened().show().text() + "\n")));
+        }
+        return oneFormat ? new Listing(rows, first.columns(), first.format(), errors) : Listing.of(rows, errors);
     }
 }

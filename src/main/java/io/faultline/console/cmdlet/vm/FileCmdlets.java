@@ -47,13 +47,14 @@ public final class FileCmdlets {
                         "Deletes virtual hard disk files that no virtual machine uses, and items that this console has created. Other items are not supported in this simulator.",
                         "Remove-Item -Path 'C:\\ClusterStorage\\Volume1\\Data.vhdx'",
                         (Body.Action) call -> paths(call).stream()
+                                .flatMap(text -> FileItems.expand(call, text, call.has(PATH)).stream())
                                 .filter(text -> !deleteOwn(call, text))
                                 .<Command>map(text -> new HardwareCommand.DeleteVhd(file(call, text)))
                                 .toList(),
                         path().piped(Kind.VHD, Kind.FILE_SYSTEM_ITEM),
                         literalPath(),
                         Parameter.flag("Force", "Also deletes read-only files. No simulated file is read-only."),
-                        Parameter.flag("Recurse", "Also deletes child items. This simulator always does so.")),
+                        Parameter.flag("Recurse", "Deletes the virtual hard disks in a folder and its subfolders.")),
                 Cmdlet.of(
                         "Set-Location",
                         Module.MANAGEMENT,
@@ -88,7 +89,7 @@ public final class FileCmdlets {
     }
 
     private static Parameter path() {
-        return Parameter.of(PATH, Names.OTHER, "Specifies the full paths of .vhdx files, without wildcards.")
+        return Parameter.of(PATH, Names.OTHER, "Specifies full paths. Only Remove-Item permits wildcards.")
                 .at(0)
                 .list();
     }
@@ -120,7 +121,7 @@ public final class FileCmdlets {
                 .filter(path -> path.toLowerCase(Locale.ROOT).endsWith(DataDisk.END))
                 .flatMap(path -> VhdPaths.parse(call, path, Lookup.host(call, Lookup.here(call))))
                 .orElseThrow(() -> call.notSupported(
-                        "The path '" + text + "'", "Specify the full path of a .vhdx file on a volume."));
+                        "The path '" + text + "'", "Specify the full path of a .vhdx file, or a folder and -Recurse."));
     }
 
     /// Deletes an item of this console, and returns false if the path concerns the simulation instead.

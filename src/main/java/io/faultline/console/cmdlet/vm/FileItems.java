@@ -6,17 +6,21 @@ import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.ScriptFiles;
 import io.faultline.console.cmdlet.migration.VhdPaths;
 import io.faultline.console.rows.Row;
+import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.VhdPath;
 import io.faultline.fabric.VmFolders;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
+import io.faultline.fabric.vm.DataDisk;
 import io.faultline.fabric.vm.HardDrive;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmDrives;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The files and folders of the simulation that the current host sees.
@@ -65,6 +69,32 @@ final class FileItems {
         state.maintenance().vhds().detached().forEach(file -> items.add(item(state, file.path(), file.fileBytes())));
         items.removeIf(item -> !isVisible(state, item.volume(), Lookup.host(call, Lookup.here(call))));
         return items;
+    }
+
+    /// Returns the virtual hard disks that a pattern names or, with `-Recurse`, that are in a folder.
+    /// Any other path is returned as it is.
+    static List<String> expand(Call call, String text, boolean wildcards) {
+        boolean pattern = wildcards
+                && Wildcard.isPattern(text)
+                && !call.variables().options().verbatim();
+        boolean recurse = call.has("Recurse");
+        if (!(pattern || recurse) || !ScriptFiles.isPath(text.replaceAll("[*?]", "x"))) {
+            return List.of(text);
+        }
+        String[] wanted = fullName(call, text).split("\\\\", -1);
+        List<String> files = new ArrayList<>();
+        for (Item item : simulated(call)) {
+            String[] parts = item.path().split("\\\\", -1);
+            if (item.path().toLowerCase(Locale.ROOT).endsWith(DataDisk.END)
+                    && (recurse ? parts.length >= wanted.length : parts.length == wanted.length)
+                    && IntStream.range(0, wanted.length)
+                            .allMatch(i -> pattern
+                                    ? Wildcard.matches(wanted[i], parts[i])
+                                    : wanted[i].equalsIgnoreCase(parts[i]))) {
+                files.add(item.path());
+            }
+        }
+        return files.isEmpty() ? List.of(text) : files;
     }
 
     private static Item item(FabricState state, VhdPath path, long bytes) {
