@@ -85,7 +85,9 @@ public final class WindowsErrors {
         }
         boolean aboutState = ABOUT_STATE.contains(error.reason())
                 || HRESULT.matcher(error.code()).matches();
-        if (!aboutState || USAGE_CODES.contains(error.code()) || UNCHANGED.contains(error.reason())) {
+        // A limit of the simulator must not look like a fault of the environment.
+        boolean unsupported = error.text().endsWith("is not supported in this simulator.");
+        if (unsupported || !aboutState || USAGE_CODES.contains(error.code()) || UNCHANGED.contains(error.reason())) {
             return error;
         }
         return new Refusal(Character.isDigit(error.code().charAt(0)) ? error.code() : FAILED, FAILED, text(error));

@@ -83,6 +83,12 @@ final class Missing {
 
     /// Of its own module, one that does the same to something else, or that shows it.
     private static Optional<String> nearest(RealCmdlet real) {
+        if (real.name().startsWith("Get-Iscsi")) {
+            return Optional.of("Get-IscsiTarget");
+        }
+        if (real.name().endsWith("-SmbDelegation")) {
+            return Optional.of("Get-ADComputer and Set-ADComputer with msDS-AllowedToDelegateTo");
+        }
         String verb = RealCmdlet.verb(real.name());
         List<String> candidates = Catalog.all().stream()
                 .filter(cmdlet -> cmdlet.module().toString().equals(real.module()))

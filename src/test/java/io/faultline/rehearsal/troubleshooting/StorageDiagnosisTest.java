@@ -2,6 +2,7 @@ package io.faultline.rehearsal.troubleshooting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.eventlog.WindowsErrors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,5 +53,11 @@ class StorageDiagnosisTest {
         String count = StrictScript.show("@(" + entries + ").Count");
         var script = StrictScript.of(BLUEPRINT, count, entries + " | Remove-VMReplicationAuthorizationEntry", count);
         assertThat(script.values()).containsExactly("1", "0");
+    }
+
+    @Test
+    void anIncidentDoesNotReportAnUnsupportedTargetAsANetworkFault() {
+        var script = StrictScript.of(StrictScript.environment("standalone"), "Get-Volume -CimSession FS1");
+        assertThat(WindowsErrors.of(script.errors().getFirst()).text()).contains("not supported");
     }
 }
