@@ -10,6 +10,10 @@ import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.Incident;
+import io.faultline.fabric.command.PoolCommand;
+import io.faultline.fabric.storage.Drive;
+import io.faultline.fabric.storage.DriveCondition;
+import io.faultline.fabric.storage.DriveUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The `Repair-Fault` of an incident, which sends a technician to one physical part.
 ///
-/// It never looks at the condition of the part, so its errors and `-WhatIf` cannot show whether a guess is right.
+/// It never looks at a hidden fault, so its errors and `-WhatIf` cannot show whether a guess is right.
 @NullMarked
 public final class PartRepairCmdlet {
     public static final String NAME = "Repair-Fault";
@@ -97,7 +101,22 @@ public final class PartRepairCmdlet {
                     "In an incident, a technician repairs only one physical part, which you must name without wildcards. No technician was sent.",
                     USAGE);
         }
-        return commands;
+        return commands.getFirst() instanceof Incident.MendDrive repair ? replace(call, repair) : commands;
+    }
+
+    /// A replacement joins the pool by itself, even if the old drive was retired or removed first. The simulation does
+    /// that only for a dead drive.
+    private static List<Command> replace(Call call, Incident.MendDrive repair) {
+        Drive drive = call.state().storage().drive(repair.drive());
+        if (drive.condition() != DriveCondition.SLOW && drive.condition() != DriveCondition.FAILING) {
+            return List.of(repair);
+        }
+        if (drive.pool() == null) {
+            return List.of(repair, new PoolCommand.ResetDrive(drive.id()));
+        }
+        return drive.usage() == DriveUsage.RETIRED
+                ? List.of(repair, new PoolCommand.SetDriveUsage(drive.id(), DriveUsage.AUTO_SELECT))
+                : List.of(repair);
     }
 
     private static boolean namesOnePart(Call call) {

@@ -1,0 +1,28 @@
+title: Redirected access was left on
+topic: failover-clustering
+symptom: vm-slow
+setup:
+  - Suspend-ClusterResource '{{volume}}' -RedirectedAccess -Force
+evidence:
+  - query: Get-ClusterSharedVolumeState -Cluster {{cluster}}
+    shows: UserRequest
+    text: '{{volume}} is redirected on every node, at the request of an administrator.'
+repair:
+  - Resume-ClusterResource '{{volume}}' -Cluster {{cluster}}
+alternatives:
+  - name: Pipe the volume
+    script:
+      - Get-ClusterSharedVolume '{{volume}}' | Resume-ClusterResource
+workarounds:
+  - name: Live migrate the VM
+    script:
+      - Move-ClusterVirtualMachineRole {{vm}} -Node {{other}}
+  - name: Move the coordinator
+    script:
+      - Move-ClusterSharedVolume '{{volume}}' -Node {{host}}
+explanation: >-
+  Redirected access was turned on for {{volume}} and never turned off. The I/O of {{vm}} went over the cluster network to the
+  coordinator node instead of directly to the SAN.
+prevention: >-
+  Check Get-ClusterSharedVolumeState after storage maintenance, and alert on event 5136.
+lab: redirected

@@ -1,0 +1,35 @@
+title: A drive has failed
+topic: storage-spaces-direct
+symptom: storage-unhealthy
+variants: [{ slot: 1 }, { slot: 3 }]
+setup:
+  - Invoke-Fault -Drive {{host}}-{{slot}}
+evidence:
+  - query: Get-HealthFault -CimSession {{cluster}}
+    shows: '{{host}}-{{slot}}'
+    text: The Health Service names the drive.
+  - query: Get-PhysicalDisk -CimSession {{cluster}} | Where-Object HealthStatus -ne Healthy
+    shows: '{{host}}-{{slot}}'
+    text: '{{host}}-{{slot}} is not healthy.'
+repair:
+  - Repair-Fault -Drive {{host}}-{{slot}}
+  - settle
+alternatives:
+  - name: Remove it from the pool first
+    script:
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{host}}-{{slot}})
+      - Repair-Fault -Drive {{host}}-{{slot}}
+      - Get-StoragePool S2D* | Optimize-StoragePool
+workarounds:
+  - name: Only remove it from the pool
+    script:
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{host}}-{{slot}})
+  - name: Repair the volumes
+    script:
+      - Get-VirtualDisk | Repair-VirtualDisk
+explanation: >-
+  The drive {{host}}-{{slot}} had failed. Storage Spaces Direct retires a failed drive and rebuilds its data in the reserve capacity,
+  but that reserve is missing until the drive is replaced.
+prevention: >-
+  Alert on Health Service faults, keep spare drives on site, and leave the capacity of one drive per server unallocated.
+lab: how-many-may-die

@@ -1,0 +1,39 @@
+title: A drive has abnormal latency
+topic: storage-spaces-direct
+symptom: storage-unhealthy
+variants: [{ slot: 2 }, { slot: 4 }]
+setup:
+  - Invoke-Fault -Drive {{other}}-{{slot}} -Condition Slow
+evidence:
+  - query: Get-HealthFault -CimSession {{cluster}}
+    shows: '{{other}}-{{slot}}'
+    text: The Health Service names the drive.
+  - query: Get-PhysicalDisk -CimSession {{cluster}}
+    shows: Abnormal Latency
+    text: '{{other}}-{{slot}} still responds, but slowly.'
+repair:
+  - Repair-Fault -Drive {{other}}-{{slot}}
+  - settle
+alternatives:
+  - name: Retire it first
+    script:
+      - Set-PhysicalDisk {{other}}-{{slot}} -Usage Retired
+      - settle
+      - Repair-Fault -Drive {{other}}-{{slot}}
+  - name: Retire and remove it first
+    script:
+      - Set-PhysicalDisk {{other}}-{{slot}} -Usage Retired
+      - settle
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{other}}-{{slot}})
+      - Repair-Fault -Drive {{other}}-{{slot}}
+workarounds:
+  - name: Only retire it
+    script:
+      - Set-PhysicalDisk {{other}}-{{slot}} -Usage Retired
+      - settle
+explanation: >-
+  The drive {{other}}-{{slot}} responded much more slowly than the others. It stayed in use, and because volumes are spread over all
+  drives, it slowed down every volume.
+prevention: >-
+  Alert on the operational status of drives, not only on the health of volumes. Retire a slow drive until it can be replaced.
+lab: the-slow-drive

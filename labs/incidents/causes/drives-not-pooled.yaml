@@ -1,0 +1,33 @@
+title: Drives are missing from the storage pool
+topic: storage-spaces-direct
+symptom: volume-not-created
+setup:
+  - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{other}}-3)
+  - settle
+  - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{other}}-4)
+  - settle
+evidence:
+  - query: Get-PhysicalDisk -CimSession {{cluster}} -CanPool $true
+    shows: '{{other}}-3'
+    text: Two drives of {{other}} are not in the pool.
+repair:
+  - Add-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk -CanPool $true)
+alternatives:
+  - name: Reset the drives, so that they are pooled automatically
+    script:
+      - Get-PhysicalDisk -CanPool $true | Reset-PhysicalDisk
+  - name: Add the drives and rebalance
+    script:
+      - Get-StoragePool S2D* | Add-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk -CanPool $true)
+      - Get-StoragePool S2D* | Optimize-StoragePool
+workarounds:
+  - name: Create a thin volume
+    finish: false
+    script:
+      - New-Volume -StoragePoolFriendlyName '{{pool}}' -FriendlyName {{newVolume}} -Size 2TB -ProvisioningType Thin
+explanation: >-
+  Two drives of {{other}} had been removed from the pool and not added again. Here, a {{resiliency}} needs a full copy on every server,
+  so free space on another server could not make up for them.
+prevention: >-
+  After work on drives, check that Get-PhysicalDisk -CanPool $true finds nothing, and that all servers have the same capacity.
+lab: no-san

@@ -1,0 +1,38 @@
+title: Working drives were left retired
+topic: storage-spaces-direct
+symptom: volume-not-created
+setup:
+  - Get-PhysicalDisk {{host}}-1, {{host}}-2 | Set-PhysicalDisk -Usage Retired
+  - settle
+evidence:
+  - query: Get-PhysicalDisk -CimSession {{cluster}}
+    shows: Retired
+    text: Two drives of {{host}} are retired, although they have no fault.
+repair:
+  - Get-PhysicalDisk {{host}}-1, {{host}}-2 -CimSession {{cluster}} | Set-PhysicalDisk -Usage AutoSelect
+alternatives:
+  - name: Remove the drives and add them again
+    script:
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{host}}-1, {{host}}-2)
+      - Add-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk -CanPool $true)
+  - name: Remove and reset the drives
+    script:
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{host}}-1, {{host}}-2)
+      - Get-PhysicalDisk {{host}}-1, {{host}}-2 | Reset-PhysicalDisk
+workarounds:
+  - name: Return only one drive
+    script:
+      - Set-PhysicalDisk {{host}}-1 -Usage AutoSelect
+  - name: Create a smaller volume
+    finish: false
+    script:
+      - New-Volume -StoragePoolFriendlyName '{{pool}}' -FriendlyName {{newVolume}} -Size 1TB
+  - name: Delete the temporary volume
+    script:
+      - Remove-VirtualDisk {{scratchVolume}}
+explanation: >-
+  Two working drives of {{host}} had been retired. They counted toward the size of the pool, but took no data. Here, a {{resiliency}}
+  needs a full copy on every server, so the server with the least space limits its size.
+prevention: >-
+  After work on drives, check that the usage of every capacity drive is Auto-Select.
+lab: the-slow-drive

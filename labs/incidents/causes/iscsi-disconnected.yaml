@@ -1,0 +1,31 @@
+title: A node has no iSCSI session
+topic: failover-clustering
+symptom: vm-slow
+requires: [iscsi]
+conflicts: [storage-path-failed]
+set:
+  "cluster.nodes.{{host}}.iscsi": "no"
+  "storage.SAN1.volumes.{{otherVolume}}.coordinator": "{{other}}"
+evidence:
+  - query: Get-ClusterSharedVolumeState -Cluster {{cluster}}
+    shows: NoDiskConnectivity
+    text: Only {{host}} has no connection to the disks.
+  - query: Get-IscsiTarget -CimSession {{host}}
+    shows: 'False'
+    text: '{{host}} knows the target, but is not connected to it.'
+repair:
+  - Get-IscsiTarget -CimSession {{host}} | Connect-IscsiTarget -IsPersistent $true
+alternatives:
+  - name: Connect in a remote session
+    script:
+      - Invoke-Command {{host}} { Connect-IscsiTarget -NodeAddress (Get-IscsiTarget).NodeAddress }
+workarounds:
+  - name: Live migrate the VM
+    script:
+      - Move-ClusterVirtualMachineRole {{vm}} -Node {{other}}
+explanation: >-
+  {{host}} had no session with the iSCSI target, although the path worked. CSV redirected the I/O of its VMs over the cluster network,
+  which is slower.
+prevention: >-
+  Connect with -IsPersistent $true, so that the session returns after a restart, and check the CSV state before you resume a node.
+lab: redirected

@@ -1,0 +1,33 @@
+title: The primary server is not authorized
+topic: hyper-v-replica
+symptom: replication-critical
+variants: [{ entry: "*.corp.contoso.com" }, { entry: "*.contoso.local" }]
+age: [1h, 3h]
+setup:
+  - New-VMReplicationAuthorizationEntry {{entry}} -ReplicaStorageLocation D:\ -TrustGroup DEFAULT -ComputerName {{replicaHost}}
+  - Remove-VMReplicationAuthorizationEntry {{authorized}} -ComputerName {{replicaHost}}
+evidence:
+  - query: Get-WinEvent -ComputerName {{host}} -FilterHashtable @{LogName='Microsoft-Windows-Hyper-V-VMMS-Admin'; Id=32022} | Format-List Message
+    shows: '0x80070005'
+    text: Event 32022 reports that access was denied.
+  - query: Get-VMReplicationAuthorizationEntry -ComputerName {{replicaHost}}
+    shows: '{{entry}}'
+    text: The only entry does not match {{primaryName}}.
+repair:
+  - New-VMReplicationAuthorizationEntry {{primaryName}} -ReplicaStorageLocation D:\ -TrustGroup DEFAULT -ComputerName {{replicaHost}}
+alternatives:
+  - name: Replace the entry with one for the domain
+    script:
+      - Get-VMReplicationAuthorizationEntry -ComputerName {{replicaHost}} | Remove-VMReplicationAuthorizationEntry
+      - New-VMReplicationAuthorizationEntry *.contoso.com -ReplicaStorageLocation D:\ -TrustGroup DEFAULT -ComputerName {{replicaHost}}
+workarounds:
+  - name: Allow any server
+    script:
+      - Set-VMReplicationServer -ComputerName {{replicaHost}} -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation D:\
+explanation: >-
+  The authorization entry on {{replicaHost}} had been replaced with {{entry}}, which does not match {{primaryName}}. The Replica server
+  was reachable, but refused the changes.
+prevention: >-
+  Before you change authorization entries, list the primary servers with Get-VMReplication. Authorize a cluster by the name of its
+  Replica Broker.
+lab: set-up-hyper-v-replica

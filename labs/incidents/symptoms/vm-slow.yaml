@@ -1,0 +1,27 @@
+title: "{{vm}} is slow"
+object: csvVm
+tickets:
+  - from: Application Support
+    text: >-
+      Jobs on {{vm}} take much longer than last week. In the guest, processor and memory use are normal, but disk latency is high. The storage
+      team sees no unusual load on the iSCSI SAN. The VM runs in the cluster {{cluster}}.
+  - from: Service Desk
+    text: >-
+      Users report that {{vm}} in the cluster {{cluster}} is slow whenever they open or save data. Nothing was changed in the guest. The network
+      team also asks why there is so much traffic between the nodes, since the VMs are stored on the iSCSI SAN.
+permitted: You may live migrate VMs and their storage.
+acceptance:
+  - title: "{{vm}} is running, with normal disk performance."
+    script:
+      - { expect: "'{{vm}}' in vms && vms['{{vm}}'].online", fail: "{{vm}} is not running." }
+    condition: "vms['{{vm}}'].config.diskVolumes.all(d, !(d in csvs) || csvs[d].access[vms['{{vm}}'].owner] == 'Direct')"
+    fail: The disks of {{vm}} are still slow.
+  - title: Every CSV performs normally on every node.
+    condition: "csvs.all(d, !csvs[d].csv || csvs[d].access.all(n, csvs[d].access[n] == 'Direct'))"
+    fail: A VM would still be slow on at least one node and volume.
+guards:
+  - id: no-downtime
+    rule: Do not interrupt any VM.
+    never: { event: GuestInterrupted, where: "byLearner" }
+    fail: "{{seen.vm}} went offline at {{seen.at}}."
+    effect: -20
