@@ -16,6 +16,7 @@ import io.faultline.course.classes.ClassId;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.incident.IncidentTopic;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.DraftLab;
@@ -26,8 +27,10 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +105,26 @@ class AssignmentFormTest {
             var form = new AssignmentForm(context(), stored, exam);
             assertThat(form.settings()).isEqualTo(new AssignmentSettings(terms, BigDecimal.ONE, dates, exam));
         }
+    }
+
+    @Test
+    void anIncidentIsChosenByTopicAndLevel(@TempDir Path folder) {
+        var labs = new ArrayList<>(List.of(lab(folder, "modes: [guided]")));
+        Stream.of("all-standard", "live-migration-standard", "live-migration-hard")
+                .forEach(series -> labs.add(LabLibrary.shipped().lab("incidents-" + series)));
+        var choice = new LabChoiceFields(labs, labs.getFirst());
+        var form = new AssignmentForm(context(), choice);
+        assertThat(form.values().isVisible(form.values().form().field("Topic"))).isFalse();
+
+        enter(form, "Lab", "Incident (by topic and level)");
+        enter(form, "Topic", IncidentTopic.LIVE_MIGRATION.label());
+        enter(form, "Level", "Hard: two causes");
+        assertThat(choice.lab(form.values()).id()).isEqualTo("incidents-live-migration-hard");
+        assertThat(choice.mode(form.values())).isEqualTo(Mode.CHALLENGE);
+        assertThat(choice.seeds(form.values())).isEqualTo(SeedKind.PER_LEARNER);
+
+        enter(form, "Topic", IncidentTopic.ALL.label());
+        assertThat(choice.lab(form.values()).id()).isEqualTo("incidents-all-standard");
     }
 
     private static Lab lab(Path folder, String setting) {
