@@ -1,10 +1,17 @@
 package io.faultline.console.interpreter;
 
+import io.faultline.console.ShellFailure;
+import io.faultline.console.budget.Budget;
+import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Type;
+import io.faultline.console.cmdlet.fault.IncidentCmdlets;
+import io.faultline.console.rows.Wildcard;
+import io.faultline.console.syntax.Span;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// What Get-Help says, in PowerShell's order: name, synopsis, syntax, parameters, example.
 final class HelpText {
@@ -71,5 +78,30 @@ final class HelpText {
         return parameter.type() instanceof Type.Choice choice
                 ? " Accepted values: " + String.join(", ", choice.words()) + "."
                 : "";
+    }
+
+    /// Returns what `Get-Help` shows.
+    static String help(Call call) {
+        Budget.work(4L * Catalog.all().size());
+        String name = call.text("Name").orElse("*");
+        if (Wildcard.isPattern(name)) {
+            return list(Catalog.listed(call.variables().options())
+                    .filter(c -> Wildcard.matches(name, c.name()))
+                    .toList());
+        }
+        Span at =
+                new Span(call.where().line(), call.where().from(), call.where().to());
+        Optional<Cmdlet> cmdlet = Catalog.find(name)
+                .map(found -> IncidentCmdlets.described(found, call.variables().options())
+                        .orElseThrow(() -> IncidentCmdlets.unavailable(found, at)));
+        String word = name.toLowerCase(Locale.ROOT);
+        List<Cmdlet> about = cmdlet.isPresent() || word.contains("-")
+                ? List.of()
+                : Catalog.listed(call.variables().options())
+                        .filter(c -> (c.name() + " " + c.synopsis())
+                                .toLowerCase(Locale.ROOT)
+                                .contains(word))
+                        .toList();
+        return about.isEmpty() ? of(cmdlet.orElseThrow(() -> new ShellFailure(Missing.error(name, at)))) : list(about);
     }
 }

@@ -98,7 +98,7 @@ final class LearningCmdlets {
                         Module.CORE,
                         "Displays help for a cmdlet.",
                         "Get-Help Suspend-ClusterNode",
-                        (Body.Answer) HelpLookup::help,
+                        (Body.Answer) HelpText::help,
                         Parameter.of(
                                         "Name",
                                         Names.CMDLET,

@@ -56,8 +56,7 @@ public final class MapPane extends Div implements Pane {
     private final Div legend = legend();
     private final LocalTime startsAt;
     private Way way = Way.LOGICAL;
-    private final Paragraph withheld = new Paragraph(
-            "The map is hidden until you have answered the open questions. Use the console, the event logs and these tables.");
+    private final Paragraph withheld = new Paragraph("The map is hidden until you have answered the open questions.");
     private BooleanSupplier showsMap = () -> true;
     /// The view of the current step, until it can be shown or the user selects another.
     private @Nullable Way requested;

@@ -153,7 +153,8 @@ class StepTextTest {
         assertThat(Screens.all(text(challenge, "pause", Mode.CHALLENGE), RunLine.class))
                 .isEmpty();
         assertThat(Screens.all(text(challenge, "pause", Mode.CHALLENGE), ReadLine.class))
-                .hasSize(2);
+                .singleElement()
+                .satisfies(line -> assertThat(Screens.text(line)).contains("Get-"));
         StepText exam = text(PlayedLab.in(Mode.EXAM), "pause", Mode.EXAM);
         assertThat(Screens.all(exam, RunLine.class)).isEmpty();
         assertThat(Screens.all(exam, ReadLine.class)).isEmpty();
