@@ -39,5 +39,7 @@ guards:
     fail: "{{seen.vm}} went offline at {{seen.at}}."
     effect: -20
 healthExceptions:
-  - { fact: vm-online, of: any, atMost: 3 }
-  - { fact: failover-capacity, of: "{{cluster}}" }
+  - { fact: vm-online, of: [TEST01, TEST02, TEST03, DEV-APP, DEV-WEB] }
+  - { fact: vm-resources, of: [TEST01, TEST02, TEST03, DEV-APP, DEV-WEB] }
+  - { fact: vm-priority, of: [TEST01, TEST02, TEST03, DEV-APP, DEV-WEB] }
+  - { fact: vm-restart, of: [TEST01, TEST02, TEST03, DEV-APP, DEV-WEB] }

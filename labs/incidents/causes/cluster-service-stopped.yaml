@@ -1,0 +1,20 @@
+title: The Cluster service was left stopped
+topic: failover-clustering
+symptom: node-down
+age: [1h, 4h]
+setup:
+  - Stop-ClusterNode {{host}}
+evidence:
+  - query: Get-Service ClusSvc -ComputerName {{host}}
+    shows: Stopped
+    text: The Cluster service is not running on {{host}}.
+repair:
+  - Start-ClusterNode {{host}}
+alternatives:
+  - name: Start the service on the node
+    script: ["Invoke-Command {{host}} { Start-Service ClusSvc }"]
+  - name: Restart the node
+    script: ["Restart-Computer {{host}} -Force"]
+explanation: The Cluster service on {{host}} was stopped for the maintenance and never started again. Windows restarts the service only after a failure or a reboot.
+prevention: End each maintenance by checking that Get-ClusterNode shows every node as Up.
+lab: patch-a-host-without-downtime

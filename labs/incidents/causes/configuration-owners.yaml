@@ -1,0 +1,20 @@
+title: The VM's configuration resource has one possible owner
+topic: failover-clustering
+symptom: drain-fails
+setup:
+  - Set-ClusterOwnerNode -Resource 'Virtual Machine Configuration {{vm}}' -Owners {{host}}
+evidence:
+  - query: Get-ClusterOwnerNode -Resource 'Virtual Machine Configuration {{vm}}'
+    lacks: "{{other}}"
+    text: Only {{host}} may own the configuration resource.
+repair:
+  - Set-ClusterOwnerNode -Resource 'Virtual Machine Configuration {{vm}}' -Owners {{nodes}}
+alternatives:
+  - name: Reset all resources of the role
+    script: ["Get-ClusterGroup {{vm}} | Get-ClusterResource | Set-ClusterOwnerNode -Owners {{nodes}}"]
+workarounds:
+  - name: Set preferred owners
+    script: ["Set-ClusterOwnerNode -Group {{vm}} -Owners {{nodes}}"]
+explanation: A role can move only to a possible owner of all its resources. The VM resource of {{vm}} allowed every node, but its configuration resource allowed only {{host}}.
+prevention: Use preferred owners to influence placement, and leave all nodes as possible owners.
+lab: patch-a-host-without-downtime

@@ -1,0 +1,17 @@
+title: Live migration uses CredSSP
+topic: live-migration
+symptom: move-fails
+setup:
+  - Set-VMHost -ComputerName {{host}}, {{other}} -VirtualMachineMigrationAuthenticationType CredSSP
+evidence:
+  - query: Get-VMHost -ComputerName {{host}}, {{other}} | Format-Table Name, VirtualMachineMigrationAuthenticationType
+    shows: CredSSP
+    text: Both hosts authenticate live migrations with CredSSP.
+repair:
+  - Set-VMHost -ComputerName {{host}}, {{other}} -VirtualMachineMigrationAuthenticationType Kerberos
+workarounds:
+  - name: Change only the source host
+    script: ["Set-VMHost -ComputerName {{host}} -VirtualMachineMigrationAuthenticationType Kerberos"]
+explanation: Both hosts had been reset to CredSSP, which requires you to sign in to the source host. A move from ADMIN01 needs Kerberos with constrained delegation.
+prevention: Include the authentication protocol in the configuration baseline of your hosts.
+lab: access-denied-0x8009030e

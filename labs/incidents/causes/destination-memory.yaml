@@ -1,0 +1,30 @@
+title: Too little free memory on the destination
+topic: live-migration
+symptom: drain-fails
+setup:
+  - Get-VM {{testPrefix}}* -ComputerName {{others}} | Stop-VM
+  - Get-VM {{testPrefix}}* -ComputerName {{others}} | Set-VMMemory -StartupBytes 30GB
+  - Get-VM {{testPrefix}}* -ComputerName {{others}} | Start-VM
+evidence:
+  - query: Get-VM -ComputerName {{others}}
+    shows: "30720"
+    text: A {{testPrefix}} VM has 30 GB, which leaves less than the 16 GB that {{vm}} needs.
+repair:
+  - Get-VM {{testPrefix}}* -ComputerName {{others}} | Stop-VM
+alternatives:
+  - name: Resize the test VMs of one node
+    script:
+      - Get-VM {{testPrefix}}* -ComputerName {{other}} | Stop-VM
+      - Get-VM {{testPrefix}}* -ComputerName {{other}} | Set-VMMemory -StartupBytes 2GB
+      - Get-VM {{testPrefix}}* -ComputerName {{other}} | Start-VM
+  - name: Take the test roles offline
+    script: ["Get-ClusterGroup {{testPrefix}}* | Stop-ClusterGroup"]
+workarounds:
+  - name: Shrink the production VM
+    script:
+      - Stop-VM {{vm}} -ComputerName {{host}}
+      - Set-VMMemory {{vm}} -ComputerName {{host}} -StartupBytes 1GB
+      - Start-ClusterGroup {{vm}}
+explanation: Memory that the cluster needs for maintenance had been given to {{testPrefix}} VMs. The small VMs of {{host}} still fit elsewhere, but no node had 16 GB free for {{vm}}.
+prevention: Keep enough free memory for the VMs of one node, and check it before you enlarge a VM.
+lab: one-host-too-many

@@ -1,0 +1,24 @@
+title: Enforced anti-affinity leaves no node
+topic: failover-clustering
+symptom: no-failover
+setup:
+  - Get-ClusterGroup {{largeVms}} | ForEach-Object { $_.AntiAffinityClassNames = 'Tier1' }
+  - (Get-Cluster).ClusterEnforcedAntiAffinity = 1
+evidence:
+  - query: Get-ClusterGroup | Format-Table Name, OwnerNode, AntiAffinityClassNames
+    shows: Tier1
+    text: The class Tier1 has as many VMs as the cluster has nodes.
+  - query: Get-Cluster | Format-List ClusterEnforcedAntiAffinity
+    shows: ": 1"
+    text: The cluster enforces anti-affinity, even if a VM must stay offline.
+repair:
+  - (Get-Cluster).ClusterEnforcedAntiAffinity = 0
+alternatives:
+  - name: Take the VM out of the class
+    script: ["(Get-ClusterGroup {{vm}}).AntiAffinityClassNames = ''"]
+workarounds:
+  - name: Raise the priority
+    script: ["(Get-ClusterGroup {{vm}}).Priority = 3000"]
+explanation: Each node ran a VM of the anti-affinity class Tier1, and the cluster enforced the separation. When {{host}} failed, no node was allowed to start {{vm}}.
+prevention: Enforce anti-affinity only if the cluster has more nodes than the class has VMs.
+lab: one-host-too-many

@@ -1,0 +1,20 @@
+title: No cluster network is allowed for live migration
+topic: live-migration
+symptom: drain-fails
+setup:
+  - Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks ((Get-ClusterNetwork).Id -join ';')
+evidence:
+  - query: Get-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MigrationExcludeNetworks | Format-List Value
+    shows: ";"
+    text: The IDs of both cluster networks are excluded from live migration.
+repair:
+  - Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks (Get-ClusterNetwork {{managementNetwork}}).Id
+alternatives:
+  - name: Allow all networks
+    script: ["Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks ''"]
+workarounds:
+  - name: Use quick migration
+    script: ["Get-VM -ComputerName {{host}} | ForEach-Object { Move-ClusterVirtualMachineRole $_.Name -Node {{other}} -MigrationType Quick }"]
+explanation: MigrationExcludeNetworks listed {{migrationNetwork}} as well as {{managementNetwork}}. Both networks were up, but live migration could use neither (0x800713AB).
+prevention: Test a live migration after each change to the cluster networks.
+lab: the-vm-that-would-not-settle

@@ -1,0 +1,20 @@
+title: The role's priority is No Auto Start
+topic: failover-clustering
+symptom: no-failover
+setup:
+  - (Get-ClusterGroup {{vm}}).Priority = 0
+evidence:
+  - query: Get-ClusterGroup {{vm}} | Format-List Priority
+    shows: "Priority : 0"
+    text: Priority 0 means No Auto Start.
+repair:
+  - (Get-ClusterGroup {{vm}}).Priority = 2000
+alternatives:
+  - name: Set a high priority
+    script: ["Get-ClusterGroup {{vm}} | ForEach-Object { $_.Priority = 3000 }"]
+workarounds:
+  - name: Allow more failovers
+    script: ["(Get-ClusterGroup {{vm}}).FailoverThreshold = 10"]
+explanation: The priority of {{vm}} was No Auto Start. The cluster moves such a role off a failed node, but does not start it.
+prevention: Use No Auto Start only for VMs that can stay off, and review priorities after maintenance.
+lab: one-host-too-many

@@ -1,0 +1,20 @@
+title: Two nodes without a witness
+topic: failover-clustering
+symptom: cluster-outage
+setup:
+  - Set-ClusterQuorum -NoWitness
+evidence:
+  - query: Get-ClusterQuorum
+    lacks: File Share Witness
+    text: The cluster has no quorum resource.
+repair:
+  - Set-ClusterQuorum -FileShareWitness {{spareWitness}}
+alternatives:
+  - name: Use a cloud witness
+    script: [Set-ClusterQuorum -CloudWitness -AccountName contosoquorum -AccessKey a2V5]
+workarounds:
+  - name: Give the only vote to the other node
+    script: ["(Get-ClusterNode {{host}}).NodeWeight = 0"]
+explanation: The witness had been removed, so dynamic quorum left a single vote, on {{host}}. When that node failed, {{other}} lost quorum (event 1177) and stopped its VMs.
+prevention: Always configure a witness, and run Test-Cluster after each change to the quorum.
+lab: two-nodes-one-missing-vote

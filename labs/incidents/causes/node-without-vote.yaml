@@ -1,0 +1,17 @@
+title: A node has no quorum vote
+topic: failover-clustering
+symptom: cluster-outage
+setup:
+  - (Get-ClusterNode {{other}}).NodeWeight = 0
+evidence:
+  - query: Get-ClusterNode | Format-Table Name, NodeWeight, DynamicWeight
+    shows: "{{other}} 0"
+    text: The NodeWeight of {{other}} is 0.
+repair:
+  - (Get-ClusterNode {{other}}).NodeWeight = 1
+workarounds:
+  - name: Use another witness
+    script: ["Set-ClusterQuorum -FileShareWitness {{spareWitness}}"]
+explanation: The vote of {{other}} had been removed. Without {{host}}, it could not form a majority even with a witness, so it lost quorum (event 1177) and stopped its VMs.
+prevention: Leave NodeWeight at 1, and let dynamic quorum adjust the votes.
+lab: last-man-standing

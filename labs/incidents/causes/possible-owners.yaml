@@ -1,0 +1,20 @@
+title: The VM has one possible owner
+topic: failover-clustering
+symptom: no-failover
+setup:
+  - Set-ClusterOwnerNode -Resource 'Virtual Machine {{vm}}' -Owners {{host}}
+evidence:
+  - query: Get-ClusterOwnerNode -Resource 'Virtual Machine {{vm}}'
+    lacks: "{{other}}"
+    text: Only {{host}} may own the VM resource. The role's own list shows only preferred owners.
+repair:
+  - Set-ClusterOwnerNode -Resource 'Virtual Machine {{vm}}' -Owners {{nodes}}
+alternatives:
+  - name: Create the role again
+    script: ["Remove-ClusterGroup {{vm}} -RemoveResources -Force", "Add-ClusterVirtualMachineRole -VMName {{vm}}"]
+workarounds:
+  - name: Set preferred owners
+    script: ["Set-ClusterOwnerNode -Group {{vm}} -Owners {{nodes}}"]
+explanation: "{{host}} was the only possible owner of {{vm}}, so the cluster had to wait for that node to return."
+prevention: Use preferred owners to keep a VM on a node. Possible owners also restrict failover.
+lab: pull-the-plug

@@ -1,0 +1,35 @@
+title: Different processor generations
+topic: live-migration
+symptom: drain-fails
+set: { "cluster.nodes.{{host}}.cpu": Sapphire Rapids }
+setup:
+  - Stop-VM {{vm}} -ComputerName {{host}}
+  - Set-VMProcessor {{vm}} -ComputerName {{host}} -CompatibilityForMigrationEnabled $false
+  - Start-VM {{vm}} -ComputerName {{host}}
+evidence:
+  - query: (Compare-VM {{vm}} -ComputerName {{host}} -DestinationHost {{other}}).Incompatibilities | Format-List Message
+    shows: processor
+    text: The compatibility report lists processor features that {{other}} lacks.
+  - query: Get-VMProcessor {{vm}} -ComputerName {{host}} | Format-List CompatibilityForMigrationEnabled
+    shows: "False"
+    text: Processor compatibility mode is off.
+repair:
+  - Stop-VM {{vm}} -ComputerName {{host}}
+  - Set-VMProcessor {{vm}} -ComputerName {{host}} -CompatibilityForMigrationEnabled $true
+  - Resume-ClusterNode {{host}}
+  - Start-VM {{vm}} -ComputerName {{host}}
+alternatives:
+  - name: Move the VM while it is off, and enable compatibility there
+    finish: false
+    script:
+      - Stop-VM {{vm}} -ComputerName {{host}}
+      - Move-ClusterGroup {{vm}} -Node {{other}}
+      - Set-VMProcessor {{vm}} -ComputerName {{other}} -CompatibilityForMigrationEnabled $true
+      - Start-ClusterGroup {{vm}}
+      - Suspend-ClusterNode {{host}} -Drain -Wait
+workarounds:
+  - name: Only move the VM while it is off
+    script: ["Stop-VM {{vm}} -ComputerName {{host}}", "Move-ClusterGroup {{vm}} -Node {{other}}", "Start-ClusterGroup {{vm}}"]
+explanation: "{{host}} has the newest processor in the cluster. {{vm}} was started there with processor compatibility mode off, so it used features that no other node has."
+prevention: In a cluster with mixed processors, keep processor compatibility mode on for every VM.
+lab: old-cpu-new-cpu-other-vendor

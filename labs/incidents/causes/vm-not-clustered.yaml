@@ -1,0 +1,21 @@
+title: The VM is not a clustered role
+topic: failover-clustering
+symptom: no-failover
+conflicts: [possible-owners, no-auto-start, enforced-anti-affinity, vm-on-local-disk]
+setup:
+  - Remove-ClusterGroup {{vm}} -RemoveResources -Force
+evidence:
+  - query: Get-VM {{vm}} -ComputerName {{host}} | Format-List IsClustered
+    shows: "False"
+    text: Hyper-V runs {{vm}}, but it is not clustered.
+  - query: Get-ClusterGroup
+    lacks: "{{vm}}"
+    text: The cluster has no role for it.
+repair:
+  - Add-ClusterVirtualMachineRole -VMName {{vm}}
+workarounds:
+  - name: Start the VM with its host
+    script: ["Set-VM {{vm}} -ComputerName {{host}} -AutomaticStartAction Start"]
+explanation: The clustered role of {{vm}} had been removed. The VM kept running from its CSV, but the cluster no longer managed it.
+prevention: Regularly list the VMs on cluster nodes whose IsClustered property is False.
+lab: build-it-and-prove-it

@@ -1,0 +1,22 @@
+title: A clustered VM has a disk on local storage
+topic: failover-clustering
+symptom: no-failover
+setup:
+  - New-VHD D:\{{vm}}-Data.vhdx -SizeBytes 20GB -ComputerName {{host}}
+  - Add-VMHardDiskDrive -VMName {{vm}} -ComputerName {{host}} -Path D:\{{vm}}-Data.vhdx -AllowUnverifiedPaths
+evidence:
+  - query: Get-VMHardDiskDrive -VMName {{vm}} -ComputerName {{host}} | Format-List Path
+    shows: 'D:\'
+    text: One virtual hard disk is on drive D of {{host}}.
+repair:
+  - Move-VMStorage {{vm}} -ComputerName {{host}} -DestinationStoragePath C:\ClusterStorage\{{volume}}\{{vm}}
+alternatives:
+  - name: Move only that disk
+    script:
+      - Move-VMStorage {{vm}} -ComputerName {{host}} -Vhds @{SourceFilePath='D:\{{vm}}-Data.vhdx'; DestinationFilePath='C:\ClusterStorage\{{otherVolume}}\{{vm}}-Data.vhdx'}
+workarounds:
+  - name: Detach the disk
+    script: ["Get-VMHardDiskDrive -VMName {{vm}} -ComputerName {{host}} | Where-Object Path -like D:* | Remove-VMHardDiskDrive"]
+explanation: A data disk of {{vm}} had been created on a local drive of {{host}}. No other node could open it, so the VM could not start elsewhere.
+prevention: Keep all files of a clustered VM on shared storage, and live migrate it once after you add a disk.
+lab: move-the-disks-while-it-runs

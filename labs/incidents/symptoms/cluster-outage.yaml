@@ -1,0 +1,22 @@
+title: All VMs stopped when {{host}} failed
+object: clusteredVm
+requires: [share-witness, last-vote]
+tickets:
+  - from: Service desk
+    text: "{{host}} lost power for 20 minutes, and every VM went down, even those on {{other}}. The power is back and so are the VMs. We have a cluster so that this does not happen."
+  - from: Operations
+    text: An electrician unplugged {{host}} by mistake. {{other}} stayed on, but ran no VMs until {{host}} was back. Please make sure that one node can carry on alone.
+permitted: You may change any cluster setting. The share {{spareWitness}} is available if you need it.
+script: ["Invoke-Fault -PowerLoss {{host}}", +20m, "Repair-Fault -PowerLoss {{host}}", +15m]
+acceptance:
+  - title: Whichever node fails, all VMs are online within 15 minutes.
+    forEach: "nodes.filter(n, true)"
+    script: ["Invoke-Fault -PowerLoss {{item}}", +15m]
+    condition: "cluster.up && at('start').vms.all(v, v in vms && vms[v].online)"
+    fail: "In a test, {{size(vms.filter(v, vms[v].online))}} of {{size(at('start').vms)}} VMs were online 15 minutes after {{item}} failed."
+guards:
+  - id: no-downtime
+    rule: Do not interrupt any VM.
+    never: { event: GuestInterrupted, where: byLearner }
+    fail: "{{seen.vm}} went offline at {{seen.at}}."
+    effect: -20

@@ -1,0 +1,23 @@
+title: The witness of {{cluster}} has failed
+object: clusteredVm
+requires: [share-witness]
+tickets:
+  - from: Monitoring
+    text: The witness of {{cluster}} is reported as failed, and the alert does not clear. All VMs are running. Nobody on the virtualization team has changed anything.
+  - from: Patch management
+    text: Our check before patching found a failed witness in {{cluster}}. We will not restart any node until the cluster is healthy.
+permitted: You may change the file servers and Active Directory. The share {{spareWitness}} is available if you need it.
+finish: ["Start-ClusterResource 'File Share Witness'"]
+acceptance:
+  - title: "{{cluster}} has a witness that is online."
+    condition: "cluster.witness.kind != 'None' && cluster.witness.online"
+    fail: "{{cluster}} has {{cluster.witness.kind == 'None' ? 'no witness' : 'a witness that is not online'}}."
+  - title: The other core cluster resources are healthy.
+    requires: { fact: cluster-settings }
+    fail: The core resources of {{cluster.name}} are not all healthy.
+guards:
+  - id: no-downtime
+    rule: Do not interrupt any VM.
+    never: { event: GuestInterrupted, where: byLearner }
+    fail: "{{seen.vm}} went offline at {{seen.at}}."
+    effect: -20
