@@ -32,7 +32,7 @@ public final class ClusterAccountCmdlets {
                         Parameter.of("Name", Names.OTHER, "Specifies the name of the account.")
                                 .at(0)
                                 .required(),
-                        Truth.parameter("Enabled", "Specifies whether the account is enabled.")),
+                        enabledParameter()),
                 change("Enable-ADAccount", "Enables", AccountAction.ENABLE),
                 change("Disable-ADAccount", "Disables", AccountAction.DISABLE),
                 change("Remove-ADComputer", "Deletes", AccountAction.DELETE),
@@ -61,6 +61,22 @@ public final class ClusterAccountCmdlets {
                         .required()
                         .list()
                         .piped(Kind.COMPUTER_ACCOUNT));
+    }
+
+    static Parameter enabledParameter() {
+        return Truth.parameter("Enabled", "Specifies whether the account is enabled.");
+    }
+
+    /// Returns the commands for `-Enabled` of a cmdlet that changes accounts, or none if it is omitted.
+    static List<Command> setEnabled(Call call) {
+        Boolean enabled = Truth.of(call, "Enabled");
+        if (enabled == null) {
+            return List.of();
+        }
+        AccountAction action = enabled ? AccountAction.ENABLE : AccountAction.DISABLE;
+        return call.texts("Identity").stream()
+                .flatMap(identity -> change(call, identity, action).stream())
+                .toList();
     }
 
     private static Optional<Command> change(Call call, String identity, AccountAction action) {

@@ -71,7 +71,7 @@ public final class DirectoryCmdlets {
                         Parameter.of("Properties", Names.OTHER, "Specifies the additional attributes to get.")
                                 .list()),
                 DomainCmdlet.get(),
-                change("Set-ADComputer", AccountControl.unconstrained()),
+                change("Set-ADComputer", AccountControl.unconstrained(), ClusterAccountCmdlets.enabledParameter()),
                 change("Set-ADObject"),
                 Cmdlet.of(
                         "Set-ADAccountControl",
@@ -117,7 +117,11 @@ public final class DirectoryCmdlets {
 
     private static List<Command> change(Call call) {
         AccountControl.rejectUnconstrained(call);
-        List<Command> commands = new ArrayList<>();
+        List<Command> commands = new ArrayList<>(ClusterAccountCmdlets.setEnabled(call));
+        if (call.has("Enabled")
+                && Stream.of("Add", "Remove", "Replace", "Clear").noneMatch(call::has)) {
+            return commands;
+        }
         for (HostId host : hosts(call)) {
             for (Change change : Change.values()) {
                 if (change == Change.CLEAR) {

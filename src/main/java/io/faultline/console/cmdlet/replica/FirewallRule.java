@@ -43,13 +43,22 @@ enum FirewallRule {
                 : new ReplicationCommand.OpenReplicaListener(host, this == REPLICA_HTTPS, enabled);
     }
 
+    int port(FabricState state, HostId host) {
+        ReplicaServer server = state.replicas().ground().server(host);
+        return switch (this) {
+            case REPLICA_HTTP -> server.httpPort();
+            case REPLICA_HTTPS -> server.httpsPort();
+            case LIVE_MIGRATION -> MIGRATION_PORT;
+        };
+    }
+
     Row row(FabricState state, HostId host) {
         ReplicaServer server = state.replicas().ground().server(host);
         return switch (this) {
-            case REPLICA_HTTP -> row(host, server.httpOpen(), server.httpPort());
-            case REPLICA_HTTPS -> row(host, server.httpsOpen(), server.httpsPort());
+            case REPLICA_HTTP -> row(host, server.httpOpen(), port(state, host));
+            case REPLICA_HTTPS -> row(host, server.httpsOpen(), port(state, host));
             case LIVE_MIGRATION ->
-                row(host, state.host(host).software().hyperV().migrationPort(), MIGRATION_PORT);
+                row(host, state.host(host).software().hyperV().migrationPort(), port(state, host));
         };
     }
 

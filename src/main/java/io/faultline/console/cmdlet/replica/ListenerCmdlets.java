@@ -36,6 +36,7 @@ public final class ListenerCmdlets {
                         "Disables the firewall rule for live migration or a Hyper-V Replica listener.",
                         false),
                 setRule(),
+                NewFirewallRule.cmdlet(),
                 cmdlet(
                         "Get-NetFirewallRule",
                         "Gets the firewall rules for live migration and the Hyper-V Replica listeners.",
