@@ -13,7 +13,7 @@ repair:
   - Start-ClusterResource 'Cluster Name'
 alternatives:
   - name: Enable it with Set-ADComputer
-    script: ["Set-ADComputer {{cluster}} -Enabled $true"]
+    script: ["Set-ADComputer {{cluster}} -Enabled $true", Start-ClusterGroup 'Cluster Group']
 workarounds:
   - name: Use a cloud witness
     finish: false

@@ -3,6 +3,7 @@ topic: live-migration
 symptom: drain-fails
 setup:
   - Get-VM {{testPrefix}}* -ComputerName {{others}} | Stop-VM
+  - settle
   - Get-VM {{testPrefix}}* -ComputerName {{others}} | Set-VMMemory -StartupBytes 30GB
   - Get-VM {{testPrefix}}* -ComputerName {{others}} | Start-VM
 evidence:

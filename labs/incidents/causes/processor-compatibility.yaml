@@ -4,6 +4,7 @@ symptom: drain-fails
 set: { "cluster.nodes.{{host}}.cpu": Sapphire Rapids }
 setup:
   - Stop-VM {{vm}} -ComputerName {{host}}
+  - settle
   - Set-VMProcessor {{vm}} -ComputerName {{host}} -CompatibilityForMigrationEnabled $false
   - Start-VM {{vm}} -ComputerName {{host}}
 evidence:

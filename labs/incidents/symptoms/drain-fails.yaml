@@ -39,6 +39,10 @@ guards:
     fail: "{{seen.vm}} went offline at {{seen.at}}."
     effect: -20
 healthExceptions:
+  # A drained node costs redundancy.
+  - { fact: failover-capacity, of: "{{cluster}}" }
+  - { fact: vm-failover, of: any, atMost: 9 }
+  - { fact: vm-live-migration, of: any, atMost: 9 }
   - { fact: vm-online, of: [TEST01, TEST02, TEST03, DEV-APP, DEV-WEB] }
   - { fact: vm-resources, of: [TEST01, TEST02, TEST03, DEV-APP, DEV-WEB] }
   - { fact: vm-priority, of: [TEST01, TEST02, TEST03, DEV-APP, DEV-WEB] }
