@@ -1,6 +1,6 @@
 title: The Cluster service was left stopped
 topic: failover-clustering
-symptom: node-down
+symptom: node-stays-empty
 age: [1h, 4h]
 setup:
   - Stop-ClusterNode {{host}}
@@ -8,6 +8,9 @@ evidence:
   - query: Get-Service ClusSvc -ComputerName {{host}}
     shows: Stopped
     text: The Cluster service is not running on {{host}}.
+  - query: Get-ClusterLog -Node {{host}} | Select-String 1063
+    shows: The Cluster service was stopped
+    text: The cluster log has event 1063, an orderly stop.
 repair:
   - Start-ClusterNode {{host}}
 alternatives:

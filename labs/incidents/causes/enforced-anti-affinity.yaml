@@ -1,6 +1,7 @@
 title: Enforced anti-affinity leaves no node
 topic: failover-clustering
 symptom: no-failover
+age: [2h, 12h]
 setup:
   - Get-ClusterGroup {{largeVms}} | ForEach-Object { $_.AntiAffinityClassNames = 'Tier1' }
   - (Get-Cluster).ClusterEnforcedAntiAffinity = 1

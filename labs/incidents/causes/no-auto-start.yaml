@@ -1,6 +1,7 @@
 title: The role's priority is No Auto Start
 topic: failover-clustering
 symptom: no-failover
+age: [2h, 12h]
 setup:
   - (Get-ClusterGroup {{vm}}).Priority = 0
 evidence:

@@ -4,6 +4,9 @@ symptom: cluster-outage
 setup:
   - Set-ClusterQuorum -NoWitness
 evidence:
+  - query: Get-WinEvent -ComputerName {{other}} -FilterHashtable @{LogName='System'; Level=1}
+    shows: quorum was lost
+    text: Event 1177 shows that {{other}} lost quorum.
   - query: Get-ClusterQuorum
     lacks: File Share Witness
     text: The cluster has no quorum resource.

@@ -4,6 +4,9 @@ symptom: cluster-outage
 setup:
   - (Get-ClusterNode {{other}}).NodeWeight = 0
 evidence:
+  - query: Get-WinEvent -ComputerName {{other}} -FilterHashtable @{LogName='System'; Level=1}
+    shows: quorum was lost
+    text: Event 1177 shows that {{other}} lost quorum.
   - query: Get-ClusterNode | Format-Table Name, NodeWeight, DynamicWeight
     shows: "{{other}} 0"
     text: The NodeWeight of {{other}} is 0.

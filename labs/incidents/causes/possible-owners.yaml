@@ -1,6 +1,7 @@
 title: The VM has one possible owner
 topic: failover-clustering
 symptom: no-failover
+age: [2h, 12h]
 setup:
   - Set-ClusterOwnerNode -Resource 'Virtual Machine {{vm}}' -Owners {{host}}
 evidence:

@@ -1,9 +1,12 @@
 title: A clustered VM has a disk on local storage
 topic: failover-clustering
 symptom: no-failover
+age: [13h, 17h] # before any second cause, whose settings would be removed with the role
 setup:
+  - Remove-ClusterGroup {{vm}} -RemoveResources -Force
   - New-VHD D:\{{vm}}-Data.vhdx -SizeBytes 20GB -ComputerName {{host}}
-  - Add-VMHardDiskDrive -VMName {{vm}} -ComputerName {{host}} -Path D:\{{vm}}-Data.vhdx -AllowUnverifiedPaths
+  - Add-VMHardDiskDrive -VMName {{vm}} -ComputerName {{host}} -Path D:\{{vm}}-Data.vhdx
+  - Add-ClusterVirtualMachineRole -VMName {{vm}}
 evidence:
   - query: Get-VMHardDiskDrive -VMName {{vm}} -ComputerName {{host}} | Format-List Path
     shows: 'D:\'
@@ -17,6 +20,6 @@ alternatives:
 workarounds:
   - name: Detach the disk
     script: ["Get-VMHardDiskDrive -VMName {{vm}} -ComputerName {{host}} | Where-Object Path -like D:* | Remove-VMHardDiskDrive"]
-explanation: A data disk of {{vm}} had been created on a local drive of {{host}}. No other node could open it, so the VM could not start elsewhere.
-prevention: Keep all files of a clustered VM on shared storage, and live migrate it once after you add a disk.
+explanation: When {{vm}} was made highly available, its data disk was left on a local drive of {{host}}. No other node could open it, so the VM could not start elsewhere.
+prevention: Keep all files of a clustered VM on shared storage, and live migrate it once after you create its role.
 lab: move-the-disks-while-it-runs

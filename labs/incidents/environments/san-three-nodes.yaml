@@ -51,7 +51,7 @@ blueprint:
     - { name: HV02 disks, host: HV02, volumes: [{ name: HV02-D, size: 900GB, bandwidth: 1GB/s }] }
     - { name: HV03 disks, host: HV03, volumes: [{ name: HV03-D, size: 900GB, bandwidth: 1GB/s }] }
   vms:
-    - { name: SQL01, on: HV01, memory: 16GB, disk: 80GB, io: 40MB/s, priority: High }
+    - { name: SQL01, on: HV01, memory: 16GB, disk: 80GB, io: 40MB/s }
     - { name: ERP01, on: HV02, memory: 16GB, disk: 60GB, io: 20MB/s, preferredOwners: [HV02] }
     - { name: FILE01, on: HV03, memory: 16GB, disk: 100GB, io: 20MB/s, volume: CSV2 }
     - { name: DC01, on: HV01, priority: High }
