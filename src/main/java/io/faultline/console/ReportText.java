@@ -36,7 +36,9 @@ final class ReportText {
         String result = row.get(2);
         lines.add("  " + result + " ".repeat(Math.max(1, 9 - result.length())) + row.get(1));
         wrap(row.get(3), lines);
-        wrap("Fix: " + row.get(4), lines);
+        if (!row.get(4).isEmpty()) {
+            wrap("Fix: " + row.get(4), lines);
+        }
     }
 
     private static String count(Rows report, String result, String word) {

@@ -15,6 +15,11 @@ public record LogEntry(long cause, SimTime at, Message message, String text, Lis
         data = List.copyOf(data);
     }
 
+    /// Returns whether this is routine activity of Windows, which no simulation event caused.
+    public boolean isBackground() {
+        return cause == 0;
+    }
+
     public boolean isOn(HostId host) {
         return hosts.contains(host);
     }

@@ -12,6 +12,7 @@ import io.faultline.source.Nearest;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -41,6 +42,23 @@ final class Missing {
             Set.of("join-string", "get-error", "get-uptime", "test-json", "remove-alias", "start-threadjob");
     private static final Pattern PROGRAM = Pattern.compile("(?i)\\.(exe|ps1|bat|cmd|com|msc|vbs)$");
 
+    /// Supported commands that answer the same troubleshooting question.
+    private static final Map<String, String> SUBSTITUTES = Map.of(
+            "Get-VMHostNumaNode",
+            "For free memory, run Get-CimInstance Win32_OperatingSystem.",
+            "Get-Counter",
+            "For free memory, run Get-CimInstance Win32_OperatingSystem.",
+            "Get-NetTCPConnection",
+            "To test a port, run Test-NetConnection with -Port.",
+            "Get-Acl",
+            "For share permissions, run Get-SmbShareAccess.",
+            "Get-NetFirewallProfile",
+            "Run Get-NetFirewallRule to list the rules.",
+            "netstat",
+            "To test a port, run Test-NetConnection with -Port.",
+            "setspn",
+            "Run Get-ADComputer with -Properties ServicePrincipalNames.");
+
     private Missing() {}
 
     static ShellError error(String name, Span at) {
@@ -59,25 +77,31 @@ final class Missing {
     }
 
     private static ShellError absent(String what, Span at) {
+        return absent(what, "", at);
+    }
+
+    private static ShellError absent(String what, String suggestion, Span at) {
         return new ShellError(
                 Kind.NOT_MODELLED,
                 "NotModelled",
                 "NotModelled",
                 what + " not supported in this simulator.",
-                "",
+                suggestion,
                 at.by(""));
     }
 
     private static ShellError notModelled(RealCmdlet real, Span at) {
         if (real.module().equals(Module.WINDOWS.toString())) {
-            return absent("The Windows program " + real.name() + " is", at);
+            return absent("The Windows program " + real.name() + " is", SUBSTITUTES.getOrDefault(real.name(), ""), at);
         }
         return new ShellError(
                 Kind.NOT_MODELLED,
                 real.ledger(),
                 "NotModelled",
                 "The cmdlet " + real.name() + " (module " + real.module() + ") is not supported in this simulator.",
-                nearest(real).map(near -> "Try " + near + " instead.").orElse(""),
+                SUBSTITUTES.getOrDefault(
+                        real.name(),
+                        nearest(real).map(near -> "Try " + near + " instead.").orElse("")),
                 at.by(real.name()));
     }
 

@@ -13,6 +13,7 @@ import io.faultline.fabric.host.Directory;
 import io.faultline.fabric.host.Node;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
+import io.faultline.fabric.vm.RolePolicy;
 import io.faultline.fabric.vm.RoleState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.SimTime;
@@ -50,7 +51,8 @@ public final class LifecycleEvolution {
                         .withVm(
                                 e.vm(),
                                 vm -> unclustered(
-                                        vm.withSpec(vm.spec().withCluster(null)).withDrainedFrom(null)));
+                                        vm.withSpec(vm.spec().withCluster(null).withPolicy(RolePolicy.USUAL))
+                                                .withDrainedFrom(null)));
         };
     }
 

@@ -31,7 +31,7 @@ public final class ClusterLogs {
         return List.of(Cmdlet.of(
                 "Get-ClusterLog",
                 Module.FAILOVER_CLUSTERS,
-                "Creates a cluster log file for each node. Your browser downloads the files.",
+                "Creates a cluster log file for each node. Your browser downloads the files, unless you pipe them to Select-String.",
                 "Get-ClusterLog -TimeSpan 15",
                 (Body.Query) ClusterLogs::files,
                 Parameter.of("Node", Names.NODE, "Specifies the nodes. The default is all nodes.")
@@ -90,6 +90,7 @@ public final class ClusterLogs {
             all.stream()
                     .filter(line ->
                             line.host().equals(node) && line.entry().message().log() == log)
+                    .filter(line -> !line.entry().isBackground())
                     .filter(line -> !from.isAfter(line.entry().at()))
                     .map(line -> line(line, reader))
                     .forEach(text::add);

@@ -48,9 +48,8 @@ final class TextCmdlets {
         Patterns patterns = new Patterns(call.has("CaseSensitive"));
         List<Row> found = new ArrayList<>();
         long number = 0;
-        for (Row row : input.rows()) {
+        for (String line : input.rows().stream().flatMap(TextCmdlets::lines).toList()) {
             number++;
-            String line = Cells.expanded(Objects.value(row));
             List<Row> matches = call.texts("Pattern").stream()
                     .map(pattern -> patterns.all(
                             line,
@@ -68,6 +67,13 @@ final class TextCmdlets {
             }
         }
         return Listing.of(call.has("Quiet") && !found.isEmpty() ? List.of(Objects.row(true)) : found, input.errors());
+    }
+
+    /// Returns the lines of a generated file, such as a cluster log, or the text of any other object.
+    private static Stream<String> lines(Row row) {
+        return row.kind() == Kind.FILE
+                ? Cells.text(row.get("Text")).lines()
+                : Stream.of(Cells.expanded(Objects.value(row)));
     }
 
     static Cmdlet splitPath() {

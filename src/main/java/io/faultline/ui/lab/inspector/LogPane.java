@@ -82,7 +82,7 @@ public final class LogPane extends SeenPane {
         Div head = new Div(level, time, id);
         head.addClassName("event-head");
         HtmlContainer text = new Div(entry.text());
-        if (entry.cause() > 0) {
+        if (!entry.isBackground()) {
             text = new NativeButton(entry.text(), click -> why.accept(entry.cause()));
             text.setTitle("Show the cause");
         }
