@@ -14,8 +14,8 @@ values:
   spareWitness: '\\OSL-BACKUP\Quorum'
 objects:
   clusteredVm:
-    - { vm: OSL-DB1, host: OSL-HV1, other: OSL-HV2, others: OSL-HV2, volume: Volume1, otherVolume: Volume2 }
-    - { vm: OSL-RDS1, host: OSL-HV2, other: OSL-HV1, others: OSL-HV1, volume: Volume2, otherVolume: Volume1, tags: [last-vote] }
+    - { vm: OSL-DB1, host: OSL-HV1, other: OSL-HV2, others: OSL-HV2, volume: Volume1, otherVolume: Volume2, tags: [last-vote] }
+    - { vm: OSL-RDS1, host: OSL-HV2, other: OSL-HV1, others: OSL-HV1, volume: Volume2, otherVolume: Volume1 }
 activity:
   - { afterCause: false, script: [Restart-VM OSL-DC1 -ComputerName OSL-HV1 -Force] }
   - { afterCause: false, script: [Save-VM DEV-APP -ComputerName OSL-HV1, +40m, Start-VM DEV-APP -ComputerName OSL-HV1] }
