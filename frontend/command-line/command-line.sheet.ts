@@ -62,6 +62,7 @@ form:focus-within { box-shadow: inset 3px 0 0 #86b6ff; }
 .over { flex: none; padding-left: 16px; font: 500 12px/20px var(--fl-sans); letter-spacing: 0; color: #ff9a83; white-space: nowrap; }
 kbd { font: 400 11px/16px var(--fl-mono); padding: 0 4px; border: 1px solid var(--rule); border-bottom-width: 2px; border-radius: 3px; color: #c0c8c9; }
 .choices { position: absolute; z-index: 1; left: 16px; right: 16px; bottom: 100%; max-height: min(144px, 100cqh); overflow: auto; margin: 0; padding: 4px; list-style: none; display: grid; grid-template-columns: repeat(auto-fill, minmax(26ch, 1fr)); background: #1c2225; border: 1px solid var(--rule); border-radius: 4px; box-shadow: 0 -8px 24px -6px rgb(0 0 0 / .6); }
+.choices[data-below] { top: 100%; bottom: auto; box-shadow: none; }
 .choices li { padding: 1px 6px; border-radius: 2px; cursor: pointer; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .choices [aria-selected='true'] { background: #e6e9e7; color: #14181a; }
 .sr { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }

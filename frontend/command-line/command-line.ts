@@ -102,6 +102,11 @@ export class CommandLine extends LiveElement<ConsoleView> {
     return this.entries().map(([, e]) => asText(e, this.view!.prompt)).join('\n');
   }
 
+  /** Whether the completions fit below the prompt, which a page can place directly after the output. */
+  private hasRoomBelow(): boolean {
+    return this.clientHeight - this.form.offsetTop - this.form.offsetHeight > 154;
+  }
+
   private entries() {
     return Object.entries(this.view?.entries ?? {}).map(([k, e]) => [Number(k), e] as const).filter(([k]) => k > this.cleared).sort(([a], [b]) => a - b);
   }
@@ -119,7 +124,7 @@ export class CommandLine extends LiveElement<ConsoleView> {
       </div>
       <form @submit=${(e: Event) => e.preventDefault()}>
         ${this.below ? html`<button type="button" class="below" tabindex="-1" aria-hidden="true" @click=${this.onMore}>More below</button>` : nothing}
-        ${this.choices.length ? html`<ul class="choices" id="choices" role="listbox" aria-label="Completions">
+        ${this.choices.length ? html`<ul class="choices" ?data-below=${this.hasRoomBelow()} id="choices" role="listbox" aria-label="Completions">
           ${this.choices.map((c, i) => html`<li role="option" id="choice-${i}" aria-selected=${i === this.chosen ? 'true' : 'false'}
             @mousedown=${(e: Event) => { e.preventDefault(); this.take(c); }}>${this.tail(c)}${this.isMarked(c) ? simulatorOnly : nothing}</li>`)}</ul>` : nothing}
         <span class="p" id="place">${v.waits ? '' : v.prompt} </span>

@@ -28,11 +28,20 @@ import java.util.Optional;
 /// The page of an incident, or of a lab without a map: a ticket, the status, a console and the event log.
 @StyleSheet("incident.css")
 final class IncidentPage extends BenchFace {
+    /// The prompt renders asynchronously, and the router can move the page after that, so this tries for a while.
     /// On a phone, the focus would scroll the ticket out of view.
     private static final String FOCUS = """
-            customElements.whenDefined(this.localName).then(() => this.updateComplete).then(() => {
-              if (matchMedia('(min-width: 801px) and (min-height: 501px)').matches) this.focus();
-            })""";
+            this.addEventListener('click', event => {
+              if (event.composedPath()[0] === this && !String(getSelection())) this.focus();
+            });
+            let tries = matchMedia('(min-width: 801px) and (min-height: 501px)').matches ? 30 : 0;
+            document.addEventListener('pointerdown', () => { tries = 0; }, {once: true});
+            const focus = () => {
+              if (tries-- <= 0) return;
+              if (document.activeElement.matches('body, h1')) this.focus();
+              setTimeout(focus, 100);
+            };
+            focus();""";
 
     private final Component head;
     private final Component act;

@@ -76,9 +76,7 @@ final class DebriefPage extends Div {
         var work = new Div();
         if (result.isOver()) {
             var report = AcceptanceReport.of(result.lab(), result.sheet());
-            header.add(
-                    new H1(headline(report, result.sheet().hints().isEmpty())),
-                    new Paragraph(summary(report, reader.repeated())));
+            header.add(new H1(headline(report, reader.repeated())), new Paragraph(summary(report, reader.repeated())));
             work.add(new Section(new H2("Acceptance tests"), new AcceptanceList(report)));
         } else {
             header.add(
@@ -91,9 +89,12 @@ final class DebriefPage extends Div {
         add(columns, footer(reader.progress()));
     }
 
-    static String headline(AcceptanceReport report, boolean unaided) {
+    private String headline(AcceptanceReport report, boolean repeated) {
+        if (report.isSolved() && repeated) {
+            return "Solved after its debrief.";
+        }
         if (report.isSolved()) {
-            return unaided ? "Solved unaided." : "Solved with help.";
+            return result.sheet().hints().isEmpty() ? "Solved unaided." : "Solved with help.";
         }
         if (!report.finished()) {
             return "The check could not finish.";
