@@ -14,6 +14,10 @@ evidence:
 repair:
   - Stop-VM {{spareVm}} -ComputerName {{replicaHost}}
 alternatives:
+  - name: Turn the VM off and keep it off
+    script:
+      - Stop-VM {{spareVm}} -ComputerName {{replicaHost}} -TurnOff
+      - Set-VM {{spareVm}} -ComputerName {{replicaHost}} -AutomaticStartAction Nothing
   - name: Save the VM
     script:
       - Save-VM {{spareVm}} -ComputerName {{replicaHost}}

@@ -14,6 +14,10 @@ repair:
   - Get-StorageFaultDomain -Type StorageScaleUnit -CimSession {{cluster}} | Where-Object FriendlyName -eq {{host}} | Disable-StorageMaintenanceMode
   - settle
 alternatives:
+  - name: Drain and resume the node
+    script:
+      - Suspend-ClusterNode {{host}} -Drain -Wait
+      - Resume-ClusterNode {{host}}
   - name: Disable it for each drive
     script:
       - Get-PhysicalDisk | Where-Object OperationalStatus -eq 'In Maintenance Mode' | Disable-StorageMaintenanceMode

@@ -17,6 +17,8 @@ objects:
     - { vm: SQL01, host: HV01, other: HV02, others: "HV02, HV03", volume: CSV1, otherVolume: CSV2 }
     - { vm: ERP01, host: HV02, other: HV03, others: "HV01, HV03", volume: CSV1, otherVolume: CSV2 }
     - { vm: FILE01, host: HV03, other: HV01, others: "HV01, HV02", volume: CSV2, otherVolume: CSV1 }
+  csvVm:
+    - { vm: ERP01, host: HV02, other: HV01, volume: CSV1, otherVolume: CSV2, tags: [iscsi] }
 activity:
   - { afterCause: false, script: [Restart-VM WEB01 -ComputerName HV03 -Force] }
   - { afterCause: false, script: [Stop-VM TEST02 -ComputerName HV02, +25m, Start-VM TEST02 -ComputerName HV02] }

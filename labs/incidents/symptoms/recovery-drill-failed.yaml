@@ -56,3 +56,4 @@ guards:
 healthExceptions:
   - { fact: vm-online, of: "{{spareVm}}" }
   - { fact: vm-resources, of: "{{spareVm}}" }
+  - { fact: vm-restart, of: "{{spareVm}}" }
