@@ -18,6 +18,11 @@ alternatives:
     script: ["Invoke-Command {{host}} { Start-Service ClusSvc }"]
   - name: Restart the node
     script: ["Restart-Computer {{host}} -Force"]
+  - name: Evict the node and add it again
+    script:
+      - Remove-ClusterNode {{host}} -Force
+      - Clear-ClusterNode {{host}} -Force
+      - Add-ClusterNode {{host}}
 explanation: The Cluster service on {{host}} was stopped for the maintenance and never started again. Windows restarts the service only after a failure or a reboot.
 prevention: End each maintenance by checking that Get-ClusterNode shows every node as Up.
 lab: patch-a-host-without-downtime

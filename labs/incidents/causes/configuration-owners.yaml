@@ -12,6 +12,15 @@ repair:
 alternatives:
   - name: Reset all resources of the role
     script: ["Get-ClusterGroup {{vm}} | Get-ClusterResource | Set-ClusterOwnerNode -Owners {{nodes}}"]
+  - name: Add one owner and move the VM without another drain
+    finish: false
+    script:
+      - Set-ClusterOwnerNode -Resource 'Virtual Machine Configuration {{vm}}' -Owners {{host}}, {{other}}
+      - Move-ClusterVirtualMachineRole {{vm}} -Node {{other}}
+  - name: Create the role again
+    script:
+      - Remove-ClusterGroup {{vm}} -RemoveResources -Force
+      - Add-ClusterVirtualMachineRole -VMName {{vm}}
 workarounds:
   - name: Set preferred owners
     script: ["Set-ClusterOwnerNode -Group {{vm}} -Owners {{nodes}}"]

@@ -15,6 +15,10 @@ alternatives:
     script:
       - Get-ADComputer {{host}} | Set-ADObject -Add @{'msDS-AllowedToDelegateTo'='Microsoft Virtual System Migration Service/{{other}}.contoso.com'}
       - +16m
+  - name: Replace all entries
+    script:
+      - Set-ADComputer {{host}} -Replace @{'msDS-AllowedToDelegateTo'='cifs/{{other}}','Microsoft Virtual System Migration Service/{{other}}'}
+      - Invoke-Command {{host}} { klist -li 0x3e7 purge }
 workarounds:
   - name: Sign in to the source host
     script: ["mstsc /v:{{host}}"]

@@ -20,6 +20,14 @@ alternatives:
       - Get-VM {{testPrefix}}* -ComputerName {{other}} | Start-VM
   - name: Take the test roles offline
     script: ["Get-ClusterGroup {{testPrefix}}* | Stop-ClusterGroup"]
+  - name: Save the test VMs
+    script:
+      - Get-VM {{testPrefix}}* -ComputerName {{others}} | Save-VM
+  - name: Give the test VMs Dynamic Memory
+    script:
+      - Get-VM {{testPrefix}}* -ComputerName {{others}} | Stop-VM
+      - Get-VM {{testPrefix}}* -ComputerName {{others}} | Set-VMMemory -DynamicMemoryEnabled $true -MinimumBytes 1GB -StartupBytes 2GB -MaximumBytes 8GB
+      - Get-VM {{testPrefix}}* -ComputerName {{others}} | Start-VM
 workarounds:
   - name: Shrink the production VM
     script:

@@ -15,6 +15,11 @@ alternatives:
     script: ["Get-VMDvdDrive -VMName {{vm}} -ComputerName {{host}} | Remove-VMDvdDrive"]
   - name: Use a file on a CSV
     script: ['Set-VMDvdDrive -VMName {{vm}} -ComputerName {{host}} -Path C:\ClusterStorage\{{volume}}\setup.iso']
+  - name: Eject the file, fail back and start over
+    script:
+      - Get-VM {{vm}} -ComputerName {{host}} | Get-VMDvdDrive | Set-VMDvdDrive -Path $null
+      - Resume-ClusterNode {{host}} -Failback Immediate
+      - settle
 workarounds:
   - name: Remove the clustered role
     script: ["Remove-ClusterGroup {{vm}} -RemoveResources -Force"]

@@ -13,6 +13,9 @@ repair:
 alternatives:
   - name: Set a high priority
     script: ["Get-ClusterGroup {{vm}} | ForEach-Object { $_.Priority = 3000 }"]
+  - name: Set a low priority
+    script:
+      - (Get-ClusterGroup {{vm}}).Priority = 1000
 workarounds:
   - name: Allow more failovers
     script: ["(Get-ClusterGroup {{vm}}).FailoverThreshold = 10"]

@@ -15,6 +15,9 @@ repair:
 alternatives:
   - name: Use a cloud witness
     script: [Set-ClusterQuorum -CloudWitness -AccountName contosoquorum -AccessKey a2V5]
+  - name: Use the former share
+    script:
+      - Set-ClusterQuorum -NodeAndFileShareMajority \\{{witnessServer}}\{{witnessShare}}
 workarounds:
   - name: Give the only vote to the other node
     script: ["(Get-ClusterNode {{host}}).NodeWeight = 0"]

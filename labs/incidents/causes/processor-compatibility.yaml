@@ -28,6 +28,12 @@ alternatives:
       - Set-VMProcessor {{vm}} -ComputerName {{other}} -CompatibilityForMigrationEnabled $true
       - Start-ClusterGroup {{vm}}
       - Suspend-ClusterNode {{host}} -Drain -Wait
+  - name: Start the role while the node is paused
+    finish: false
+    script:
+      - Stop-VM {{vm}} -ComputerName {{host}}
+      - Set-VMProcessor {{vm}} -ComputerName {{host}} -CompatibilityForMigrationEnabled $true
+      - Start-ClusterGroup {{vm}}
 workarounds:
   - name: Only move the VM while it is off
     script: ["Stop-VM {{vm}} -ComputerName {{host}}", "Move-ClusterGroup {{vm}} -Node {{other}}", "Start-ClusterGroup {{vm}}"]

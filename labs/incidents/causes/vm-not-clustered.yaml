@@ -13,6 +13,10 @@ evidence:
     text: The cluster has no role for it.
 repair:
   - Add-ClusterVirtualMachineRole -VMName {{vm}}
+alternatives:
+  - name: Add every VM that is not clustered
+    script:
+      - Get-VM -ComputerName {{nodes}} | Where-Object { -not $_.IsClustered } | Add-ClusterVirtualMachineRole
 workarounds:
   - name: Start the VM with its host
     script: ["Set-VM {{vm}} -ComputerName {{host}} -AutomaticStartAction Start"]

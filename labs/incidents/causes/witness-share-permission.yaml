@@ -16,6 +16,10 @@ alternatives:
       - Grant-SmbShareAccess {{witnessShare}} -AccountName '{{cluster}}$' -AccessRight Change -CimSession {{witnessServer}} -Force
   - name: Use the spare share
     script: ["Set-ClusterQuorum -FileShareWitness {{spareWitness}}"]
+  - name: Grant access and let the cluster retry
+    finish: false
+    script:
+      - Grant-SmbShareAccess {{witnessShare}} -AccountName '{{cluster}}$' -AccessRight Full -CimSession {{witnessServer}} -Force
 workarounds:
   - { name: Remove the witness, finish: false, script: [Set-ClusterQuorum -NoWitness] }
 explanation: The account {{cluster}}$ had been removed from the permissions of the witness share. The cluster uses that account for the witness, not the accounts of its nodes.
