@@ -15,9 +15,6 @@ alternatives:
   - name: Delete the parameter
     script:
       - Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter -Name MigrationExcludeNetworks -Delete
-  - name: Clear the parameter
-    script:
-      - Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter -Name MigrationExcludeNetworks -Value $null
 workarounds:
   - name: Use quick migration
     script: ["Get-VM -ComputerName {{host}} | ForEach-Object { Move-ClusterVirtualMachineRole $_.Name -Node {{other}} -MigrationType Quick }"]

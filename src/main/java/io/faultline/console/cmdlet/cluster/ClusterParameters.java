@@ -89,6 +89,7 @@ public final class ClusterParameters {
                         Parameter.table(
                                 "Multiple", "Specifies several private properties of a resource and their values."),
                         Parameter.flag("Create", "Creates the private properties if they do not exist."),
+                        Parameter.flag("Delete", "Clears MigrationExcludeNetworks or MigrationNetworkOrder."),
                         input(),
                         Parameter.of(
                                         "Resource",
@@ -131,7 +132,11 @@ public final class ClusterParameters {
     }
 
     private static List<Command> set(Call call) {
-        if (call.has("Multiple") == call.has("Name") || call.has("Name") != call.has("Value")) {
+        if (call.has("Delete") && call.has("Name") && !call.has("Value") && !call.has("Multiple")) {
+            return List.of(new HardwareCommand.SetClusterMigration(
+                    Clusters.cluster(call).id(), property(call), List.of()));
+        }
+        if (call.has("Delete") || call.has("Multiple") == call.has("Name") || call.has("Name") != call.has("Value")) {
             throw call.oneSet();
         }
         Optional<Command> offlineAction = offlineAction(call);
