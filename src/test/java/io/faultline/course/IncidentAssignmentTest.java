@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The draws of assigned incidents, and what a changed catalog does to them.
 @NullMarked
 @Tag("database")
+@Tag("long")
 class IncidentAssignmentTest {
     private final IncidentClass school;
     private final CourseRoom room;

@@ -11,6 +11,7 @@ import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.Exams;
 import io.faultline.course.export.ExportShape;
 import io.faultline.course.grades.TaskFailures;
+import io.faultline.course.incidents.IncidentRecord;
 import io.faultline.course.incidents.IncidentStatus;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.live.LiveTexts;
@@ -82,6 +83,12 @@ class IncidentExamTest {
                                         "Solved unaided"));
         assertThat(TaskFailures.of(room.gradebook.rows(exam.id())))
                 .containsExactly(new TaskFailures("resolved", 1, 2, 0));
+        assertThat(TaskFailures.of(
+                        room.gradebook.rows(exam.id()),
+                        id -> school.incidents().find(id).map(IncidentRecord::describeCauses)))
+                .hasSize(2)
+                .startsWith(new TaskFailures(
+                        "Cause: Secret " + school.draw(idle).causeIds().getFirst(), 1, 1, 0));
         byte[] export = room.exports
                 .grades(exam.classId(), Set.of(exam.id()), ExportShape.SPREADSHEET, Locale.US)
                 .content();

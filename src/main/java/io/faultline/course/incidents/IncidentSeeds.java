@@ -30,7 +30,8 @@ import org.springframework.stereotype.Component;
 /// Chooses the seed of a new incident among unpredictable candidates. Nothing is simulated.
 @Component
 public final class IncidentSeeds {
-    private static final int CANDIDATES = 1_000;
+    private static final int PRACTICE_CANDIDATES = 400;
+    private static final int CLASS_CANDIDATES = 1_000;
 
     private final IncidentRepository repository;
     private final Labs labs;
@@ -58,7 +59,7 @@ public final class IncidentSeeds {
         List<String> seen =
                 known.stream().flatMap(draw -> draw.causeIds().stream()).toList();
         Set<IncidentDraw.Key> remembered = remembered(history);
-        var candidates = drawCandidates(series, _ -> random.nextLong());
+        var candidates = drawCandidates(series, PRACTICE_CANDIDATES, _ -> random.nextLong());
         Comparator<IncidentDraw.Key> preference = Comparator.<IncidentDraw.Key>comparingLong(
                         draw -> countCauses(draw, lastCauses))
                 .thenComparing(remembered::contains)
@@ -78,8 +79,8 @@ public final class IncidentSeeds {
     /// @param number of the learner's attempt, counted from 1
     /// @param secretSeeds the same sequence for every learner of the assignment
     public long forAssignment(Assignment assignment, PersonId learner, int number, IntToLongFunction secretSeeds) {
-        var draws = alternateCauses(
-                drawCandidates(labs.lab(assignment.lab().id(), assignment.lab().hash()), secretSeeds));
+        var draws = alternateCauses(drawCandidates(
+                labs.lab(assignment.lab().id(), assignment.lab().hash()), CLASS_CANDIDATES, secretSeeds));
         if (assignment.seeds() == SeedKind.SAME_FOR_ALL) {
             return draws.get((number - 1) % draws.size()).getValue().getFirst();
         }
@@ -134,8 +135,8 @@ public final class IncidentSeeds {
     }
 
     /// Groups candidate seeds by what they draw, in the order of first appearance.
-    private static Map<IncidentDraw.Key, List<Long>> drawCandidates(Lab series, IntToLongFunction seeds) {
-        return IntStream.rangeClosed(1, CANDIDATES)
+    private static Map<IncidentDraw.Key, List<Long>> drawCandidates(Lab series, int count, IntToLongFunction seeds) {
+        return IntStream.rangeClosed(1, count)
                 .mapToLong(seeds)
                 .boxed()
                 .collect(Collectors.groupingBy(

@@ -8,6 +8,7 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.TaskFailures;
+import io.faultline.course.incidents.IncidentRecord;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.AssignmentHeader;
 import io.faultline.ui.course.Deed;
@@ -72,7 +73,12 @@ final class AssignmentToolbar extends Div {
                 "Most failed tasks",
                 () -> new FailedTasksDialog(
                                 assignment.title(),
-                                TaskFailures.of(services.gradebook().rows(assignment.id())),
+                                TaskFailures.of(
+                                        services.gradebook().rows(assignment.id()),
+                                        id -> services.sheets()
+                                                .incidents()
+                                                .find(id)
+                                                .map(IncidentRecord::describeCauses)),
                                 services.labs().of(assignment.lab()))
                         .open());
         summary.addClassNames("dim", "s");

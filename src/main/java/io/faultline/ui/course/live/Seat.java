@@ -102,7 +102,11 @@ record Seat(
             State state, Presence at, Optional<Progress> progress, SeatContext context, Instant now) {
         return switch (state) {
             case STUCK -> "Stuck for " + Ago.length(progress.orElseThrow().idle());
-            case HERE -> progress.map(Seat::moved).orElse("Online, started " + Ago.words(at.begun(), now));
+            // An incident has no steps that would show progress.
+            case HERE ->
+                progress.filter(_ -> context.incident().isEmpty())
+                        .map(Seat::moved)
+                        .orElse("Online, started " + Ago.words(at.begun(), now));
             case ELSEWHERE -> "Online, on another page";
             case AWAY -> "Last active " + Ago.words(at.lastSeen(), now);
             case HANDED_IN -> context.online() ? "Submitted, online" : "Submitted";

@@ -1,12 +1,14 @@
 package io.faultline.ui.shell.start;
 
 import com.vaadin.flow.component.Html;
+import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.units.Plural;
 import org.jspecify.annotations.NullMarked;
 
 /// One square for each cause, with the solved ones first, and the same in words.
+@StyleSheet("incident-list.css")
 @NullMarked
 public final class IncidentMeter extends Div {
     private static final long serialVersionUID = 1L;

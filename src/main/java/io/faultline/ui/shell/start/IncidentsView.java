@@ -2,6 +2,7 @@ package io.faultline.ui.shell.start;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.NullMarked;
 @Route(value = "incidents", layout = MainLayout.class)
 @PageTitle("Incidents · Faultline")
 @AnonymousAllowed
+@StyleSheet("incident-list.css")
 @NullMarked
 final class IncidentsView extends Div implements BeforeEnterObserver {
     private static final long serialVersionUID = 1L;
