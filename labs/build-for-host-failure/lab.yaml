@@ -33,10 +33,10 @@ checks:
         script:
           - &built
             expect: >-
-              size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '' && vms[v].config.startupMemory >= gib(vmMemory)
+              size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '' && vms[v].config.vlan == 0 && vms[v].config.startupMemory >= gib(vmMemory)
                 && vms[v].config.processors >= vmProcessors && vms[v].config.diskSize >= gib(vmDisk))) >= 2
             fail: >-
-              Before the test, {{size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '')) < 2
+              Before the test, {{size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '' && vms[v].config.vlan == 0)) < 2
               ? 'fewer than two VMs were online on the network' : 'fewer than two online VMs had the required size'}}.
           - Invoke-Fault -PowerLoss {{item}}
           - +{{rtoSeconds}}s
@@ -110,4 +110,5 @@ equallyValid:
   - { choice: New-VM -NewVHDSizeBytes, why: "A larger disk meets the requirements." }
   - { choice: Set-VMProcessor -Count, why: "More processors meet the requirements." }
   - { choice: Get-Cluster .ResiliencyDefaultPeriod, why: "Any period that meets the RTO is correct." }
+  - { choice: New-VM -MemoryStartupBytes, why: "More memory is correct while both VMs fit on one host." }
 scoring: { rules: 5, pass: 70 }

@@ -42,6 +42,7 @@ class LabSearchIndexTest {
                         "patch-with-s2d",
                         "the-slow-drive",
                         "two-node-branch",
+                        "build-for-host-failure",
                         "choose-for-the-scenario");
     }
 
