@@ -19,7 +19,11 @@ final class CommandFormatter {
         boolean first = Clusters.near(state)
                 .filter(cluster -> cluster.id().index() != 0)
                 .isEmpty();
-        String line = first ? format(command) : Unsaid.say(Canonical.line(command));
+        return format(state, now, command, !first);
+    }
+
+    static String format(FabricState state, SimTime now, Command command, boolean namesFirstCluster) {
+        String line = namesFirstCluster ? Unsaid.say(Canonical.line(command)) : format(command);
         String exact = line + PoolLines.more(state, command);
         return state.replicas().all().isEmpty() ? exact : new Namesakes(state, now).line(command, exact);
     }

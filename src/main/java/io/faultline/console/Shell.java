@@ -61,6 +61,11 @@ public final class Shell {
         return CommandFormatter.format(state, now, command);
     }
 
+    /// Returns the canonical line with the name of its cluster, for an environment whose default cluster is another.
+    public static String printWithCluster(FabricState state, SimTime now, Command command) {
+        return CommandFormatter.format(state, now, command, true);
+    }
+
     /// The PowerShell module that a cmdlet belongs to; none for what is no cmdlet here.
     public static Optional<String> module(String cmdlet) {
         return Catalog.find(cmdlet)

@@ -3,7 +3,10 @@ package io.faultline.workbench;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.blueprint.ScriptFile.TimedCommand;
 import io.faultline.blueprint.edit.EnvironmentDocument;
+import io.faultline.console.JournalCommand;
+import io.faultline.console.Shell;
 import io.faultline.console.ShellError;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.workbench.live.ScriptPlayback;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.Outcome;
@@ -44,7 +47,9 @@ public final class SandboxReplay {
         // The journal also has commands that were refused. Only running them on the original environment tells which.
         ScriptPlayback original = playback(engine, history.blueprint());
         for (TimedCommand command : commands) {
-            repeat(command, original.repeat(command));
+            original.advanceTo(command.at());
+            TimedCommand explicit = withCluster(command, original.run().state());
+            repeat(explicit, original.repeat(command));
             done++;
         }
         edited.advanceTo(history.end().time());
@@ -57,6 +62,22 @@ public final class SandboxReplay {
 
     private Beginning beginning(String title, String blueprint) {
         return Tasks.own(title, blueprint, Blueprint.read("environment.yaml", blueprint), history.seed());
+    }
+
+    /// Names the command's cluster if the clusters differ, because the journal omits the name of the first one.
+    private TimedCommand withCluster(TimedCommand command, FabricState original) {
+        if (clusterNames(original).equals(clusterNames(edited.run().state()))) {
+            return command;
+        }
+        return JournalCommand.parse(command.text())
+                .resolve(original, command.at())
+                .map(resolved ->
+                        new TimedCommand(command.at(), Shell.printWithCluster(original, command.at(), resolved)))
+                .orElse(command);
+    }
+
+    private static List<String> clusterNames(FabricState state) {
+        return state.clusters().stream().map(cluster -> cluster.id().name()).toList();
     }
 
     private void repeat(TimedCommand command, Outcome originally) {

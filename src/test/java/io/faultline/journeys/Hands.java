@@ -261,17 +261,14 @@ final class Hands {
     }
 
     /// Plays at a speed that falls as the end comes near, so that a long wait is quick and still ends on time.
-    /// The clock pauses by itself before a deadline; the learner then selects Play again.
+    /// The clock pauses by itself before a deadline; the learner then selects the speed again.
     private void letPass(Duration length) {
         long end = clock() + length.toSeconds() + 1; // the clock is rounded down
         for (long left = end - clock(); left > 0; left = end - clock()) {
             int speed = left > 75 ? 60 : left > 5 || length.toSeconds() > 30 ? 10 : 1;
+            long start = clock();
             act(page.getByLabel(speed + " times real time", new Page.GetByLabelOptions().setExact(true)));
-            if (!(boolean) page.evaluate(PLAYING)) {
-                long start = clock();
-                act(JoinIT.button(page, "Play"));
-                page.waitForFunction("start => (%s)() || (%s)() > start".formatted(PLAYING, CLOCK), (double) start);
-            }
+            page.waitForFunction("start => (%s)() || (%s)() > start".formatted(PLAYING, CLOCK), (double) start);
             page.waitForFunction(
                     "end => !(%s)() || (%s)() >= end".formatted(PLAYING, CLOCK),
                     (double) (end - (speed == 60 ? 45 : speed == 10 && length.toSeconds() <= 30 ? 5 : 0)),

@@ -80,6 +80,21 @@ class EditedEnvironmentFlowTest extends BrowserlessFlow {
     }
 
     @Test
+    void commandsDoNotGoToAClusterThatWasAddedInTheEditor() {
+        SimulatedBrowser learner = startTwoHosts("Carl Cluster")
+                .enterCommand("New-Cluster PROD -Node HV01, HV02; Set-ClusterQuorum -NoWitness; 6 * 707");
+        awaitText(learner, "command-line", "4242");
+
+        learner.press("Edit environment")
+                .press("Add cluster")
+                .press("Add")
+                .press("Start environment")
+                .press("Start and run commands");
+
+        awaitText(learner, ".replay-dialog ol", "Set-ClusterQuorum", "cluster name 'PROD'");
+    }
+
+    @Test
     void selectingAnySpeedResumesTheClock() {
         SimulatedBrowser learner = startTwoHosts("Paula Pace");
         for (int pace : List.of(1, 60, 60)) {
