@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 class LabReaderTest {
 
@@ -134,7 +135,10 @@ class LabReaderTest {
         assertThat(schema.validate(good.replace("effect: void", "effect: 5"), InputFormat.YAML))
                 .isNotEmpty();
         for (String id : LabLibrary.in(Path.of("labs")).ids()) {
-            assertThat(schema.validate(Files.readString(Path.of("labs", id, "lab.yaml")), InputFormat.YAML))
+            // The validator's own YAML parser does not resolve aliases.
+            Object lab = new org.yaml.snakeyaml.Yaml().load(Files.readString(Path.of("labs", id, "lab.yaml")));
+            assertThat(schema.validate(new JsonMapper().writeValueAsString(lab), InputFormat.JSON))
+                    .as(id)
                     .isEmpty();
         }
     }
