@@ -135,11 +135,12 @@ class LabReaderTest {
         assertThat(schema.validate(good.replace("effect: void", "effect: 5"), InputFormat.YAML))
                 .isNotEmpty();
         for (String id : LabLibrary.in(Path.of("labs")).ids()) {
-            // The validator's own YAML parser does not resolve aliases.
-            Object lab = new org.yaml.snakeyaml.Yaml().load(Files.readString(Path.of("labs", id, "lab.yaml")));
-            assertThat(schema.validate(new JsonMapper().writeValueAsString(lab), InputFormat.JSON))
-                    .as(id)
-                    .isEmpty();
+            // The validator's YAML parser does not resolve aliases, and SnakeYAML reads an ID such as "off" as false.
+            String text = Files.readString(Path.of("labs", id, "lab.yaml"));
+            String resolved = text.contains(": &")
+                    ? new JsonMapper().writeValueAsString(new org.yaml.snakeyaml.Yaml().load(text))
+                    : text;
+            assertThat(schema.validate(resolved, InputFormat.YAML)).as(id).isEmpty();
         }
     }
 }
