@@ -113,6 +113,17 @@ public final class WindowsErrors {
             case "IsoAttached" ->
                 text.replaceFirst(
                         "(.*?): the DVD drive of .* contains ('.*'), which .*", "Failed to open attachment $2. $1.");
+            // The system message of this code says "storage", but Hyper-V names the memory.
+            case "NotEnoughMemory" ->
+                error.code().equals("0x8007000E")
+                        ? "Not enough memory in the system to start the virtual machine."
+                        : withoutCause(text);
+            case "Firewall" ->
+                (error.code().equals("0x8007274C")
+                                ? text.replaceFirst(
+                                        ".* of (.*) drops .*", "Failed to establish a connection with host '$1': ")
+                                : "")
+                        + systemMessage(error.code()).orElseThrow();
             case "FileInUse" -> text.replaceFirst("(another process): .*", "$1.");
             // Windows names the host, file or account in these.
             case "DestinationNotEnabled", "LogonRightMissing", "ShareNotDelegated" -> text;

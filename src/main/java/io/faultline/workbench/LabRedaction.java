@@ -8,6 +8,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.LabSetup;
 import io.faultline.lab.LabSource;
 import io.faultline.lab.Step;
+import io.faultline.lab.health.HealthPolicy;
 import io.faultline.lab.incident.Incident;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,13 +55,14 @@ record LabRedaction(Disclosure disclosure) {
     }
 
     private Check apply(Check check, List<String> hiddenSteps) {
-        if (!disclosure.showsPoints()) {
+        if (!disclosure.showsPoints()
+                || (disclosure.windowsOnly() && !check.testTitles().isEmpty())) {
             return ExamRedaction.check(check, hiddenSteps.contains(check.step()));
         }
         return disclosure.showsAnswers() ? check : AnswerRedaction.check(check);
     }
 
-    private static Lab copy(
+    private Lab copy(
             Lab lab,
             LabSetup setup,
             List<Fault> faults,
@@ -89,7 +91,8 @@ record LabRedaction(Disclosure disclosure) {
                 hints,
                 lab.allow(),
                 lab.interactiveConsole(),
-                lab.scoring(),
+                // A cause can have its own health exceptions.
+                disclosure.windowsOnly() ? lab.scoring().accepting(List.of(), HealthPolicy.NONE) : lab.scoring(),
                 source,
                 lab.incident().map(Incident::withheld));
     }

@@ -1,0 +1,52 @@
+package io.faultline.ui.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.vaadin.browserless.BrowserlessTest;
+import com.vaadin.browserless.ViewPackages;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.server.communication.UidlWriter;
+import io.faultline.course.incidents.IncidentProgress;
+import io.faultline.lab.Mode;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.DrawnIncident;
+import io.faultline.workbench.ModeSeat;
+import io.faultline.workbench.library.LearningPath;
+import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.model.Purpose;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+@ViewPackages(classes = DebriefDisclosureTest.class)
+class DebriefDisclosureTest extends BrowserlessTest {
+    @Test
+    void anExamSendsTheCauseToStaffAtOnceAndToTheLearnerAfterRelease() {
+        var incident = DrawnIncident.of("local-iso");
+        try (var seat = new ModeSeat(incident.series(), Mode.EXAM, incident.seed())) {
+            assertThat(sent(seat.instructor())).contains(incident.cause().prevention());
+            assertThat(sent(seat.learner(Purpose.GIVEN))).doesNotContain(incident.secrets());
+
+            var _ = seat.learner(Purpose.WITHHELD).handIn();
+            seat.pass(Duration.ofSeconds(1));
+
+            assertThat(sent(seat.learner(Purpose.WITHHELD))).doesNotContain(incident.secrets());
+            assertThat(sent(seat.learner(Purpose.GIVEN)))
+                    .contains(incident.cause().prevention());
+        }
+    }
+
+    private static String sent(Attempt attempt) {
+        UI ui = UI.getCurrent();
+        BenchView view = attempt.look().join();
+        var reader = new DebriefPage.ReaderContext(
+                new LearningPath(List.of()), new IncidentProgress(List.of(), List.of(), Optional.empty()), false);
+        var result =
+                Result.of(attempt, attempt.lab().orElseThrow(), view.sheet().orElseThrow(), Optional.empty());
+        ui.add(new DebriefPage(attempt, view, reader), new ResultPage(result, () -> {}, Optional.empty(), false));
+        return new UidlWriter().createUidl(ui, false).toString();
+    }
+}
