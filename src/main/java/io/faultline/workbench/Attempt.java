@@ -179,6 +179,11 @@ public final class Attempt {
         return play().map(Play::consoleOptions).orElse(ConsoleOptions.INTERACTIVE);
     }
 
+    /// Returns when a hidden setup ended, also for staff. It is zero without one, and before the first view.
+    public SimTime setupEnd() {
+        return disclosed.map(DisclosedAttempt::setupEnd).orElse(SimTime.ZERO);
+    }
+
     public Mode mode() {
         return opening.mode();
     }

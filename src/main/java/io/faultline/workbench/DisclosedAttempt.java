@@ -1,6 +1,7 @@
 package io.faultline.workbench;
 
 import io.faultline.grading.Sheet;
+import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Variant;
 import io.faultline.workbench.model.BenchView;
@@ -17,6 +18,7 @@ final class DisclosedAttempt {
     private final Lab lab;
     private final Function<Boolean, Disclosure> bySubmission;
     private boolean submitted;
+    private SimTime setupEnd = SimTime.ZERO;
     private Optional<Sheet> latest = Optional.empty();
     private @Nullable Copy copy;
 
@@ -76,6 +78,7 @@ final class DisclosedAttempt {
 
     /// Notes the progress in a view of the present, and returns the view as it may be shown.
     synchronized BenchView present(BenchView view) {
+        view.hiddenSetup().ifPresent(setup -> setupEnd = setup.end());
         latest = view.sheet();
         submitted |= latest.filter(Sheet::handedIn).isPresent();
         return past(view);
@@ -112,5 +115,9 @@ final class DisclosedAttempt {
                         .toList(),
                 view.newConsole(),
                 setup);
+    }
+
+    synchronized SimTime setupEnd() {
+        return setupEnd;
     }
 }

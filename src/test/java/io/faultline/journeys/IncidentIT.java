@@ -23,17 +23,17 @@ class IncidentIT extends Journey {
         LabByConsoleIT.type(page, "Get-VMHost -ComputerName " + host);
         assertThat(page.locator("command-line")).containsText("LogicalProcessorCount");
         readEvents();
-        watchAsInstructor(first);
+        watchAsInstructor(first, page.locator(".ticket p").first().innerText());
 
         JoinIT.button(page, "How incidents work").click();
         assertThat(page.getByText("Repair-Fault -Drive")).isVisible();
-        picture("incident-help");
+
         JoinIT.button(page, "Close").click();
         JoinIT.button(page, "Check my fix").click();
         assertThat(page.locator(".acceptance-list")).containsText("Failed", JoinIT.FIRST_VISIT);
         assertThat(JoinIT.button(page, "Keep working")).isFocused();
         assertThat(Axe.serious(page, "a failed check")).isEmpty();
-        picture("incident-check");
+
         page.keyboard().press("Enter");
         assertFitsPhone(".incident-page");
 
@@ -69,18 +69,19 @@ class IncidentIT extends Journey {
         assertThat(rows.first()).isVisible();
     }
 
-    private static void watchAsInstructor(String address) {
+    private static void watchAsInstructor(String address, String ticketHeading) {
         Page staff = anotherVisitor();
         Desk.createClass(staff, "Incident observers");
         staff.navigate(address);
         assertThat(staff.locator(".incident-head")).containsText("Read-only");
         assertThat(staff.locator("command-line")).containsText("Get-VMHost");
+        assertThat(staff.locator(".ticket")).containsText(ticketHeading);
         assertThat(JoinIT.button(staff, "Check my fix")).hasCount(0);
         staff.getByText("View debrief").click();
         assertThat(staff.locator(".debrief h1")).containsText("in progress");
         staff.getByText("Replay on the map").click();
         assertThat(staff.locator("fabric-map")).isVisible();
-        picture("incident-replay", staff);
+
         staff.context().close();
     }
 

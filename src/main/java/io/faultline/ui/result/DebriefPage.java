@@ -26,7 +26,6 @@ import io.faultline.workbench.Attempt;
 import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
-import io.faultline.workbench.model.HiddenSetup;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -83,7 +82,7 @@ final class DebriefPage extends Div {
                     new H1("This incident is in progress."),
                     new Paragraph("The learner cannot see this page yet. The acceptance tests run at submission."));
         }
-        work.add(activity(history, view));
+        work.add(activity(history, view, attempt.setupEnd()));
         var columns = new Div(work, new RootCauseCards(incident.orElseThrow(), history, reader.path(), result.own()));
         columns.addClassName("columns");
         add(columns, footer(reader.progress()));
@@ -100,7 +99,7 @@ final class DebriefPage extends Div {
             return "The check could not finish.";
         }
         if (report.tests().stream().anyMatch(test -> test.outcome() != TestResult.Outcome.PASSED)) {
-            return "Not solved: the ticket is still open.";
+            return "Not solved: the ticket's requirements are not met.";
         }
         return report.violations().isEmpty()
                 ? "Not solved: the fix works, but it caused damage."
@@ -124,9 +123,9 @@ final class DebriefPage extends Div {
         return result.receipt().map(receipt -> new ReceiptLine(receipt, Optional.empty(), result.purpose()));
     }
 
-    private Section activity(CommandHistory history, BenchView view) {
+    private Section activity(CommandHistory history, BenchView view, SimTime opened) {
         var card = new Section(new H2(result.own() ? "Your work" : "The learner's work"));
-        SimTime opened = view.hiddenSetup().map(HiddenSetup::end).orElse(SimTime.ZERO);
+
         card.add(new Paragraph((history.isComplete() ? "" : "At least ")
                 + Plural.of(history.entries().size(), "command") + " in "
                 + Units.elapsed(Duration.ofSeconds(view.now().microsSince(opened) / 1_000_000))

@@ -89,12 +89,14 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         }
         Attempt attempt = workbench.enter(id.get());
         title = attempt.title();
+        boolean incident = attempt.lab().filter(Lab::isIncident).isPresent();
+        getElement().setProperty("section", incident ? "incidents" : "result");
         PageGuard.closeWhen(event.getUI(), workbench, attempt::withheldBy);
         if (attempt.task() instanceof Task.FreeBench) {
             event.forwardTo("bench/" + attempt.id());
         } else if (attempt.closed().isPresent()) {
             add(closed(attempt, attempt.closed().get()));
-        } else if (attempt.lab().filter(Lab::isIncident).isPresent()) {
+        } else if (incident) {
             showIncident(event, attempt);
         } else {
             show(event.getUI(), attempt);

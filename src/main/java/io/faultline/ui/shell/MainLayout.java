@@ -91,7 +91,8 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
     public void afterNavigation(AfterNavigationEvent event) {
         var first = event.getLocation().getFirstSegment();
         setClassName("still", first.equals("bench"));
-        navigation.mark(first);
+        // A page can belong to another section than its route suggests.
+        navigation.mark(event.getActiveChain().getFirst().getElement().getProperty("section", first));
         if (event.getLocationChangeEvent().getTrigger() != NavigationTrigger.PAGE_LOAD) {
             getElement().executeJs(TO_HEADING);
         }

@@ -20,21 +20,15 @@ public final class AcceptanceList extends UnorderedList {
         report.damage().forEach(damage -> addItem(CheckState.FAILED, "Damage", damage.text(), "Found"));
         addTests(report, TestResult.Outcome.NOT_CHECKED, CheckState.WAITING, "Not checked");
         addTests(report, TestResult.Outcome.PASSED, CheckState.PASSED, "Passed");
-        if (report.finished() && report.damage().isEmpty()) {
-            addItem(
-                    CheckState.PASSED,
-                    "No damage found.",
-                    "Compared with the environment when the ticket was opened.",
-                    "Passed");
-        }
     }
 
-    /// Returns a sentence such as "2 of 3 acceptance tests passed."
+    /// Summarizes a finished check, as in "2 of 3 acceptance tests passed."
     public static String summarize(AcceptanceReport report) {
         long passed = report.tests().stream()
                 .filter(test -> test.outcome() == TestResult.Outcome.PASSED)
                 .count();
-        return passed + " of " + Plural.of(report.tests().size(), "acceptance test") + " passed.";
+        return passed + " of " + Plural.of(report.tests().size(), "acceptance test") + " passed."
+                + (report.damage().isEmpty() ? " No damage was found." : "");
     }
 
     private void addTests(AcceptanceReport report, TestResult.Outcome outcome, CheckState state, String label) {

@@ -9,10 +9,12 @@ import com.vaadin.flow.server.communication.UidlWriter;
 import io.faultline.fabric.event.EventKinds;
 import io.faultline.workbench.Seat;
 import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /// A lab without a map tells what a cluster tells, and nothing of what really happened.
 @ViewPackages(classes = IncidentPageTest.class)
+@NullMarked
 class IncidentPageTest extends BrowserlessTest {
     private final StringBuilder sent = new StringBuilder();
 

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 
 public final class EventLogPanel extends Section implements Pane {
-    private static final int PAGE_SIZE = 100;
+    private static final int PAGE_SIZE = 50;
     /// One string for each row needs far less heap than a component for each cell.
     private static final String CELLS = """
             <td><button type="button" aria-label="%2$s, event %6$d on %4$s"><fl-glyph name="%1$s"></fl-glyph>%2$s</button></td>\

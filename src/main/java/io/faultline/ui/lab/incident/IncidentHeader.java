@@ -12,16 +12,17 @@ import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
-import io.faultline.workbench.model.HiddenSetup;
 import io.faultline.workbench.model.Purpose;
 
 /// The title of an incident in the top bar, with its badges, elapsed time and save status.
 public final class IncidentHeader extends Div implements Pane {
+    private final Attempt attempt;
     private final Span aid = tag("Unaided");
     private final Span elapsed = new Span();
     private final Span saved = new Span();
 
     public IncidentHeader(Attempt attempt) {
+        this.attempt = attempt;
         addClassNames("bench-head", "incident-head");
         var title = new H1(attempt.lab().orElseThrow().title());
         title.addClassName("title");
@@ -69,7 +70,7 @@ public final class IncidentHeader extends Div implements Pane {
 
     @Override
     public void pass(Glance later) {
-        SimTime opened = later.view().hiddenSetup().map(HiddenSetup::end).orElse(SimTime.ZERO);
+        SimTime opened = attempt.setupEnd();
         long minutes = later.view().now().microsSince(opened) / 60_000_000;
         elapsed.setText((minutes < 60 ? "" : minutes / 60 + " h ") + (minutes % 60) + " min elapsed");
     }

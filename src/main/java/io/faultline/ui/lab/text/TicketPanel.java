@@ -18,7 +18,6 @@ import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.workbench.Attempt;
-import io.faultline.workbench.model.HiddenSetup;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,7 +67,7 @@ public final class TicketPanel extends Div implements Pane {
 
     @Override
     public void show(Glance glance) {
-        SimTime opened = glance.view().hiddenSetup().map(HiddenSetup::end).orElse(SimTime.ZERO);
+        SimTime opened = attempt.setupEnd();
         origin.setText("Ticket " + ticket.number() + " · "
                 + DateFormat.format(new DateTime(attempt.startsAt(), opened.micros()), "MM/dd/yyyy HH:mm") + " · "
                 + ticket.from());
