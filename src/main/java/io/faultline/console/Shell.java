@@ -2,6 +2,7 @@ package io.faultline.console;
 
 import io.faultline.console.interpreter.Catalog;
 import io.faultline.console.interpreter.Completer;
+import io.faultline.console.rows.DateTime;
 import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Statement;
 import io.faultline.console.syntax.Syntax;
@@ -9,6 +10,7 @@ import io.faultline.fabric.command.Command;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Flow;
 import io.faultline.kernel.SimTime;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -108,5 +110,10 @@ public final class Shell {
                         new Variables(ScriptHost.STANDALONE, ScriptLimits.PREVIEW, options.unattended()),
                         line,
                         new Moment(state, SimTime.ZERO, List.of())));
+    }
+
+    /// Returns a simulated time with its date, as PowerShell prints it in a string.
+    public static String formatDate(LocalTime startsAt, SimTime time) {
+        return new DateTime(startsAt, time.micros()).toString();
     }
 }

@@ -13,7 +13,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.dom.Element;
 /// Lists the event logs of the reachable hosts, newest first. As in Event Viewer, only the selected event shows
 /// its message.
-import io.faultline.console.rows.DateTime;
+import io.faultline.console.Shell;
 import io.faultline.eventlog.LogEntry;
 import io.faultline.eventlog.Message;
 import io.faultline.fabric.HostId;
@@ -148,16 +148,12 @@ public final class EventLogPanel extends Section implements Pane {
                         CELLS,
                         glyph,
                         message.level(),
-                        time(entry),
+                        Shell.formatDate(startsAt, entry.at()),
                         HtmlUtils.htmlEscape(entry.hosts().getFirst().name()),
                         HtmlUtils.htmlEscape(message.source()),
                         message.id()));
         row.addEventListener("click", _ -> select(row, entry));
         return row;
-    }
-
-    private String time(LogEntry entry) {
-        return new DateTime(startsAt, entry.at().micros()).toString();
     }
 
     private void select(Element row, LogEntry entry) {

@@ -6,8 +6,7 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
-import io.faultline.console.rows.DateFormat;
-import io.faultline.console.rows.DateTime;
+import io.faultline.console.Shell;
 import io.faultline.grading.WrongRepairs;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Guard;
@@ -69,7 +68,7 @@ public final class TicketPanel extends Div implements Pane {
     public void show(Glance glance) {
         SimTime opened = attempt.setupEnd();
         origin.setText("Ticket " + ticket.number() + " · "
-                + DateFormat.format(new DateTime(attempt.startsAt(), opened.micros()), "MM/dd/yyyy HH:mm") + " · "
+                + Shell.formatDate(attempt.startsAt(), opened).replaceFirst(":\\d+$", "") + " · "
                 + ticket.from());
         glance.view().sheet().ifPresent(sheet -> {
             hintOffer.show(step, sheet);
