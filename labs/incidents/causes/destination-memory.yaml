@@ -13,6 +13,8 @@ evidence:
 repair:
   - Get-VM {{testPrefix}}* -ComputerName {{others}} | Stop-VM
 alternatives:
+  - name: Resize the running test VMs
+    script: ["Get-VM {{testPrefix}}* -ComputerName {{others}} | Set-VMMemory -StartupBytes 4GB"]
   - name: Resize the test VMs of one node
     script:
       - Get-VM {{testPrefix}}* -ComputerName {{other}} | Stop-VM

@@ -13,6 +13,9 @@ evidence:
   - query: Get-IscsiTarget -CimSession {{host}}
     shows: 'False'
     text: '{{host}} knows the target, but is not connected to it.'
+  - query: Get-IscsiSession -CimSession {{host}}
+    lacks: iqn.
+    text: There is no session at all. After a path failure, the session would still be listed.
 repair:
   - Get-IscsiTarget -CimSession {{host}} | Connect-IscsiTarget -IsPersistent $true
 alternatives:

@@ -12,6 +12,8 @@ repair:
 alternatives:
   - name: Allow all networks
     script: ["Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks ''"]
+  - name: Clear the value
+    script: ["Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks $null"]
   - name: Delete the parameter
     script:
       - Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter -Name MigrationExcludeNetworks -Delete

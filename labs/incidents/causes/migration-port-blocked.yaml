@@ -13,11 +13,15 @@ evidence:
 repair:
   - Enable-NetFirewallRule -DisplayName 'Hyper-V (MIG-TCP-In)' -CimSession {{other}}
 alternatives:
+  - name: Enable the disabled rules of the group
+    script: ["Get-NetFirewallRule -DisplayGroup Hyper-V -Enabled False -CimSession {{other}} | Enable-NetFirewallRule"]
   - name: Enable the rule group on the host
     script: ["Invoke-Command {{other}} { Set-NetFirewallRule -DisplayGroup Hyper-V -Enabled True }"]
   - name: Create a rule
     script: ["New-NetFirewallRule -DisplayName Migration -Direction Inbound -Protocol TCP -LocalPort 6600 -Action Allow -CimSession {{other}}"]
 workarounds:
+  - name: Migrate over SMB
+    script: ["Set-VMHost -ComputerName {{host}}, {{other}} -VirtualMachineMigrationPerformanceOption SMB"]
   - name: Move the VM while it is off
     finish: false
     script:

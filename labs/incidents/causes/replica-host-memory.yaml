@@ -14,6 +14,8 @@ evidence:
 repair:
   - Stop-VM {{spareVm}} -ComputerName {{replicaHost}}
 alternatives:
+  - name: Resize the spare VM while it runs
+    script: ["Set-VMMemory {{spareVm}} -ComputerName {{replicaHost}} -StartupBytes 16GB"]
   - name: Turn the VM off and keep it off
     script:
       - Stop-VM {{spareVm}} -ComputerName {{replicaHost}} -TurnOff

@@ -10,6 +10,9 @@ evidence:
   - query: Get-WinEvent -ComputerName {{host}} -FilterHashtable @{LogName='System'; Id=157} | Format-List Message
     shows: surprise removed
     text: The disks disappeared from {{host}} unexpectedly.
+  - query: Get-IscsiSession -CimSession {{host}}
+    shows: 'False'
+    text: The session still exists, but cannot reconnect.
 repair:
   - Repair-Fault -StoragePath {{host}}
 alternatives:

@@ -11,6 +11,9 @@ evidence:
 repair:
   - Grant-SmbShareAccess {{witnessShare}} -AccountName 'CONTOSO\{{cluster}}$' -AccessRight Full -CimSession {{witnessServer}} -Force
 alternatives:
+  - name: Grant access on the file server
+    script:
+      - Invoke-Command {{witnessServer}} { Grant-SmbShareAccess {{witnessShare}} -AccountName '{{cluster}}$' -AccessRight Full -Force }
   - name: Grant Change permission
     script:
       - Grant-SmbShareAccess {{witnessShare}} -AccountName '{{cluster}}$' -AccessRight Change -CimSession {{witnessServer}} -Force

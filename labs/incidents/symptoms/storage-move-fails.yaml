@@ -10,7 +10,7 @@ tickets:
       Our script on ADMIN01 could not move the storage of {{vm}} on {{host}} to \\{{fileServer}}\{{share}}. A trial last week worked. Please
       complete the move without downtime, and make sure that the script works next time.
 permitted: >-
-  You may change the hosts, Active Directory and the share (with -CimSession {{fileServer}}), and delete files that no VM uses.
+  You may change the hosts, Active Directory and the share, and delete files that no VM uses.
 prepare:
   - >-
     foreach ($name in {{allHosts}}) {

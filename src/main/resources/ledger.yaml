@@ -633,7 +633,7 @@ behaviours:
     versions: [2012R2, 2016, 2019, 2022, 2025]
     fact: 06_live_migration/ports
     test: io.faultline.simulation.migration.MigrationPerformanceTest#smbUsesAllNetworksAtOnceAndAloneThoseWithRdma
-    note: Without RDMA, four streams per port are assumed. A transfer is divided by the bandwidth available at the start of each pass and is not rebalanced during the pass. SMB uses TCP 445, which is never blocked in the simulator, instead of 6600.
+    note: Without RDMA, four streams per port are assumed. A transfer is divided by the bandwidth available at the start of each pass and is not rebalanced during the pass. The migration is still set up over TCP 6600. TCP 445 is never blocked in the simulator.
 
   - id: migration.smb-limit
     behaviour: With the FS-SMBBW feature, Set-SmbBandwidthLimit limits live migration over SMB. On Windows Server 2022 and 2025 cluster nodes, the default limit is 25% of the bandwidth.
@@ -689,7 +689,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 06_live_migration/0x800705AA, 0x8007000E
     test: io.faultline.simulation.DynamicMemoryTest#whatIsAssignedNowIsReservedAndCopied
-    note: Memory is adjusted instantly after the guest boots, when its load changes and after a migration, but never during one, and only if the host has memory available. Memory is not reclaimed from one VM for another. Demand is the working set or the value that the lab sets. Memory weight, custom buffers and Smart Paging are not simulated.
+    note: Memory is adjusted instantly after the guest boots, when its load changes and after a migration, but never during one, and only if the host has memory available. Memory is not reclaimed from one VM for another. Demand is the working set or the value that the lab sets. Memory weight, custom buffers and Smart Paging are not simulated. From Windows Server 2016, static memory can be resized while a VM runs. A size below the working set is refused, whereas Windows removes as much as it can.
 
   - id: migration.host-settings
     behaviour: Set-VMHost, Enable-VMMigration and the migration network list configure live migration on a host.

@@ -32,12 +32,17 @@ final class Scope implements ValueHolder {
     /// What `Set-StrictMode` has set here, or in the caller when this scope was created.
     boolean strict;
 
+    /// The file server on which this scope runs, if any.
+    @Nullable
+    String fileServer;
+
     /// @param around none for the console's own
     /// @param remote whether it sees nothing of that
     Scope(@Nullable Scope around, boolean remote, Map<String, @Nullable Object> first) {
         this.around = around;
         this.remote = remote;
         this.strict = around != null && !remote && around.strict;
+        this.fileServer = around == null ? null : around.fileServer;
         values.putAll(first);
     }
 

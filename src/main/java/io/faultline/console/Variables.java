@@ -250,6 +250,17 @@ public final class Variables {
         enter(Map.of(), true);
     }
 
+    /// Begins a remote session on a file server.
+    public void enterFileServer(String name) {
+        travel();
+        scope.fileServer = name;
+    }
+
+    /// Returns the file server on which the current script block runs, if any.
+    public @Nullable String fileServer() {
+        return scope.fileServer;
+    }
+
     /// Copies the variables and functions that an earlier command of a PowerShell session left behind.
     public void restore(Position earlier) {
         scope.copyFrom(earlier.scope);

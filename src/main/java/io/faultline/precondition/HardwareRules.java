@@ -1,9 +1,7 @@
 package io.faultline.precondition;
 
-import io.faultline.connectivity.MigrationNetworks;
 import io.faultline.connectivity.VmLink;
 import io.faultline.fabric.HostId;
-import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.host.WindowsFeature;
@@ -82,11 +80,10 @@ public final class HardwareRules {
     }
 
     /// `06_live_migration/0x8007271D / 0x8007274D / 0x80072746 / 0x8007274C`: a source that may not send is told at
-    /// once, a destination that drops what comes lets it time out. SMB goes by 445, which nothing here blocks
+    /// once, a destination that drops what comes lets it time out. A migration over SMB is also set up on this port
     /// (`06_live_migration/ports`).
     private static Optional<Refusal> port(FabricState state, HostId from, HostId to) {
-        boolean bySmb = MigrationNetworks.performance(state, from) == MigrationPerformance.SMB;
-        if (from.equals(to) || bySmb) {
+        if (from.equals(to)) {
             return Optional.empty();
         }
         if (!state.host(from).software().hyperV().migrationPort()) {

@@ -44,7 +44,7 @@ record MoveFacts(FabricState state, Cluster cluster) {
         for (HostId node : cluster.nodes()) {
             facts.add(new Door(
                     node.toString(),
-                    state.host(node).software().hyperV().migrationPort() || bySmb(node),
+                    state.host(node).software().hyperV().migrationPort(),
                     cluster.nodes().size() - 1));
             facts.add(sending(node, networks));
         }
@@ -57,11 +57,6 @@ record MoveFacts(FabricState state, Cluster cluster) {
             }
             networks.stream().findFirst().ifPresent(network -> facts.add(busy(vm, network)));
         }
-    }
-
-    /// SMB goes by TCP 445, which nothing here blocks.
-    private boolean bySmb(HostId node) {
-        return MigrationNetworks.performance(state, node) == MigrationPerformance.SMB;
     }
 
     private List<Vm> roles() {

@@ -41,7 +41,7 @@ public record Call(
         Set<String> read) {
 
     /// The same with other arguments.
-    Call with(Map<String, @Nullable Object> next) {
+    public Call with(Map<String, @Nullable Object> next) {
         return new Call(state, now, flows, past, variables, cmdlet, next, where, read);
     }
 

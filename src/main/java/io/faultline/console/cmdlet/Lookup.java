@@ -80,7 +80,7 @@ public final class Lookup {
         return findHost(call, name).orElseThrow(() -> unknownHost(call, name));
     }
 
-    static Optional<HostId> findHost(Call call, String name) {
+    public static Optional<HostId> findHost(Call call, String name) {
         List<Host> hosts = call.state().hosts();
         boolean near = name.equals(".") || name.equalsIgnoreCase("localhost");
         return find(hosts, h -> h.id().name(), bare(name))
@@ -112,7 +112,8 @@ public final class Lookup {
                     "ComputerNotFound",
                     "Running this command on '" + name + "' is not supported in this simulator.",
                     known instanceof Computer.FileServer
-                            ? "Manage its shares with -CimSession, as in Get-SmbShare -CimSession " + name + "."
+                            ? "Manage its shares with Invoke-Command or -CimSession, as in Get-SmbShare -CimSession "
+                                    + name + "."
                             : "Specify the name of a Hyper-V host.",
                     name);
         }

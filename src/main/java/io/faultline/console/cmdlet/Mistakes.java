@@ -147,12 +147,16 @@ public final class Mistakes {
     }
 
     public ShellFailure notModelled(String what, Span at) {
+        return notModelled(what, "", at);
+    }
+
+    public ShellFailure notModelled(String what, String suggestion, Span at) {
         return new ShellFailure(new ShellError(
                 Kind.NOT_MODELLED,
                 "NotModelled",
                 "NotModelled",
                 what + " is not supported in this simulator.",
-                "",
+                suggestion,
                 at.by(cmdlet.name())));
     }
 

@@ -58,12 +58,14 @@ public final class Remoting {
 
     /// Where a block or a session was to go.
     public static ShellError unreached(Call call, HostId host) {
-        return error(
-                call,
-                host,
-                "PSRemotingTransportException",
-                "[" + host + "] Connecting to remote server " + host + " failed with the following error message : "
-                        + WHY);
+        return unreached(call, host.name());
+    }
+
+    public static ShellError unreached(Call call, String computer) {
+        String code = "PSRemotingTransportException";
+        String text = "[" + computer + "] Connecting to remote server " + computer
+                + " failed with the following error message : " + WHY;
+        return new ShellError(ShellError.Kind.CLUSTER, code, code, text, "", call.where(), computer);
     }
 
     private static ShellError error(Call call, HostId host, String code, String text) {

@@ -32,4 +32,9 @@ public interface ScriptBlock {
     default List<Listing> in(PowerShellSessions.Entry session, List<@Nullable Object> arguments) {
         return on(session.host(), false, arguments);
     }
+
+    /// Runs it in a remote session on a file server.
+    default List<Listing> onFileServer(String server, List<@Nullable Object> arguments) {
+        return List.of(Listing.of(call(arguments).stream().map(Objects::row).toList()));
+    }
 }

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet;
 
+import io.faultline.connectivity.FileShare;
 import io.faultline.console.ShellError;
 import io.faultline.console.ShellFailure;
 import io.faultline.console.budget.Budget;
@@ -245,7 +246,11 @@ public final class ScriptFiles implements ValueHolder {
     private static ShellFailure unsupported(Call call, String path) {
         return call.notSupported(
                 "The path '" + path + "'",
-                "Specify a virtual hard disk, or a file or folder that this console has created.");
+                FileShare.find(call.state(), path)
+                                .filter(share -> share.volume() == null)
+                                .isPresent()
+                        ? "To check a witness share, run Test-Path or Get-SmbShareAccess."
+                        : "Specify a virtual hard disk, or a file or folder that this console has created.");
     }
 
     @Override

@@ -163,6 +163,9 @@ final class Binder {
     private void put(Parameter parameter, Expression value, Span at) {
         once(parameter, at);
         Object given = value(parameter, value);
+        if (given == null && cmdlet.name().equals("Set-ClusterParameter") && parameter.isCalled("Value")) {
+            given = ""; // On Windows, this parameter takes any object, and $null clears the value.
+        }
         Object converted = new Conversion(parameter, mistakes, value.span()).of(given);
         boolean vmNames = parameter.type() instanceof Type.Text(Names kind)
                 && kind == Names.VM

@@ -77,6 +77,17 @@ record Braces(Routine routine) implements ScriptBlock, ValueHolder {
     }
 
     @Override
+    public List<Listing> onFileServer(String server, List<@Nullable Object> arguments) {
+        Variables variables = Evaluator.current().variables();
+        variables.enterFileServer(server);
+        try {
+            return remotely(arguments, false);
+        } finally {
+            variables.leave();
+        }
+    }
+
+    @Override
     public void visitValues(Consumer<@Nullable Object> visitor) {
         visitor.accept(routine);
     }

@@ -14,6 +14,7 @@ import io.faultline.console.cmdlet.Output;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Remoting;
 import io.faultline.console.cmdlet.VmNames;
+import io.faultline.console.cmdlet.host.FileServerSession;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
@@ -247,7 +248,7 @@ final class Invoker {
     Call bind(Cmdlet cmdlet, Invocation invocation, Map<String, Object> given) {
         Map<String, @Nullable Object> bound = new Binder(cmdlet, invocation, evaluator).bind(given);
         Moment moment = told.moment();
-        return new Call(
+        return FileServerSession.redirect(new Call(
                 moment.state(),
                 moment.now(),
                 moment.flows(),
@@ -260,7 +261,7 @@ final class Invoker {
                 cmdlet,
                 bound,
                 invocation.span().by(cmdlet.name()),
-                new LinkedHashSet<>());
+                new LinkedHashSet<>()));
     }
 
     /// An object that came from a host by CIM acts on that host.

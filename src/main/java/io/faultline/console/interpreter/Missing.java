@@ -7,12 +7,12 @@ import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.RealCmdlet;
+import io.faultline.console.cmdlet.host.Substitutes;
 import io.faultline.console.syntax.Span;
 import io.faultline.source.Nearest;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -41,23 +41,6 @@ final class Missing {
     private static final Set<String> POWERSHELL_7 =
             Set.of("join-string", "get-error", "get-uptime", "test-json", "remove-alias", "start-threadjob");
     private static final Pattern PROGRAM = Pattern.compile("(?i)\\.(exe|ps1|bat|cmd|com|msc|vbs)$");
-
-    /// Supported commands that answer the same troubleshooting question.
-    private static final Map<String, String> SUBSTITUTES = Map.of(
-            "Get-VMHostNumaNode",
-            "For free memory, run Get-CimInstance Win32_OperatingSystem.",
-            "Get-Counter",
-            "For free memory, run Get-CimInstance Win32_OperatingSystem.",
-            "Get-NetTCPConnection",
-            "To test a port, run Test-NetConnection with -Port.",
-            "Get-Acl",
-            "For share permissions, run Get-SmbShareAccess.",
-            "Get-NetFirewallProfile",
-            "Run Get-NetFirewallRule to list the rules.",
-            "netstat",
-            "To test a port, run Test-NetConnection with -Port.",
-            "setspn",
-            "Run Get-ADComputer with -Properties ServicePrincipalNames.");
 
     private Missing() {}
 
@@ -92,16 +75,20 @@ final class Missing {
 
     private static ShellError notModelled(RealCmdlet real, Span at) {
         if (real.module().equals(Module.WINDOWS.toString())) {
-            return absent("The Windows program " + real.name() + " is", SUBSTITUTES.getOrDefault(real.name(), ""), at);
+            return absent(
+                    "The Windows program " + real.name() + " is",
+                    Substitutes.find(real.name()).orElse(""),
+                    at);
         }
         return new ShellError(
                 Kind.NOT_MODELLED,
                 real.ledger(),
                 "NotModelled",
                 "The cmdlet " + real.name() + " (module " + real.module() + ") is not supported in this simulator.",
-                SUBSTITUTES.getOrDefault(
-                        real.name(),
-                        nearest(real).map(near -> "Try " + near + " instead.").orElse("")),
+                Substitutes.find(real.name())
+                        .orElseGet(() -> nearest(real)
+                                .map(near -> "Try " + near + " instead.")
+                                .orElse("")),
                 at.by(real.name()));
     }
 
@@ -110,9 +97,7 @@ final class Missing {
         if (real.name().startsWith("Get-Iscsi")) {
             return Optional.of("Get-IscsiTarget");
         }
-        if (real.name().endsWith("-SmbDelegation")) {
-            return Optional.of("Get-ADComputer and Set-ADComputer with msDS-AllowedToDelegateTo");
-        }
+
         String verb = RealCmdlet.verb(real.name());
         List<String> candidates = Catalog.all().stream()
                 .filter(cmdlet -> cmdlet.module().toString().equals(real.module()))

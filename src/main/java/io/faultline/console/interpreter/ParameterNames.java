@@ -5,6 +5,7 @@ import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.RealCmdlet;
 import io.faultline.console.cmdlet.RealCmdlet.RealParameter;
+import io.faultline.console.cmdlet.host.Substitutes;
 import io.faultline.console.syntax.Element;
 import io.faultline.console.syntax.Invocation;
 import io.faultline.console.syntax.Span;
@@ -52,7 +53,11 @@ record ParameterNames(Cmdlet cmdlet) {
             case 0 ->
                 throw CommonParameters.isMissing(name)
                                 || !RealCmdlet.parameters(cmdlet.name(), name).isEmpty()
-                        ? new Mistakes(cmdlet).notModelled("The parameter -" + name, at)
+                        ? new Mistakes(cmdlet)
+                                .notModelled(
+                                        "The parameter -" + name,
+                                        Substitutes.find(name).orElse(""),
+                                        at)
                         : new Mistakes(cmdlet).unknownParameter(name, at);
             default -> throw new Mistakes(cmdlet).ambiguous(name, matches, at);
         };

@@ -136,7 +136,10 @@ final class Surroundings {
     }
 
     private static String computer(Moment moment) {
-        return moment.state().directory().session().computer();
+        String fileServer = Evaluator.current().variables().fileServer();
+        return fileServer != null
+                ? fileServer
+                : moment.state().directory().session().computer();
     }
 
     /// `[datetime]::Now`, `[Environment]::MachineName`

@@ -16,8 +16,8 @@ import io.faultline.precondition.VmMemoryPreconditions;
 import java.util.List;
 import java.util.Optional;
 
-/// Set-VMMemory: while a VM with dynamic memory runs, its minimum may be lowered and its maximum raised; all else needs
-/// it off.
+/// Set-VMMemory: while a VM with dynamic memory runs, its minimum may be lowered and its maximum raised; static memory
+/// may be resized on newer hosts. All else needs it off.
 final class MemorySettings {
     private MemorySettings() {}
 
@@ -42,11 +42,18 @@ final class MemorySettings {
                 && next.startup() == was.startup()
                 && next.minimum() <= was.minimum()
                 && next.maximum() >= was.maximum();
-        if (!(widens && vm.state() == VmState.RUNNING) && !Hardware.isOff(vm, turn)) {
+        boolean resizes = !dynamic
+                && was == null
+                && c.startup() != null
+                && VmMemoryPreconditions.supportsRuntimeResize(turn.state(), vm);
+        if (!resizes && !(widens && vm.state() == VmState.RUNNING) && !Hardware.isOff(vm, turn)) {
             return;
         }
         Optional<Refusal> outOfRange = VmMemoryPreconditions.checkStartup(
-                c.vm().name(), next.startup(), turn.state().host(vm.owner()));
+                        c.vm().name(), next.startup(), turn.state().host(vm.owner()))
+                .or(() -> resizes
+                        ? VmMemoryPreconditions.checkRuntimeResize(turn.state(), vm, next.startup())
+                        : Optional.empty());
         if (c.startup() != null && outOfRange.isPresent()) {
             refuse(turn, c.vm(), List.of(outOfRange.get()));
         } else if (dynamic && !next.isSound()) {

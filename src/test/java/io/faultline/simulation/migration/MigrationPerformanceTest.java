@@ -151,12 +151,12 @@ class MigrationPerformanceTest {
     }
 
     @Test
-    void smbNeedsNoPortOfLiveMigration() {
+    void smbAlsoNeedsTheLiveMigrationPort() {
         String wire = fabric("2022", "{ name: LAN, speed: 10Gbps }");
         Scripted.of(wire, "Invoke-Fault -MigrationPort HV02", MOVE.formatted("A"))
                 .wasRefused("Firewall");
-        Scripted run = Scripted.of(wire, "Invoke-Fault -MigrationPort HV02", SMB, MOVE.formatted("A"), "settle");
-        assertThat(run.vm("A").owner().name()).isEqualTo("HV02");
+        Scripted.of(wire, "Invoke-Fault -MigrationPort HV02", SMB, MOVE.formatted("A"))
+                .wasRefused("Firewall");
     }
 
     @ParameterizedTest

@@ -83,7 +83,7 @@ public final class ClusterParameters {
                         Parameter.of(
                                         "Value",
                                         Names.NETWORK,
-                                        "Specifies the value. Give networks by name or ID, separated by semicolons. Use '' for none.")
+                                        "Specifies the value. Give networks by name or ID, separated by semicolons. Use '' or $null for none.")
                                 .at(1)
                                 .list(),
                         Parameter.table(

@@ -1,5 +1,7 @@
 package io.faultline.console.cmdlet.host;
 
+import io.faultline.connectivity.Computer;
+import io.faultline.connectivity.Echo;
 import io.faultline.console.Rows;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
@@ -72,23 +74,41 @@ public final class InvokeCommand {
             PowerShellSessions.Entry session = call.has("Session") || target.startsWith("[PSSession]")
                     ? call.variables().environment().sessions().find(call, target)
                     : null;
+            Optional<String> fileServer = session == null ? FileServerSession.find(call, target) : Optional.empty();
+            if (fileServer.isPresent()) {
+                if (Echo.of(
+                                call.state(),
+                                call.state().directory().session().here(),
+                                new Computer.FileServer(fileServer.get()))
+                        .answers()) {
+                    results.addAll(received(block.onFileServer(fileServer.get(), arguments), target));
+                } else {
+                    errors.add(Remoting.unreached(call, fileServer.get()));
+                }
+                continue;
+            }
             HostId host = session == null ? CimSession.host(call, target) : session.host();
             if (session == null ? !Reachability.reaches(call.state(), host) : !session.isOpen(call.state())) {
                 errors.add(Remoting.unreached(call, host));
                 continue;
             }
             String name = session == null ? target : session.computerName();
-            for (Listing result : session == null
-                    ? block.on(host, call.text("Authentication").equals(Optional.of("CredSSP")), arguments)
-                    : block.in(session, arguments)) {
-                if (!result.rows().isEmpty()) {
-                    results.add(result.with(result.rows().stream()
-                            .map(row -> received(row, name))
-                            .toList()));
-                }
-            }
+            results.addAll(received(
+                    session == null
+                            ? block.on(host, call.text("Authentication").equals(Optional.of("CredSSP")), arguments)
+                            : block.in(session, arguments),
+                    name));
         }
         return combine(results, errors);
+    }
+
+    private static List<Listing> received(List<Listing> remote, String computer) {
+        return remote.stream()
+                .filter(result -> !result.rows().isEmpty())
+                .map(result -> result.with(result.rows().stream()
+                        .map(row -> received(row, computer))
+                        .toList()))
+                .toList();
     }
 
     private static Row received(Row remote, String computer) {

@@ -11,6 +11,7 @@ import io.faultline.console.cmdlet.Computers;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.storage.IscsiCmdlets;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
@@ -95,6 +96,9 @@ public final class TestNetConnection {
         boolean works = Computers.find(call.state(), name)
                 .map(to -> tried(call, row, to, port, warnings))
                 .orElseGet(() -> unknown(row, name, warnings));
+        if (!works && IscsiCmdlets.storages(call.state()).stream().anyMatch(name::equalsIgnoreCase)) {
+            warnings.add("A SAN has no address in this simulator. To check the path to it, run Get-IscsiSession.");
+        }
         List<Row> rows = new ArrayList<>();
         if (isHeard(call)) {
             warnings.forEach(

@@ -37,10 +37,10 @@ public final class ListenerCmdlets {
                         false),
                 setRule(),
                 NewFirewallRule.cmdlet(),
-                cmdlet(
+                FirewallFilters.addTo(cmdlet(
                         "Get-NetFirewallRule",
                         "Gets the firewall rules for live migration and the Hyper-V Replica listeners.",
-                        (Body.Query) ListenerCmdlets::rules));
+                        (Body.Query) ListenerCmdlets::rules)));
     }
 
     private static Cmdlet change(String name, String synopsis, boolean open) {
@@ -134,6 +134,6 @@ public final class ListenerCmdlets {
         for (HostId host : CimSession.hosts(call)) {
             (all ? RULES : asked(call)).forEach(rule -> rows.add(rule.row(call.state(), host)));
         }
-        return Listing.of(rows);
+        return Listing.of(FirewallFilters.apply(call, rows));
     }
 }

@@ -39,6 +39,13 @@ public final class IscsiCmdlets {
                         target("Specifies the targets to get. By default, all are returned."),
                         CimSession.parameter()),
                 Cmdlet.of(
+                        "Get-IscsiSession",
+                        Module.ISCSI,
+                        "Gets the iSCSI sessions of a host. A session whose path has failed is listed, but is not connected.",
+                        "Get-IscsiSession -CimSession HV01",
+                        (Body.Query) IscsiCmdlets::sessions,
+                        CimSession.parameter()),
+                Cmdlet.of(
                         "Connect-IscsiTarget",
                         Module.ISCSI,
                         "Connects a host to an iSCSI target, which makes the disks of the target visible to the host.",
@@ -63,7 +70,8 @@ public final class IscsiCmdlets {
         return AUTHORITY + storage;
     }
 
-    private static List<String> storages(FabricState state) {
+    /// Returns the names of the SANs.
+    public static List<String> storages(FabricState state) {
         return state.volumes().stream()
                 .filter(volume -> volume.isOnSharedStorage() && !volume.share())
                 .map(Volume::storage)
@@ -80,13 +88,36 @@ public final class IscsiCmdlets {
         List<Row> rows = new ArrayList<>();
         for (HostId host : CimSession.hosts(call)) {
             for (String storage : wanted) {
-                boolean apart = call.state().volumes().stream()
-                        .filter(volume -> volume.storage().equals(storage))
-                        .anyMatch(volume -> volume.trouble().signedOff().contains(host));
+
                 rows.add(Row.of(Kind.ISCSI_TARGET)
-                        .with("IsConnected", !apart && StorageAccess.reachesTarget(call.state(), host, storage))
+                        .with(
+                                "IsConnected",
+                                hasSession(call.state(), host, storage)
+                                        && StorageAccess.reachesTarget(call.state(), host, storage))
                         .with("NodeAddress", address(storage))
                         .with("PSComputerName", host.name()));
+            }
+        }
+        return Listing.of(rows);
+    }
+
+    private static boolean hasSession(FabricState state, HostId host, String storage) {
+        return state.volumes().stream()
+                .filter(volume -> volume.storage().equals(storage))
+                .noneMatch(volume -> volume.trouble().signedOff().contains(host));
+    }
+
+    private static Listing sessions(Call call) {
+        List<Row> rows = new ArrayList<>();
+        for (HostId host : CimSession.hosts(call)) {
+            for (String storage : storages(call.state())) {
+                if (hasSession(call.state(), host, storage)) {
+                    rows.add(Row.of(Kind.ISCSI_SESSION)
+                            .with("TargetNodeAddress", address(storage))
+                            .with("IsConnected", StorageAccess.reachesTarget(call.state(), host, storage))
+                            .with("IsPersistent", true)
+                            .with("PSComputerName", host.name()));
+                }
             }
         }
         return Listing.of(rows);

@@ -8,6 +8,7 @@ import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.host.FileServerSession;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
@@ -41,7 +42,7 @@ public final class VolumeCmdlets {
         return List.of(Cmdlet.of(
                 "Get-Volume",
                 Module.STORAGE,
-                "Gets the volumes of hosts and their free space.",
+                "Gets the volumes of hosts and file servers, and their free space.",
                 "Get-Volume -CimSession HV01",
                 (Body.Query) VolumeCmdlets::volumes,
                 Parameter.of(
@@ -68,7 +69,16 @@ public final class VolumeCmdlets {
         Call call = withSystemVolumes(given);
         List<Row> rows = new ArrayList<>();
         Optional<VolumeId> mounted = call.text(FILE_PATH).map(path -> mountedAt(call, path));
-        for (HostId host : CimSession.hosts(call)) {
+        List<HostId> hosts = new ArrayList<>(call.texts("CimSession").isEmpty() ? CimSession.hosts(call) : List.of());
+        for (String target : call.texts("CimSession")) {
+            FileServerSession.find(call, target)
+                    .ifPresentOrElse(
+                            server -> FileServerSession.volumes(call, server).stream()
+                                    .filter(volume -> mounted.isEmpty() && isAsked(call, volume))
+                                    .forEach(volume -> rows.add(row(call, volume, server))),
+                            () -> hosts.add(CimSession.host(call, target)));
+        }
+        for (HostId host : hosts) {
             call.state().volumes().stream()
                     .filter(volume -> !volume.share() && StorageMovePreconditions.reaches(call.state(), host, volume))
                     .filter(volume -> mounted.map(volume.id()::equals).orElse(true) && isAsked(call, volume))
@@ -153,6 +163,10 @@ public final class VolumeCmdlets {
     }
 
     static Row row(Call call, Volume volume, HostId host) {
+        return row(call, volume, host.name());
+    }
+
+    private static Row row(Call call, Volume volume, String computer) {
         String format = volume.fileSystem().toString();
         return StorageDetails.volume(
                 Row.of(Kind.FILE_SYSTEM_VOLUME)
@@ -166,7 +180,7 @@ public final class VolumeCmdlets {
                         .with("FileSystem", volume.isCsv() ? "CSVFS" : format)
                         .with("FileSystemLabel", volume.id().name())
                         .with(LETTER, letter(call, volume))
-                        .with("PSComputerName", host.name()),
+                        .with("PSComputerName", computer),
                 volume.id());
     }
 }

@@ -11,6 +11,7 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.event.ReplicationEvent;
 import io.faultline.fabric.host.HostCertificate;
 import io.faultline.fabric.host.HostCertificate.Flaw;
 import io.faultline.kernel.SimTime;
@@ -78,10 +79,24 @@ final class CertificateStore {
                 .with(
                         "NotBefore",
                         start.plus(Duration.ofDays(certificate.serial() == 0 || flaw == Flaw.EXPIRED ? -365 : 0)))
-                .with("NotAfter", start.plus(Duration.ofDays(flaw == Flaw.EXPIRED ? -1 : 365L + certificate.serial())))
+                .with(
+                        "NotAfter",
+                        flaw == Flaw.EXPIRED
+                                ? expiration(call, certificate)
+                                : start.plus(Duration.ofDays(365L + certificate.serial())))
                 .with("HasPrivateKey", flaw != Flaw.NO_PRIVATE_KEY)
                 .with("EnhancedKeyUsageList", purposes)
                 .known(thumbprint);
+    }
+
+    /// Returns the last second before the fault, so that the date agrees with the last successful replication.
+    private static DateTime expiration(Call call, HostCertificate certificate) {
+        return call.past().get().stream()
+                .filter(recorded -> recorded.event() instanceof ReplicationEvent.HostCertificateSet set
+                        && set.certificate().equals(certificate))
+                .findFirst()
+                .map(recorded -> Moments.dateTime(call, recorded.at()).plus(Duration.ofSeconds(-1)))
+                .orElseGet(() -> Moments.dateTime(call, SimTime.ZERO).plus(Duration.ofDays(-1)));
     }
 
     private static Row purpose(String name, String objectId) {

@@ -29,7 +29,7 @@ public final class MemoryCmdlets {
                 VmDevices.withOptions(Cmdlet.of(
                         "Set-VMMemory",
                         Module.HYPER_V,
-                        "Configures the memory of a virtual machine. While the virtual machine is running, you can only lower the minimum or raise the maximum.",
+                        "Configures the memory of a virtual machine. While the virtual machine is running, you can only lower the minimum, raise the maximum, or resize static memory (Windows Server 2016 and later).",
                         "Set-VMMemory WEB01 -DynamicMemoryEnabled $true -MinimumBytes 1GB -MaximumBytes 16GB",
                         (Body.Action) MemoryCmdlets::set,
                         name().required().called("Name", "VM", "VMMemory").piped(Kind.VM, Kind.VM_MEMORY),

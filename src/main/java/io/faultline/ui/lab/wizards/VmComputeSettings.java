@@ -52,7 +52,7 @@ final class VmComputeSettings {
                         FormFields.note(
                                         "locked",
                                         "Startup memory: " + Units.size(memory.startup()) + ". Virtual processors: "
-                                                + processors + ". To change them, turn off the virtual machine.")
+                                                + processors + ". To change them here, turn off the virtual machine.")
                                 .visibleWhen(_ -> !off),
                         VmFields.STARTUP_MEMORY
                                 .withDefault(memory.startup())
