@@ -57,7 +57,7 @@ class StorageDiagnosisTest {
 
     @Test
     void anIncidentDoesNotReportAnUnsupportedTargetAsANetworkFault() {
-        var script = StrictScript.of(StrictScript.environment("standalone"), "Get-Volume -CimSession FS1");
+        var script = StrictScript.of(StrictScript.environment("standalone"), "Get-Disk -CimSession FS1");
         assertThat(WindowsErrors.of(script.errors().getFirst()).text()).contains("not supported");
     }
 }

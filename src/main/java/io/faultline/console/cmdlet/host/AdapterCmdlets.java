@@ -151,7 +151,7 @@ public final class AdapterCmdlets {
         return Row.of(Kind.NET_ADAPTER)
                 .with("Name", name)
                 .with("Status", status)
-                .with("LinkSpeed", speed(bytesPerSecond * 8))
+                .with("LinkSpeed", status.equals("Up") ? speed(bytesPerSecond * 8) : "0 bps")
                 .with("PSComputerName", host.id().name())
                 .with("SystemName", host.id().name())
                 .with("InterfaceIndex", index(host, name))
