@@ -8,6 +8,7 @@ import io.faultline.lab.incident.IncidentDraw;
 import io.faultline.lab.incident.Ticket;
 import io.faultline.rehearsal.Play;
 import io.faultline.rehearsal.incident.IncidentRun;
+import io.faultline.rehearsal.incident.SetupLint;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.PrintStream;
@@ -22,7 +23,7 @@ final class IncidentTranscript {
         out.println("Incident: " + draw);
         out.println("Setup:");
         play.lab().setup().script().forEach(line -> out.println("  " + line));
-        List<Problem> invalid = play.validateSetup();
+        List<Problem> invalid = SetupLint.check(play);
         if (!invalid.isEmpty()) {
             throw new ProblemException(invalid);
         }

@@ -23,8 +23,12 @@ final class ManualCopy {
             "src/test/resources/precopy/README.md",
             "src/test/resources/rights.txt",
             "src/test/resources/routes.txt");
-    private static final List<String> GUIDES =
-            List.of("rules/README.md", "rules/design-rules.md", "labs/README.md", "labs/blueprints/README.md");
+    private static final List<String> GUIDES = List.of(
+            "rules/README.md",
+            "rules/design-rules.md",
+            "labs/README.md",
+            "labs/blueprints/README.md",
+            "labs/incidents/README.md");
     /// Listed by name, so that secrets which somebody keeps beside them are never packaged.
     private static final List<String> DEPLOYMENT_FILES = List.of("haproxy.cfg", "Dockerfile", "compose.yaml");
 

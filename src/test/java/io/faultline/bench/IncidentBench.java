@@ -23,7 +23,7 @@ final class IncidentBench {
     private IncidentBench() {}
 
     static void run(Options options) throws IOException, InterruptedException {
-        int pages = Math.clamp(options.number("--pages", 30), 1, 40);
+        int pages = Math.clamp(options.number("--pages", 20), 1, 40);
         List<List<FreshOpening.Cost>> rounds = new ArrayList<>();
         Path data = Files.createTempDirectory("faultline-incidents");
         try (FaultlineServer server = FaultlineServer.with(LearnersBench.SERVER, data);

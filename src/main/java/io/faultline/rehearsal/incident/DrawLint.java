@@ -31,7 +31,7 @@ final class DrawLint {
     List<Finding> check() {
         try {
             Play play = IncidentRun.playOf(series, draw);
-            play.validateSetup().forEach(problem -> add("L026", problem));
+            SetupLint.check(play).forEach(problem -> add("L026", problem));
             if (findings.isEmpty()) {
                 if (draw.causes().size() == 1) {
                     checkCause(play, draw.causes().getFirst());

@@ -56,6 +56,7 @@ class IncidentLintTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             causes/local-iso    | setup: [         | setup: [Get-Nothing,           | L026 | Get-Nothing
+            causes/local-iso    | Path '{{iso}}'"] | Path '{{iso}}'", "Move-ClusterVirtualMachineRole {{vm}} -Node {{other}}"] | L026 | is refused
             causes/local-iso    | -Path '{{iso}}'  | -Path $null                    | L101 | Waiting a day
             causes/local-iso    | -Path $null      | -Path '{{iso}}'                | L102 | Failed:
             causes/local-iso    | repair: [        | repair: [Stop-ClusterGroup PRINT01, | L102 | Damage (vm-online)

@@ -48,7 +48,7 @@ class ShippedIncidentsTest {
             Play play = Play.of(series.get(seed % series.size()), seed, Mode.CHALLENGE);
             IncidentDraw draw = play.lab().incident().flatMap(Incident::draw).orElseThrow();
             return DynamicTest.dynamicTest(draw.toString(), () -> {
-                assertThat(play.validateSetup()).as("%s", draw).isEmpty();
+                assertThat(SetupLint.check(play)).as("%s", draw).isEmpty();
                 var run = new IncidentRun(play);
                 assertThat(run.check().isSolved()).as("%s", draw).isFalse();
                 draw.solution().forEach(run::run);
