@@ -13,6 +13,7 @@ import io.faultline.lab.Mode;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.Outcome;
+import io.faultline.workbench.model.Speed;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -64,6 +65,7 @@ class ExamTimeTest {
         room.atTheDesk();
         exams.setPaused(exam.id(), Optional.empty(), true);
         var before = school.look(attempt);
+        assertThat(attempt.speed(Speed.X60)).isCompletedExceptionally();
 
         school.pass(30);
         runSeconds(10);

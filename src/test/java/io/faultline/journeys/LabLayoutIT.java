@@ -65,6 +65,7 @@ class LabLayoutIT extends Journey {
         enter("Start-AzRecoveryServicesAsrTestFailoverJob -Direction PrimaryToRecovery"
                 + " -RecoveryPlan (Get-AzRecoveryServicesAsrRecoveryPlan)");
         assertThat(page.locator(".plan [aria-current]")).isInViewport();
+        assertThat(page.locator("time-controls .next")).isVisible();
         picture("layout-job");
 
         page.setViewportSize(1280, 600);
@@ -72,6 +73,22 @@ class LabLayoutIT extends Journey {
         assertThat(JoinIT.button(page, "Start exam"))
                 .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
         picture("layout-exam");
+    }
+
+    @Test
+    void theSandboxButtonsDoNotCoverTheEndOfTheIntroduction() {
+        page.setViewportSize(1366, 768);
+        open("/");
+        JoinIT.button(page, "Try it in one minute").click();
+        JoinIT.button(page, "60 times real time").click();
+        JoinIT.button(page, "Live migrate WEB01").click();
+        JoinIT.button(page, "Cut power to HV02").click();
+
+        var link = page.getByText("Choose a lab");
+        assertThat(link).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+        var box = link.boundingBox();
+        Assertions.assertThat(box.y + box.height)
+                .isLessThan(page.locator(".sandbox-tools").boundingBox().y);
     }
 
     private void enter(String command) {
