@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-/// Lists, plays and validates incidents for their authors. Code 1 when lint has findings, 2 for invalid input.
 
+/// Lists, plays and validates incidents for their authors. Code 1 when lint has findings, 2 for invalid input.
 @Command(
         name = "incident",
         description = "Play or validate a cause of the incident catalog. Without a cause, list them.",

@@ -3,10 +3,6 @@ package io.faultline.source;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-/// A part of a YAML file that is read again with values in place of each `{{name}}`.
-///
-/// Values are inserted after parsing, so they need no quoting, and problems keep their file and line. A template is
-/// immutable: every reading gets its own copy.
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
@@ -17,6 +13,10 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
+/// A part of a YAML file that is read again with values in place of each `{{name}}`.
+///
+/// Values are inserted after parsing, so they need no quoting, and problems keep their file and line. A template is
+/// immutable: every reading gets its own copy.
 public final class YamlTemplate {
     private static final Pattern NAME = Pattern.compile("\\{\\{\\s*([A-Za-z][A-Za-z0-9]*)\\s*}}");
 

@@ -12,9 +12,9 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-/// The environments, symptoms and causes from which incidents are drawn.
 import java.util.function.UnaryOperator;
 
+/// The environments, symptoms and causes from which incidents are drawn.
 public final class IncidentCatalog {
     public static final List<String> FOLDERS = List.of("environments", "symptoms", "causes");
     public static final String INDEX = "catalog.yaml";

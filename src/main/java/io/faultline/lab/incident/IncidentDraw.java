@@ -11,13 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
+
 /// One incident. The seed also decides its ticket, its past and the variant of each cause.
 ///
 /// Stored attempts depend on every roll here and in [IncidentHistory].
 ///
 /// @param causes in the order of their IDs, in which they are repaired
-import java.util.stream.Stream;
-
 public record IncidentDraw(IncidentSymptom symptom, IncidentTarget target, List<IncidentCause> causes, long seed) {
     /// What two draws have in common if the solution of one also resolves the other.
     public record Key(List<String> causeIds, String symptom, String environment, Map<String, String> values) {}

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
-/// The `incidents` folder of a lab library. It is read once, when it is first needed.
 import org.jspecify.annotations.Nullable;
 
+/// The `incidents` folder of a lab library. It is read once, when it is first needed.
 public final class IncidentLibrary {
     public static final String FOLDER = "incidents";
 

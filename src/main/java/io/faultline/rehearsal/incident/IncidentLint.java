@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-/// Validates an incident catalog: that each cause can be found and repaired, and that nothing else passes.
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// Validates an incident catalog: that each cause can be found and repaired, and that nothing else passes.
 public final class IncidentLint {
     /// How many draws of a cause are played.
     public enum Depth {

@@ -9,7 +9,6 @@ import io.faultline.lab.incident.IncidentDraw;
 import io.faultline.lab.reader.IncidentLabs;
 import io.faultline.lab.view.LabView;
 import io.faultline.rehearsal.Entry;
-/// An incident that is played at the learner's prompt, without a browser.
 import io.faultline.rehearsal.Play;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.Stage;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+/// An incident that is played at the learner's prompt, without a browser.
 public final class IncidentRun {
     private final Rehearsal rehearsal;
     private final ConsoleOptions console;

@@ -8,10 +8,10 @@ import io.faultline.lab.incident.IncidentDraw;
 import io.faultline.rehearsal.Play;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.Witness;
-/// Checks that the past of a drawn incident happens as it is written.
 import io.faultline.source.Problem;
 import java.util.List;
 
+/// Checks that the past of a drawn incident happens as it is written.
 public final class SetupLint {
     private SetupLint() {}
 

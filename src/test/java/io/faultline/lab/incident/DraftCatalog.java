@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.lab.reader.LabLibrary;
 import java.io.IOException;
-/// An editable copy of the fixed incident catalog, in a library that only lists its one lab.
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.util.FileSystemUtils;
 
+/// An editable copy of the fixed incident catalog, in a library that only lists its one lab.
 @NullMarked
 public record DraftCatalog(Path folder) {
     public static final String STANDARD = "incidents-all-standard";

@@ -14,7 +14,6 @@ import io.faultline.course.assignments.SeedKind;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.incident.Incident;
-/// Plays incidents from the ticket to the debrief.
 import io.faultline.lab.incident.RootCause;
 import io.faultline.lab.reader.IncidentLabs;
 import io.faultline.workbench.Workbench;
@@ -30,6 +29,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
+/// Plays incidents from the ticket to the debrief.
 class IncidentPageFlowTest extends BrowserlessFlow {
     private static final String SERIES = "incidents-all-standard";
     private final ApplicationContext beans;

@@ -11,8 +11,6 @@ import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.dom.Element;
-/// Lists the event logs of the reachable hosts, newest first. As in Event Viewer, only the selected event shows
-/// its message.
 import io.faultline.console.Shell;
 import io.faultline.eventlog.LogEntry;
 import io.faultline.eventlog.Message;
@@ -37,6 +35,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 
+/// Lists the event logs of the reachable hosts, newest first. As in Event Viewer, only the selected event shows
+/// its message.
 public final class EventLogPanel extends Section implements Pane {
     private static final int PAGE_SIZE = 50;
     /// One string for each row needs far less heap than a component for each cell.

@@ -11,9 +11,6 @@ import io.faultline.fabric.vm.VmState;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.lab.incident.StatusTable.Item;
-/// The nodes and roles that Failover Cluster Manager lists, and the other hosts and VMs as in Hyper-V Manager.
-///
-/// Neither tool knows why a host is unreachable, or whether a running guest works.
 import io.faultline.ui.lab.words.BrokerFacts;
 import io.faultline.ui.lab.words.States;
 import io.faultline.ui.lab.words.Things;
@@ -26,6 +23,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// The nodes and roles that Failover Cluster Manager lists, and the other hosts and VMs as in Hyper-V Manager.
+///
+/// Neither tool knows why a host is unreachable, or whether a running guest works.
 final class OverviewTables {
     static final String HOSTS = "Hyper-V hosts";
 

@@ -12,7 +12,6 @@ import io.faultline.replica.ReplicationMode;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.lab.incident.StatusTable.Item;
-/// The Storage, Networks and Replication lists of the status panel.
 import io.faultline.ui.lab.words.PoolStates;
 import io.faultline.ui.lab.words.ReplicaWords;
 import io.faultline.ui.lab.words.States;
@@ -23,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// The Storage, Networks and Replication lists of the status panel.
 final class ResourceTables {
     private ResourceTables() {}
 
