@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,9 @@ class IncidentIT extends Journey {
         String first = page.url();
         assertThat(page.locator(".incident-head")).containsText("Saved", JoinIT.FIRST_VISIT);
         assertThat(page.getByLabel("Command line")).isFocused();
+        page.keyboard().type("Get-VMH");
+        page.keyboard().press("Tab");
+        assertThat(page.locator("command-line .choices")).isInViewport(new IsInViewportOptions().setRatio(0.99));
         String host = page.locator(".incident-status td").first().innerText();
         LabByConsoleIT.type(page, "Get-VM -ComputerName " + host);
         LabByConsoleIT.type(page, "Get-VMHost -ComputerName " + host);

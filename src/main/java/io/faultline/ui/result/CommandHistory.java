@@ -17,7 +17,8 @@ final class CommandHistory {
     private static final Pattern TOKEN = Pattern.compile("[^\\s'\"=;,{}()|]+");
     /// A cmdlet at the start of a statement or pipeline stage, unlike the argument of `Get-Help`.
     private static final Pattern CMDLET = Pattern.compile("(?:^|[|;({=\\n])\\s*+([a-z]++-\\w++)");
-    private static final Pattern GENERIC = Pattern.compile("(format|out)-.*|.*-object|invoke-command|select-string");
+    private static final Pattern GENERIC =
+            Pattern.compile("(format|out)-.*|.*-object|invoke-command|select-string|get-date");
     private static final Map<String, String> ALIASES =
             Map.of("fl", "format-list", "ft", "format-table", "select", "select-object", "where", "where-object");
 

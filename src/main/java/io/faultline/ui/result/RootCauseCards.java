@@ -29,6 +29,9 @@ final class RootCauseCards extends Div {
         this.subject = own ? "You" : "The learner";
         List<RootCause> causes = incident.rootCauses();
         var evidence = new Section(new H2("Commands that show the " + (causes.size() == 1 ? "cause" : "causes")));
+        if (causes.size() > 1) {
+            evidence.add(new Paragraph("One cause can hide the evidence of the other until it is repaired."));
+        }
         for (RootCause cause : causes) {
             String number = causes.size() == 1 ? "" : " " + (causes.indexOf(cause) + 1);
             var card = new Section(
