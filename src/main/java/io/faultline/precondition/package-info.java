@@ -7,6 +7,7 @@
         allowedDependencies = {
             "units",
             "processor",
+            "copying",
             "pool",
             "replica",
             "connectivity",

@@ -14,7 +14,7 @@ import io.faultline.console.cmdlet.Output;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Remoting;
 import io.faultline.console.cmdlet.VmNames;
-import io.faultline.console.cmdlet.host.FileServerSession;
+import io.faultline.console.cmdlet.storage.FileServerSession;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;

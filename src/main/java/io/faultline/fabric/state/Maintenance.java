@@ -43,6 +43,18 @@ public record Maintenance(
         meters = List.copyOf(meters);
     }
 
+    /// Creates the state without background events. Released rules can use this constructor.
+    public Maintenance(
+            List<UpdatingRun> runs,
+            List<HostId> evicting,
+            List<StorageMove> moves,
+            List<VmExport> exports,
+            ScheduledTasks tasks,
+            List<Meter> meters,
+            VhdInventory vhds) {
+        this(runs, evicting, moves, exports, tasks, meters, vhds, false);
+    }
+
     /// The last run of a cluster.
     public Optional<UpdatingRun> run(ClusterId cluster) {
         return runs.stream().filter(run -> run.cluster().equals(cluster)).findFirst();

@@ -15,6 +15,7 @@ import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Remoting;
+import io.faultline.console.cmdlet.storage.FileServerSession;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
@@ -86,7 +87,7 @@ public final class CimSessionCmdlets {
         List<ShellError> errors = new ArrayList<>();
         for (String name : call.has(COMPUTER) ? call.texts(COMPUTER) : List.of(Lookup.here(call))) {
             if (NameDirectory.find(call.state(), name).orElse(null) instanceof Computer.FileServer) {
-                SmbShareCmdlets.requireReachable(call, name);
+                FileServerSession.requireReachable(call, name);
                 rows.add(row(sessions(call).open(call, call.text("Name").orElse(""), name)));
                 continue;
             }

@@ -15,6 +15,7 @@ import io.faultline.console.cmdlet.PowerShellSessions;
 import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Remoting;
 import io.faultline.console.cmdlet.ScriptBlock;
+import io.faultline.console.cmdlet.storage.FileServerSession;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;

@@ -1,7 +1,5 @@
 package io.faultline.console.cmdlet.host;
 
-import io.faultline.connectivity.Computer;
-import io.faultline.connectivity.Echo;
 import io.faultline.connectivity.FileShare;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -13,12 +11,11 @@ import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
-import io.faultline.console.cmdlet.Remoting;
+import io.faultline.console.cmdlet.storage.FileServerSession;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
-import io.faultline.fabric.state.FabricState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,17 +87,6 @@ public final class SmbShareCmdlets {
                         force));
     }
 
-    static void requireReachable(Call call, String server) {
-        FabricState state = call.state();
-        Computer computer = Computers.find(state, server).orElseGet(() -> new Computer.FileServer(server));
-        boolean delivered =
-                call.variables().options().verbatim() && call.cmdlet().body() instanceof Body.Action;
-        if (!delivered
-                && !Echo.of(state, state.directory().session().here(), computer).answers()) {
-            throw Remoting.unreachable(call, server, "");
-        }
-    }
-
     static List<FileShare> shares(Call call) {
         List<FileShare> found = new ArrayList<>();
         for (String name : call.has("Name") ? call.texts("Name") : List.of("*")) {
@@ -134,7 +120,7 @@ public final class SmbShareCmdlets {
         for (String session :
                 sessions.isEmpty() ? List.of(call.state().directory().session().computer()) : sessions) {
             String server = CimSession.computerName(call, session);
-            requireReachable(call, server);
+            FileServerSession.requireReachable(call, server);
             List<FileShare> shares = FileShare.onServer(call.state(), server);
             if (shares.isEmpty()) {
                 throw Computers.find(call.state(), server).isPresent()

@@ -8,7 +8,6 @@ import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
-import io.faultline.console.cmdlet.host.FileServerSession;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;

@@ -1,12 +1,17 @@
-package io.faultline.console.cmdlet.host;
+package io.faultline.console.cmdlet.storage;
 
+import io.faultline.connectivity.Computer;
+import io.faultline.connectivity.Echo;
 import io.faultline.connectivity.FileShare;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.CimSession;
 import io.faultline.console.cmdlet.Cmdlet;
+import io.faultline.console.cmdlet.Computers;
 import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
+import io.faultline.console.cmdlet.Remoting;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,9 +62,21 @@ public final class FileServerSession {
         return call.with(bound);
     }
 
+    /// Fails as remoting does if a file server does not answer.
+    public static void requireReachable(Call call, String server) {
+        FabricState state = call.state();
+        Computer computer = Computers.find(state, server).orElseGet(() -> new Computer.FileServer(server));
+        boolean delivered =
+                call.variables().options().verbatim() && call.cmdlet().body() instanceof Body.Action;
+        if (!delivered
+                && !Echo.of(state, state.directory().session().here(), computer).answers()) {
+            throw Remoting.unreachable(call, server, "");
+        }
+    }
+
     /// Returns the volumes behind the shares of a file server.
     public static List<Volume> volumes(Call call, String server) {
-        SmbShareCmdlets.requireReachable(call, server);
+        requireReachable(call, server);
         List<Volume> volumes = FileShare.onServer(call.state(), server).stream()
                 .flatMap(share -> Stream.ofNullable(share.volume()))
                 .toList();
