@@ -39,10 +39,6 @@ import org.springframework.web.util.HtmlUtils;
 /// its message.
 public final class EventLogPanel extends Section implements Pane {
     private static final int PAGE_SIZE = 50;
-    /// One string for each row needs far less heap than a component for each cell.
-    private static final String CELLS = """
-            <td><button type="button" aria-label="%2$s, event %6$d on %4$s"><fl-glyph name="%1$s"></fl-glyph>%2$s</button></td>\
-            <td class="num">%3$s</td><td>%4$s</td><td>%5$s</td><td class="num">%6$d</td>""";
 
     private final LocalTime startsAt;
     private final HostLogs logs;
@@ -141,11 +137,15 @@ public final class EventLogPanel extends Section implements Pane {
             case INFORMATION -> "open";
         };
         var row = new Element("tr");
+        // One string for each row needs far less heap than a component for each cell.
         row.setProperty(
                 "innerHTML",
                 String.format(
                         Locale.ROOT,
-                        CELLS,
+                        """
+                        <td><button type="button" aria-label="%2$s, event %6$d on %4$s">\
+                        <fl-glyph name="%1$s"></fl-glyph>%2$s</button></td>\
+                        <td class="num">%3$s</td><td>%4$s</td><td>%5$s</td><td class="num">%6$d</td>""",
                         glyph,
                         message.level(),
                         Shell.formatDate(startsAt, entry.at()),

@@ -30,9 +30,8 @@ final class ResourceTables {
         FabricState state = view.state();
         Stream<Item> local = state.volumes().stream()
                 .filter(volume -> volume.cluster() == null && !volume.share())
-                .filter(volume -> volume.coordinator() instanceof HostId host
-                        && state.host(host).isRunning()
-                        && !state.isAzure(host))
+                .filter(volume -> Stream.ofNullable(volume.coordinator())
+                        .anyMatch(host -> state.host(host).isRunning() && !state.isAzure(host)))
                 .map(volume -> disk(state, volume));
         return Stream.concat(
                         StatusTable.perCluster(state, cluster -> clusterStorage(state, cluster)),
