@@ -11,7 +11,7 @@ values:
   migrationNetwork: Interconnect
   witnessServer: OSL-NAS1
   witnessShare: Quorum
-  spareWitness: '\\OSL-BACKUP\Quorum'
+  spareWitness: '\\OSL-BACKUP\Infra'
 objects:
   clusteredVm:
     - { vm: OSL-DB1, host: OSL-HV1, other: OSL-HV2, others: OSL-HV2, volume: Volume1, otherVolume: Volume2, tags: [last-vote] }
@@ -32,7 +32,7 @@ blueprint:
   defaults:
     host: { memory: 64GB, adapters: [Slot2-P1, Slot2-P2, LOM1], switches: [{ name: VM-LAN, uplinks: [Slot2-P1, Slot2-P2] }] }
     vm: { memory: 4GB, disk: 40GB, dirtyRate: 5MB/s, volume: Volume1, switch: VM-LAN, processorCompatibility: MinimumFeatureSet }
-  witnessShares: ['\\OSL-NAS1\Quorum', '\\OSL-BACKUP\Quorum']
+  witnessShares: ['\\OSL-NAS1\Quorum', '\\OSL-BACKUP\Infra']
   cluster:
     name: OSL-CL01
     settings: { AutoBalancerMode: 0 }

@@ -6,7 +6,13 @@ tickets:
     text: "{{host}} lost power for 20 minutes, and every VM went down, even those on {{other}}. The power is back and so are the VMs. We have a cluster so that this does not happen."
   - from: Operations
     text: An electrician unplugged {{host}} by mistake. {{other}} stayed on, but ran no VMs until {{host}} was back. Please make sure that one node can carry on alone.
-permitted: You may change any cluster setting. The share {{spareWitness}} is available if you need it.
+  - from: Problem management
+    text: >-
+      We are reviewing the outage of {{cluster}}. Only {{host}} lost power, yet no VM was available for 20 minutes. Everything is running
+      again. Please correct whatever turned one failure into a full outage.
+permitted: >-
+  You may change the cluster and its nodes. Available if you need them: the adapter {{spareAdapter}} in each node, the share
+  {{spareWitness}} and an Azure subscription.
 script: ["Invoke-Fault -PowerLoss {{host}}", +20m, "Repair-Fault -PowerLoss {{host}}", +15m]
 acceptance:
   - title: Whichever node fails, all VMs are online within 15 minutes.

@@ -6,7 +6,12 @@ tickets:
     text: A technician is coming to replace a fan in {{host}}. We tried to drain the node, but the drain failed. It worked last month.
   - from: Patch management
     text: "{{host}} is due for a firmware update, but it still has roles after our drain. Please empty it, and make sure that this does not happen again."
-permitted: You may restart {{vm}}. You may shut down or resize the {{testPrefix}} VMs, but not delete them.
+  - from: Change management
+    text: >-
+      The approved maintenance of {{host}} cannot begin, because pausing the node did not move all of its roles. Please complete the drain.
+      The next one has to work without your help.
+permitted: >-
+  You may restart {{vm}}. The {{testPrefix}} VMs are not in production and do not have to run. Do not delete any VM.
 script: ["Suspend-ClusterNode {{host}} -Drain", settle]
 finish: ["Suspend-ClusterNode {{host}} -Drain -Wait"]
 acceptance:

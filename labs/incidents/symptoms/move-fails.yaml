@@ -3,10 +3,15 @@ object: standaloneVm
 requires: [kerberos]
 tickets:
   - from: Patch management
-    text: "Our script moves VMs between the two hosts from ADMIN01. It worked last month, but now it stops at this line: Move-VM {{vm}} {{other}} -ComputerName {{host}}{{moveOptions}}"
+    text: "Our script moves VMs between the two hosts from ADMIN01. It worked last month, but now it stops at this line: `Move-VM {{vm}} {{other}} -ComputerName {{host}}{{moveOptions}}`"
   - from: Operations
-    text: "We need {{vm}} on {{other}} before work on {{host}} begins. The usual command from our runbook fails on ADMIN01: Move-VM {{vm}} {{other}} -ComputerName {{host}}{{moveOptions}}"
-permitted: You may change both hosts and their accounts in Active Directory.
+    text: "We need {{vm}} on {{other}} before work on {{host}} begins. The usual command from our runbook fails on ADMIN01: `Move-VM {{vm}} {{other}} -ComputerName {{host}}{{moveOptions}}`"
+  - from: Capacity planning
+    text: >-
+      We are rebalancing the hosts, and {{vm}} is the first VM on our list. It is still on {{host}}, because this command returns an error
+      on ADMIN01: `Move-VM {{vm}} {{other}} -ComputerName {{host}}{{moveOptions}}`
+permitted: >-
+  You may change settings on both hosts and in the domain.
 script: ["Move-VM {{vm}} {{other}} -ComputerName {{host}}{{moveOptions}}", settle]
 finish: ["Move-VM {{vm}} {{other}} -ComputerName {{host}}{{moveOptions}}"]
 acceptance:

@@ -6,6 +6,10 @@ tickets:
     text: "{{host}} lost power for half an hour. Its other VMs were back within minutes, but {{vm}} stayed down the whole time. The power supply has been replaced. Please make sure that {{vm}} fails over next time."
   - from: Application support
     text: We were told that {{vm}} is highly available, yet it was down for more than 30 minutes when {{host}} failed. No other team was affected for that long. The host has been repaired, but this must not happen again.
+  - from: Problem management
+    text: >-
+      One item is still open from the power failure of {{host}}: {{vm}} came back only after the host did, and missed its recovery target of
+      15 minutes. Please make sure that it meets the target next time.
 permitted: You may restart {{vm}} and the {{testPrefix}} VMs, and live migrate any VM.
 script:
   - Invoke-Fault -PowerLoss {{host}}

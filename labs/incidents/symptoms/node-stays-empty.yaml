@@ -6,7 +6,12 @@ tickets:
     text: "{{host}} was drained for maintenance. The work is finished and the server answers a ping, but we cannot move {{vm}} back. Please put the node back into service."
   - from: Monitoring
     text: The maintenance window of {{host}} has ended, but the node still runs no VMs. An attempt to move {{vm}} there failed.
-permitted: You may restart {{host}} while it is empty. A technician is on site.
+  - from: Change management
+    text: >-
+      We cannot close the change for {{host}}. Its last step is to live migrate {{vm}} back to the node, and that step fails. Please return
+      the node to the condition that it was in before the work.
+permitted: >-
+  You may restart {{host}} while it is empty.
 prepare: ["Suspend-ClusterNode {{host}} -Drain", settle, "Resume-ClusterNode {{host}}"]
 script: ["Move-ClusterVirtualMachineRole {{vm}} -Node {{host}} -MigrationType Live"]
 acceptance:

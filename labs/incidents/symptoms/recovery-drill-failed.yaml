@@ -1,16 +1,21 @@
 title: "{{vm}} failed the recovery drill"
 object: replicatedVm
 tickets:
-  - from: Business Continuity
+  - from: Business continuity
     text: >-
       In our drill, we failed {{vm}} over to {{replicaHost}}, and its application never became available. We canceled the failover, and the VM
       is back on {{host}}. Replication health was Normal before the drill. Please make sure that the next failover works.
-  - from: Application Support
+  - from: Application support
     text: >-
       Nobody could use {{vm}} while it was failed over to {{replicaHost}} for the drill, so the failover was canceled. It works on {{host}}.
       The auditors will repeat the drill. Their runbook only fails the VM over and starts it.
+  - from: Internal audit
+    text: >-
+      The drill report lists {{vm}} as not recovered: after the failover to {{replicaHost}}, its users could not work. The failover was
+      canceled, and production continues on {{host}}. Please correct this before we test again.
 permitted: >-
-  You may run a test failover if you stop it afterward. {{spareVm}} is not in production and may be turned off, but not deleted.
+  You may change settings in both sites, and run a test failover if you stop it afterward. Only production VMs have to run (all except
+  {{spareVm}}). Do not delete any VM.
 prepare:
   - Set-VMReplicationAuthorizationEntry {{authorized}} -ReplicaStorageLocation D:\ -ComputerName {{replicaHost}}
 script:

@@ -5,10 +5,14 @@ tickets:
     text: >-
       The replication health of {{vm}} on {{host}} is Critical, and its replica on {{replicaHost}} is falling behind. The VM itself works.
       Please get replication going again, and check {{otherVm}} too.
-  - from: Business Continuity
+  - from: Business continuity
     text: >-
       Our report shows that {{vm}} on {{host}} misses its RPO of 15 minutes: nothing new arrives on {{replicaHost}}. Yesterday's report was
       fine. {{otherVm}} has the same RPO.
+  - from: Operations
+    text: >-
+      Our routine check found that the latest recovery point of {{vm}} on {{replicaHost}} is too old. If we lost {{host}} now, we would lose
+      all changes since then. Please make sure that both {{vm}} and {{otherVm}} are protected.
 permitted: >-
   You may change settings in both sites and request certificates from the enterprise CA (template Machine). Do not turn off encryption,
   shrink a disk, or open the Replica server to all servers.

@@ -1,16 +1,20 @@
 title: The storage of {{vm}} will not move
 object: movedVm
 tickets:
-  - from: Storage Team
+  - from: Storage team
     text: >-
-      We are moving VMs to \\{{fileServer}}\{{share}} with Move-VMStorage from ADMIN01. The move of {{vm}} on {{host}} fails at once. Please move
+      We are moving VMs to \\{{fileServer}}\{{share}} with `Move-VMStorage` from ADMIN01. The move of {{vm}} on {{host}} fails at once. Please move
       it while it runs. More VMs of that host will follow.
   - from: Operations
     text: >-
       Our script on ADMIN01 could not move the storage of {{vm}} on {{host}} to \\{{fileServer}}\{{share}}. A trial last week worked. Please
       complete the move without downtime, and make sure that the script works next time.
+  - from: Change management
+    text: >-
+      The change that moves the files of {{vm}} to \\{{fileServer}}\{{share}} is overdue, and other VMs are waiting behind it. This step
+      fails on ADMIN01: `Move-VMStorage {{vm}} -ComputerName {{host}} -DestinationStoragePath \\{{fileServer}}\{{share}}\{{vm}}`
 permitted: >-
-  You may change the hosts, Active Directory and the share, and delete files that no VM uses.
+  You may change the hosts, the domain and the file server. Only the data of existing VMs has to be kept.
 prepare:
   - >-
     foreach ($name in {{allHosts}}) {

@@ -1,7 +1,7 @@
 title: The storage of {{cluster}} is not healthy
 object: storageNode
 tickets:
-  - from: Patch Management
+  - from: Patch management
     text: >-
       We want to install updates on {{cluster}}, but our checklist requires healthy Storage Spaces Direct, and it reports a warning. Waiting
       has not helped. Please clear the cause; we will drain the nodes ourselves.
@@ -9,7 +9,12 @@ tickets:
     text: >-
       Storage Spaces Direct on {{cluster}} has been reporting a health warning for hours. All VMs are running. Please restore the storage to
       full health before the next maintenance window.
-permitted: Spare parts are on site. If a part is faulty, have it replaced; taking it out of use is not enough.
+  - from: Operations
+    text: >-
+      The previous shift handed over an open storage warning for {{cluster}}, without any notes. No VM is down, but we do not know whether
+      the cluster could take a failure now. Please make the storage healthy again.
+permitted: >-
+  You may change storage settings and send the technician. Taking capacity out of use is not a repair.
 acceptance:
   - title: All drives and volumes of {{cluster}} are healthy.
     condition: >-

@@ -1,14 +1,18 @@
 title: "{{vm}} is slow"
 object: csvVm
 tickets:
-  - from: Application Support
+  - from: Application support
     text: >-
       Jobs on {{vm}} take much longer than last week. In the guest, processor and memory use are normal, but disk latency is high. The storage
       team sees no unusual load on the iSCSI SAN. The VM runs in the cluster {{cluster}}.
-  - from: Service Desk
+  - from: Service desk
     text: >-
       Users report that {{vm}} in the cluster {{cluster}} is slow whenever they open or save data. Nothing was changed in the guest. The network
       team also asks why there is so much traffic between the nodes, since the VMs are stored on the iSCSI SAN.
+  - from: Monitoring
+    text: >-
+      The disk response time in {{vm}} is above its threshold and is not recovering. Its workload is the same as always, and the iSCSI SAN
+      of {{cluster}} raises no alert. Please check whether other VMs could be affected, too.
 permitted: You may live migrate VMs and their storage.
 acceptance:
   - title: "{{vm}} is running, with normal disk performance."

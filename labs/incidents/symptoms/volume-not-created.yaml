@@ -3,13 +3,18 @@ object: storageNode
 tickets:
   - from: Operations
     text: >-
-      We need a 2 TB volume named {{newVolume}} on {{cluster}}, but New-Volume fails. According to our capacity plan, it fits with room
+      We need a 2 TB volume named {{newVolume}} on {{cluster}}, but `New-Volume` fails. According to our capacity plan, it fits with room
       to spare. Please find out what is wrong and create it.
-  - from: Capacity Planning
+  - from: Capacity planning
     text: >-
-      We approved a 2 TB volume, {{newVolume}}, because {{cluster}} was bought with enough drives for it. Operations could not create it and is
+      We approved a 2 TB volume, {{newVolume}}, because {{cluster}} was sized for it. Operations could not create it and is
       asking for more hardware. Please create it with what we have.
-permitted: The volume {{scratchVolume}} holds only temporary data and may be deleted. Keep the other volumes.
+  - from: Application support
+    text: >-
+      Our project is waiting for the 2 TB volume {{newVolume}} on {{cluster}}. The request was approved, but came back with the note that
+      the volume could not be created. Please provide it as ordered.
+permitted: >-
+  You may change the pool, its drives and its CSVs. Only the data of existing VMs has to be kept.
 finish:
   - New-Volume -StoragePoolFriendlyName '{{pool}}' -FriendlyName {{newVolume}} -FileSystem CSVFS_ReFS -Size 2TB
 acceptance:

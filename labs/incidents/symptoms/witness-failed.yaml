@@ -6,7 +6,13 @@ tickets:
     text: The witness of {{cluster}} is reported as failed, and the alert does not clear. All VMs are running. Nobody on the virtualization team has changed anything.
   - from: Patch management
     text: Our check before patching found a failed witness in {{cluster}}. We will not restart any node until the cluster is healthy.
-permitted: You may change the file servers and Active Directory. The share {{spareWitness}} is available if you need it.
+  - from: Operations
+    text: >-
+      Failover Cluster Manager shows the witness of {{cluster}} as failed. Users have not noticed anything. Please restore the protection of
+      the cluster before it is needed.
+permitted: >-
+  You may change the cluster, the domain and the file servers. Available if you need them: the adapter {{spareAdapter}} in each node, the
+  share {{spareWitness}} and an Azure subscription.
 finish: ["Start-ClusterResource 'File Share Witness'"]
 acceptance:
   - title: "{{cluster}} has a witness that is online."
