@@ -36,17 +36,26 @@ checks:
               size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '' && vms[v].config.vlan == 0 && vms[v].config.startupMemory >= gib(vmMemory)
                 && vms[v].config.processors >= vmProcessors && vms[v].config.diskSize >= gib(vmDisk))) >= 2
             fail: >-
-              Before the test, {{size(vms.filter(v, vms[v].online && vms[v].networkConnected && vms[v].config.switchName != '' && vms[v].config.vlan == 0)) < 2
-              ? 'fewer than two VMs were online on the network' : 'fewer than two online VMs had the required size'}}.
+              Before the test, fewer than two VMs met the requirements.
+              VMs: {{vms.map(v, v + ' (' + (!vms[v].online ? (vms[v].running ? 'not responding' : vms[v].state)
+              : !vms[v].networkConnected || vms[v].config.switchName == '' ? 'not connected to the office network'
+              : vms[v].config.vlan != 0 ? 'unreachable on VLAN ' + string(vms[v].config.vlan)
+              : vms[v].config.startupMemory < gib(vmMemory) ? 'too little memory'
+              : vms[v].config.processors < vmProcessors ? 'too few processors'
+              : vms[v].config.diskSize < gib(vmDisk) ? 'disk too small' : 'OK') + ')')}}.
           - Invoke-Fault -PowerLoss {{item}}
           - +{{rtoSeconds}}s
           - expect: &online >-
               vms.filter(v, at('test').vms[v].online && vms[v].config.startupMemory >= gib(vmMemory))
                 .all(v, vms[v].online && vms[v].networkConnected)
-            fail: "Offline {{elapsed}} seconds after {{item}} lost power: {{vms.filter(v, !vms[v].online || !vms[v].networkConnected)}}."
+            fail: &offline >-
+              Unavailable {{elapsed}} seconds after {{item}} lost power:
+              {{vms.filter(v, at('test').vms[v].online && !(vms[v].online && vms[v].networkConnected)).map(v, v + ' ('
+              + (vms[v].online ? 'without a network' : vms[v].running ? 'not responding yet' : !vms[v].clustered ? vms[v].state
+              : !cluster.up ? 'cluster down, last' : 'role ' + vms[v].role) + ' on ' + vms[v].owner + ')')}}.
           - +10m
         condition: *online
-        fail: "The VMs did not stay online while {{item}} was without power."
+        fail: *offline
   - id: drive-failure
     step: build
     points: 20

@@ -70,11 +70,15 @@ checks:
           - Start-VM ERP01 -ComputerName {{replications['ERP01'].to}}
           - { waitUntil: &started "['ERP01', 'SQL01'].all(n, replications[n].replicaOnline)", limit: 10m }
           - expect: *started
-            fail: "Still offline 20 minutes after the site failure: {{['ERP01', 'SQL01'].filter(n, !replications[n].replicaOnline)}}."
+            fail: >-
+              Still offline 20 minutes after the site failure: {{['ERP01', 'SQL01'].filter(n, !replications[n].replicaOnline).map(n,
+              n + (replications[n].failedOver ? ' (failed over, but did not start on ' : ' (did not fail over to ') + replications[n].to + ')')}}.
           - expect: "vms.all(v, !vms[v].online || !v.matches('^(ERP|SQL)01(@|$)') || (vms[v].networkConnected && vms[v].config.switchName != '' && vms[v].config.vlan == 0))"
-            fail: The VMs started in Turin, but users could not reach both of them.
+            fail: >-
+              Started in Turin, but unreachable for users: {{['ERP01', 'SQL01'].filter(n, [vms[replications[n].replica]].exists(copy,
+              !copy.networkConnected || copy.config.switchName == '' || copy.config.vlan != 0))}}.
           - expect: "vms.all(v, !vms[v].online || !v.matches('^(ERP|SQL)01(@|$)') || vms[v].config.startupMemory >= gib(16))"
-            fail: A VM started in Turin with less than 16 GB of memory.
+            fail: "Started in Turin with less than 16 GB of memory: {{['ERP01', 'SQL01'].filter(n, vms[replications[n].replica].config.startupMemory < gib(16))}}."
         condition: "elapsed <= rtoMinutes * 60"
         pass: &recovered "Both VMs were online after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
         fail: *recovered
