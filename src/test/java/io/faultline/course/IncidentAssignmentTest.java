@@ -14,9 +14,12 @@ import io.faultline.course.incidents.IncidentStatus;
 import io.faultline.course.regrades.RegradeJob;
 import io.faultline.course.regrades.RegradePolicy;
 import io.faultline.course.regrades.RegradeResult;
+import io.faultline.grading.HealthResult;
+import io.faultline.grading.TestResult;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.SubmissionLine;
 import io.faultline.workbench.replay.Tasks;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -82,7 +86,7 @@ class IncidentAssignmentTest {
                 .toList();
         assertThat(seeds).doesNotHaveDuplicates();
         assertThat(seeds.stream().map(smallest.incident().orElseThrow()::keyOf).distinct())
-                .hasSize(Math.min(30, IncidentSeeds.countDraws(smallest)));
+                .hasSize(30);
     }
 
     @Test
@@ -105,6 +109,38 @@ class IncidentAssignmentTest {
         assertThat(regrade(assignment).diverged()).isZero();
         assertThat(school.room().gradebook.sheet(id).sheet().points()).isEqualByComparingTo("100");
         assertThat(school.status(id)).isEqualTo(IncidentStatus.UNAIDED);
+    }
+
+    @Test
+    void aRegradeWithTheSameTestsKeepsTheStoredResult() {
+        Assignment assignment = school.assign(TOPIC, Mode.CHALLENGE);
+        room.accounts.actAs(zoe);
+        AttemptId id = school.start(assignment);
+        school.solve(id);
+        room.atTheDesk();
+        TestResult test = room.gradebook
+                .sheet(id)
+                .sheet()
+                .inputs()
+                .health()
+                .result()
+                .tests()
+                .getFirst();
+        // Running the test again would replace this observation.
+        var stored = new TestResult(test.check(), test.title(), test.outcome(), "Seen by an earlier simulator.");
+        var health = new HealthResult(HealthResult.Status.CHECKED, List.of(), List.of(), List.of(stored));
+        school.restartWithSymptoms("Please check", "Please look at");
+        room.accounts
+                .database
+                .batches()
+                .update(
+                        "update attempt_line set line = ? where attempt_id = ? and kind = 'HAND_IN'",
+                        new SubmissionLine("ABCD-EFGH", Optional.of(health)).text(),
+                        id.value());
+
+        assertThat(regrade(assignment).diverged()).isZero();
+        assertThat(school.room().gradebook.sheet(id).sheet().inputs().health().result())
+                .isEqualTo(health);
     }
 
     @Test

@@ -93,11 +93,16 @@ public final class IncidentClass {
 
     /// Restarts the server with a catalog in which every ticket passes its test.
     void restartWithLenientTests() {
+        restartWithSymptoms("vms['{{vm}}']", "vms['V9']");
+    }
+
+    /// Restarts the server with a text replaced in every symptom.
+    void restartWithSymptoms(String from, String to) {
         room.bench.rest();
         for (String symptom : List.of("down", "unreachable")) {
             files.write(
                     "incidents/symptoms/" + symptom + ".yaml",
-                    SYMPTOM.replace("NAME", symptom).replace("vms['{{vm}}']", "vms['V9']"));
+                    SYMPTOM.replace("NAME", symptom).replace(from, to));
         }
         room = new CourseRoom(files.library(), accounts, new GivenAttempts(accounts.database.sql()));
     }

@@ -73,15 +73,27 @@ class IncidentLintTest {
             """)
     void aFlawedIncidentIsFound(String file, String from, String to, String code, String message) throws IOException {
         draft.replace(file, from, to.translateEscapes());
-        LabLibrary library = draft.library();
-        List<Finding> findings = new IncidentLint(library)
-                .check(
-                        library.incidents().requireCatalog().cause("local-iso"),
-                        IncidentLint.Depth.STANDARD,
-                        target -> target.environment().id().equals("two-nodes"));
-        assertThat(findings)
+
+        assertThat(lintInTwoNodes(IncidentLint.Depth.STANDARD))
                 .anySatisfy(finding ->
                         assertThat(finding.toString()).startsWith(code).contains(message));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1MB/s, true", "1GB/s, false"})
+    void anOperationThatOutlastsTheSetupIsFound(String bandwidth, boolean found) throws IOException {
+        draft.replace(
+                "environments/two-nodes",
+                "size: 2TB }",
+                "size: 2TB }, { name: CSV2, size: 2TB, bandwidth: " + bandwidth + " }");
+        draft.replace(
+                "symptoms/move-fails",
+                "script: [",
+                "script: ['Move-VMStorage PRINT01 -ComputerName HV02 -DestinationStoragePath C:\\ClusterStorage\\CSV2 -AsJob', ");
+
+        assertThat(lintInTwoNodes(IncidentLint.Depth.SINGLE))
+                .filteredOn(finding -> finding.code().equals("L100"))
+                .hasSize(found ? 1 : 0);
     }
 
     @Test
@@ -90,5 +102,14 @@ class IncidentLintTest {
         assertThat(draft.library().incidents().files().values())
                 .filteredOn(guide::contains)
                 .hasSize(3);
+    }
+
+    private List<Finding> lintInTwoNodes(IncidentLint.Depth depth) {
+        LabLibrary library = draft.library();
+        return new IncidentLint(library)
+                .check(
+                        library.incidents().requireCatalog().cause("local-iso"),
+                        depth,
+                        target -> target.environment().id().equals("two-nodes"));
     }
 }
