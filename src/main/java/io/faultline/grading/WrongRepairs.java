@@ -13,11 +13,13 @@ public final class WrongRepairs {
     /// The share of the lab's points that each wrong guess costs.
     public static final int PERCENT = 20;
 
-    /// The rule as it is announced to the learner.
-    public static final String RULE = "Repair-Fault sends a technician to one physical part. Each wrong guess costs "
-            + PERCENT + "% of the points, and the solution is no longer unaided.";
-
     private WrongRepairs() {}
+
+    /// Returns the rule as it is announced to the learner. Only a graded assignment shows the points of an incident.
+    public static String rule(boolean graded) {
+        return "Repair-Fault sends a technician to one physical part. After a wrong guess, the solution is no longer unaided."
+                + (graded ? " Each wrong guess costs " + PERCENT + "% of the points." : "");
+    }
 
     /// Returns the cost of one wrong guess in a lab with so many points.
     public static int cost(int possible) {

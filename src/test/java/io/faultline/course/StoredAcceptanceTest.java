@@ -6,6 +6,7 @@ import io.faultline.grading.HealthResult;
 import io.faultline.grading.TestResult;
 import io.faultline.lab.Mode;
 import io.faultline.ui.result.ResultTexts;
+import io.faultline.ui.verdict.TaskWords;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.HealthJson;
 import java.nio.file.Path;
@@ -52,7 +53,9 @@ class StoredAcceptanceTest {
         AttemptId id = school.solve();
         var preview = school.room.bench.workbench.enter(id).previewAcceptance().join();
         school.room.bench.handIn(id);
-        assertThat(ResultTexts.of(school.room, id)).contains("Enough nodes run.", "Failed. Too few run.");
+        assertThat(ResultTexts.of(school.room, id)).contains("Failed").containsOnlyOnce("Too few run.");
+        var lab = school.room.bench.workbench.enter(id).lab().orElseThrow();
+        assertThat(TaskWords.html(lab, lab.check("tested").orElseThrow())).isEqualTo("Enough nodes run.");
         school.room.atTheDesk();
         assertThat(school.grade(id).inputs().health().result().tests()).isEqualTo(preview.tests());
         assertThat(school.grade(id).points()).isEqualByComparingTo("100");

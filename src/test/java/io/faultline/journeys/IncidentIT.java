@@ -26,6 +26,8 @@ class IncidentIT extends Journey {
         LabByConsoleIT.type(page, "Get-VM -ComputerName " + host);
         LabByConsoleIT.type(page, "Get-VMHost -ComputerName " + host);
         assertThat(page.locator("command-line")).containsText("LogicalProcessorCount");
+        assertThat(page.locator(".ticket")).not().containsText("of the points");
+        assertThat(page.locator(".ticket")).not().containsText("`");
         readEvents();
         watchAsInstructor(first, page.locator(".ticket p").first().innerText());
 
@@ -35,6 +37,7 @@ class IncidentIT extends Journey {
         JoinIT.button(page, "Close").click();
         JoinIT.button(page, "Check my fix").click();
         assertThat(page.locator(".acceptance-list")).containsText("Failed", JoinIT.FIRST_VISIT);
+        assertThat(page.getByText("The tests look ahead")).isVisible();
         assertThat(JoinIT.button(page, "Keep working")).isFocused();
         assertThat(Axe.serious(page, "a failed check")).isEmpty();
 
@@ -45,6 +48,7 @@ class IncidentIT extends Journey {
         JoinIT.button(page, "Give up and show solution").click();
         assertThat(page.locator(".debrief")).containsText("Root cause", JoinIT.FIRST_VISIT);
         assertThat(Axe.seriousInBothThemes(page, "a debrief")).isEmpty();
+        assertThat(page.locator(".debrief")).containsText("2 commands in");
         picture("incident-debrief");
         assertFitsPhone("html");
 

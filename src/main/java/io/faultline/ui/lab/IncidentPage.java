@@ -7,7 +7,6 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Header;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
-import io.faultline.lab.Mode;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.actions.ManagerActions;
 import io.faultline.ui.lab.console.ConsoleFeed;
@@ -61,8 +60,7 @@ final class IncidentPage extends BenchFace {
             act = slot(new IncidentActions(attempt));
             text = section("incident-text", "Ticket", slot(new TicketPanel(this, attempt)));
             status = slot(new StatusPanel(Optional.empty()));
-            var help =
-                    new NativeButton("How incidents work", _ -> new IncidentHelp(attempt.mode() == Mode.EXAM).open());
+            var help = new NativeButton("How incidents work", _ -> new IncidentHelp(attempt).open());
             help.addClassNames("btn", "small", "quiet");
             toolbar.add(help);
         } else {

@@ -26,7 +26,9 @@ import io.faultline.workbench.Attempt;
 import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.model.ConsoleEntry;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// The result of an incident: the verdict, the tests, the cause and what to do next. Until the grades of an exam
@@ -71,7 +73,6 @@ final class DebriefPage extends Div {
             header.add(button("/", "Back to labs"));
             return;
         }
-        var history = new CommandHistory(view.newConsole());
         var work = new Div();
         if (result.isOver()) {
             var report = AcceptanceReport.of(result.lab(), result.sheet());
@@ -82,8 +83,8 @@ final class DebriefPage extends Div {
                     new H1("This incident is in progress."),
                     new Paragraph("The learner cannot see this page yet. The acceptance tests run at submission."));
         }
-        work.add(activity(history, view, attempt.setupEnd()));
-        var columns = new Div(work, new RootCauseCards(incident.orElseThrow(), history, reader.path(), result.own()));
+        work.add(activity(view, attempt.setupEnd()));
+        var columns = new Div(work, new RootCauseCards(incident.orElseThrow(), reader.path()));
         columns.addClassName("columns");
         add(columns, footer(reader.progress()));
     }
@@ -123,11 +124,16 @@ final class DebriefPage extends Div {
         return result.receipt().map(receipt -> new ReceiptLine(receipt, Optional.empty(), result.purpose()));
     }
 
-    private Section activity(CommandHistory history, BenchView view, SimTime opened) {
+    private Section activity(BenchView view, SimTime opened) {
         var card = new Section(new H2(result.own() ? "Your work" : "The learner's work"));
 
-        card.add(new Paragraph((history.isComplete() ? "" : "At least ")
-                + Plural.of(history.entries().size(), "command") + " in "
+        List<ConsoleEntry> console = view.newConsole();
+        // The console keeps only its latest entries.
+        boolean complete = console.isEmpty() || console.getFirst().number() == 1;
+        long commands =
+                console.stream().filter(entry -> !entry.typed().isBlank()).count();
+        card.add(new Paragraph((complete ? "" : "At least ")
+                + Plural.of(commands, "command") + " in "
                 + Units.elapsed(Duration.ofSeconds(view.now().microsSince(opened) / 1_000_000))
                 + " of simulated time."));
         if (!result.isPractice()) {

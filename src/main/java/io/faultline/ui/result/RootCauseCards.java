@@ -10,23 +10,17 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.lab.incident.Incident;
 import io.faultline.lab.incident.RootCause;
-import io.faultline.ui.fabric.Glyph;
-import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.workbench.library.LearningPath;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /// The part of a debrief that explains each cause, the commands that show it, and a repair.
 final class RootCauseCards extends Div {
-    private final CommandHistory history;
-    private final String subject;
-
-    /// Creates the cards.
-    ///
-    /// @param own the reader is the learner
-    RootCauseCards(Incident incident, CommandHistory history, LearningPath path, boolean own) {
-        this.history = history;
-        this.subject = own ? "You" : "The learner";
+    RootCauseCards(Incident incident, LearningPath path) {
         List<RootCause> causes = incident.rootCauses();
         var evidence = new Section(new H2("Commands that show the " + (causes.size() == 1 ? "cause" : "causes")));
         if (causes.size() > 1) {
@@ -43,8 +37,13 @@ final class RootCauseCards extends Div {
                     .forEach(item -> card.add(
                             labeled("Lab that teaches this: ", new Anchor("/?lab=" + cause.lab(), item.title()))));
             add(card);
-            cause.evidence().forEach(item -> evidence.add(evidence(item)));
         }
+        Map<String, Set<String>> findings = new LinkedHashMap<>();
+        causes.stream()
+                .flatMap(cause -> cause.evidence().stream())
+                .forEach(item -> findings.computeIfAbsent(item.query(), _ -> new LinkedHashSet<>())
+                        .add(item.text()));
+        findings.forEach((query, texts) -> evidence.add(evidence(query, texts)));
         add(evidence, new Section(new H2("One way to repair it"), commands(incident.solution())));
     }
 
@@ -54,21 +53,9 @@ final class RootCauseCards extends Div {
         return new Paragraph(name, content);
     }
 
-    private Div evidence(RootCause.Evidence evidence) {
-        var status = new Span();
-        var item = new Div(new Span(evidence.text()), status, commands(List.of(evidence.query())));
+    private static Div evidence(String query, Set<String> findings) {
+        var item = new Div(new Span(String.join(" ", findings)), commands(List.of(query)));
         item.addClassName("evidence");
-        if (history.contains(evidence.query())) {
-            status.add(new Glyph(Mark.DONE), new Text(subject + " ran this"));
-            status.addClassNames("st", "up");
-            return item;
-        }
-        status.addClassName("faint");
-        status.setText(history.isComplete() ? "Not run" : "Not among the latest commands");
-        history.findSimilar(evidence.query()).ifPresent(line -> {
-            status.setText("Same cmdlet used");
-            item.add(new Paragraph(new Text(subject + " ran "), new CommandCode(line)));
-        });
         return item;
     }
 

@@ -15,11 +15,11 @@ public final class AcceptanceList extends UnorderedList {
 
     public AcceptanceList(AcceptanceReport report) {
         addClassName("acceptance-list");
-        addTests(report, TestResult.Outcome.FAILED, CheckState.FAILED, "Failed");
+        addTests(report, TestResult.Outcome.FAILED);
         report.violations().forEach(text -> addItem(CheckState.FAILED, "Constraint", text, "Violated"));
         report.damage().forEach(damage -> addItem(CheckState.FAILED, "Damage", damage.text(), "Found"));
-        addTests(report, TestResult.Outcome.NOT_CHECKED, CheckState.WAITING, "Not checked");
-        addTests(report, TestResult.Outcome.PASSED, CheckState.PASSED, "Passed");
+        addTests(report, TestResult.Outcome.NOT_CHECKED);
+        addTests(report, TestResult.Outcome.PASSED);
     }
 
     /// Summarizes a finished check, as in "2 of 3 acceptance tests passed."
@@ -31,10 +31,29 @@ public final class AcceptanceList extends UnorderedList {
                 + (report.damage().isEmpty() ? " No damage was found." : "");
     }
 
-    private void addTests(AcceptanceReport report, TestResult.Outcome outcome, CheckState state, String label) {
+    public static CheckState stateOf(TestResult test) {
+        return switch (test.outcome()) {
+            case PASSED -> CheckState.PASSED;
+            case FAILED -> CheckState.FAILED;
+            case NOT_CHECKED -> CheckState.WAITING;
+        };
+    }
+
+    /// Returns the outcome in words, followed by the observation.
+    public static String describe(TestResult test) {
+        return (labelOf(test) + ". " + test.observed()).strip();
+    }
+
+    private static String labelOf(TestResult test) {
+        return test.outcome() == TestResult.Outcome.NOT_CHECKED
+                ? "Not checked"
+                : stateOf(test).word();
+    }
+
+    private void addTests(AcceptanceReport report, TestResult.Outcome outcome) {
         report.tests().stream()
                 .filter(test -> test.outcome() == outcome)
-                .forEach(test -> addItem(state, test.title(), test.observed(), label));
+                .forEach(test -> addItem(stateOf(test), test.title(), test.observed(), labelOf(test)));
     }
 
     private void addItem(CheckState state, String title, String observed, String label) {

@@ -8,6 +8,6 @@ public final class PurposeLabel {
     private PurposeLabel() {}
 
     public static String of(Purpose purpose) {
-        return purpose == Purpose.PRACTICE ? "Practice, not graded" : "Counts for an assignment";
+        return purpose == Purpose.PRACTICE ? "Practice attempt" : "Counts for an assignment";
     }
 }

@@ -31,7 +31,7 @@ public final class TaskWords {
                 .map(Question::ask)
                 .map(TaskWords::escaped)
                 .or(() -> task(lab, check))
-                .orElseGet(() -> escaped(check.id()));
+                .orElseGet(() -> escaped(check.isAcceptance() ? String.join(" ", check.testTitles()) : check.id()));
     }
 
     /// Returns whether an exam does not show the step of a check yet.

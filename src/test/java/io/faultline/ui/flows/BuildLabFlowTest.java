@@ -30,10 +30,11 @@ class BuildLabFlowTest extends BrowserlessFlow {
                         .contains(SYMPTOM)
                         .doesNotContain("not complete"));
         learner.press("Submit lab")
-                .await(() -> assertThat(learner.texts(".health-findings"))
+                .await(() -> assertThat(learner.texts(".result"))
                         .singleElement()
                         .asString()
-                        .contains(SYMPTOM));
+                        .containsOnlyOnce(SYMPTOM)
+                        .doesNotContain("not graded"));
     }
 
     @Test

@@ -59,19 +59,39 @@ class IncidentPageFlowTest extends BrowserlessFlow {
         awaitText(learner.press("Check my fix"), "acceptance tests passed");
         assertThat(learner.text())
                 .contains("Unaided", "Resolved when", "Select an event")
-                .doesNotContain(".iso", "DVD", cause.title());
+                .doesNotContain(".iso", "DVD", "points", cause.title());
         learner.press("Keep working")
                 .press("×60")
                 .enterCommand(cause.evidence().getFirst().query());
         run(learner, incident.solution());
         awaitText(learner.press("Check my fix"), "Solved unaided.");
 
-        assertThat(learner.text()).contains(cause.title(), cause.prevention(), "You ran this", "Start next incident");
+        assertThat(learner.text())
+                .contains(
+                        cause.title(),
+                        cause.prevention(),
+                        cause.evidence().getFirst().text(),
+                        "Start next incident");
         assertThat(learner.texts(".incident-meter").getFirst()).startsWith("1 of");
         String replay = learner.attributes(".debrief .links a", "href").get(1);
         awaitText(learner.open(replay), "in the history");
         awaitText(learner.open(page), "View debrief");
         assertThat(learner.texts("button")).doesNotContain("Check my fix", "Show solution");
+    }
+
+    @Test
+    void aPassedCheckAsksBeforeItDiscardsARunningCommand() {
+        SimulatedBrowser learner = practice("Bo Busy").press("×60");
+        run(learner, incident.solution());
+        learner.press("Pause")
+                .enterCommand("'now' + 'waiting'; Move-ClusterVirtualMachineRole (Get-ClusterGroup *DC*).Name");
+        awaitText(learner, "nowwaiting");
+
+        awaitText(learner.press("Check my fix"), "Submitting discards them");
+        assertThat(learner.text()).contains("3 of 3 acceptance tests passed", "look ahead", "still shows the present");
+        assertThat(learner.press("Keep working").path()).startsWith("/bench/");
+        awaitText(learner.press("Check my fix"), "Submitting discards them");
+        awaitText(learner.press("Submit as is"), "Solved unaided.");
     }
 
     @Test
@@ -88,9 +108,7 @@ class IncidentPageFlowTest extends BrowserlessFlow {
         awaitText(learner.press("Check my fix"), "A violation cannot be undone");
         awaitText(learner.press("Submit as is"), "Not solved");
 
-        assertThat(learner.text())
-                .contains("Violated", "nothing to repair on 1 visit", "Not run")
-                .doesNotContain("You ran this");
+        assertThat(learner.text()).contains("Violated", "nothing to repair on 1 visit", "3 commands in");
     }
 
     @Test
@@ -98,7 +116,7 @@ class IncidentPageFlowTest extends BrowserlessFlow {
         assign(Mode.CHALLENGE);
         SimulatedBrowser learner = startAssignment("Gil Graded");
 
-        assertThat(learner.press("Show solution").text()).contains("earns 0 points");
+        assertThat(learner.press("Show solution").text()).contains("earns 0 points", "20% of the points");
         awaitText(learner.press("Give up and show solution"), "Root cause");
 
         String grade = learner.path() + "/grade";

@@ -9,12 +9,15 @@ import com.vaadin.flow.server.communication.UidlWriter;
 import io.faultline.grading.WrongRepairs;
 import io.faultline.lab.Mode;
 import io.faultline.lab.incident.CauseSummary;
+import io.faultline.ui.lab.text.TicketPanel;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.DrawnIncident;
 import io.faultline.workbench.ModeSeat;
 import io.faultline.workbench.model.Purpose;
 import java.util.stream.Stream;
+import org.jsoup.Jsoup;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -47,11 +50,25 @@ class IncidentDisclosureTest extends BrowserlessTest {
             seat.run("Get-WinEvent -FilterHashtable @{ LogName = '*'; Level = 1, 2, 3 } -MaxEvents 40 | Format-List");
 
             assertThat(sent)
-                    .contains(attempt.title(), WrongRepairs.RULE, "ProviderName")
+                    .contains(attempt.title(), WrongRepairs.rule(false), "ProviderName")
                     .doesNotContain(incident.secrets())
                     .doesNotContain("of memory, but", "the firewall o", "Actual state", "Next in");
             assertThat(attempt.lab().orElseThrow().toString()).doesNotContain(incident.secrets());
             assertThat(attempt.debrief()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCommandInTheTicketIsFormattedAsCode() {
+        var incident = DrawnIncident.of("migration-disabled");
+        try (var seat = new ModeSeat(incident.series(), Mode.CHALLENGE, incident.seed())) {
+            Attempt attempt = seat.learner(Purpose.PRACTICE);
+            var ticket = Jsoup.parse(new TicketPanel(new IncidentPage(attempt), attempt)
+                    .getElement()
+                    .getOuterHTML());
+
+            assertThat(ticket.select("code .unbroken").eachText()).contains("Move-VM", "-ComputerName");
+            assertThat(ticket.text()).contains("ADMIN01").doesNotContain("`");
         }
     }
 }

@@ -7,7 +7,10 @@ import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.server.communication.UidlWriter;
 import io.faultline.course.incidents.IncidentProgress;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.IncidentLabs;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.DrawnIncident;
 import io.faultline.workbench.ModeSeat;
@@ -17,6 +20,7 @@ import io.faultline.workbench.model.Purpose;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -48,5 +52,22 @@ class DebriefDisclosureTest extends BrowserlessTest {
                 Result.of(attempt, attempt.lab().orElseThrow(), view.sheet().orElseThrow(), Optional.empty());
         ui.add(new DebriefPage(attempt, view, reader), new ResultPage(result, () -> {}, Optional.empty(), false));
         return new UidlWriter().createUidl(ui, false).toString();
+    }
+
+    @Test
+    void evidenceThatTwoCausesShareIsListedOnce() {
+        Lab series = LabLibrary.shipped().lab("incidents-failover-clustering-hard");
+        long seed = LongStream.range(0, 1_000)
+                .filter(candidate ->
+                        series.incident().orElseThrow().causeIds(candidate).contains("no-witness"))
+                .findFirst()
+                .orElseThrow();
+        var cards = new RootCauseCards(
+                IncidentLabs.forSeed(series, seed).incident().orElseThrow(), new LearningPath(List.of()));
+
+        assertThat(cards.getElement().getTextRecursively())
+                .containsOnlyOnce("Event 1177 shows")
+                .containsOnlyOnce("Get-WinEvent")
+                .contains("Get-ClusterQuorum", "DynamicWeight");
     }
 }

@@ -138,7 +138,7 @@ class ResultPageTest {
         PlayedLab submitted = done.handIn();
 
         assertThat(text(result(submitted, Mode.ASSISTED)))
-                .contains("Practice, not graded", "which you assess yourself")
+                .contains("Practice attempt", "which you assess yourself")
                 .doesNotContain("instructor");
         assertThat(text(result(submitted, Mode.ASSISTED, Purpose.UNRELEASED)))
                 .contains("Counts for an assignment", "still to be graded by your instructor")

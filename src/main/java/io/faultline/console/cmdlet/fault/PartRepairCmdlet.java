@@ -77,7 +77,7 @@ public final class PartRepairCmdlet {
         return new Cmdlet(
                 NAME,
                 Module.FAULTLINE,
-                "Sends a technician to repair one physical part. If the part is not faulty, you lose points and the solution is not unaided.",
+                "Sends a technician to repair one physical part. If the part is not faulty, that counts as a hint, and the solution is not unaided.",
                 "Repair-Fault -NetworkPort HV01 -Adapter NIC1",
                 parameters,
                 (Body.Action) call -> repair(call, (Body.Action) unrestricted.body()));

@@ -7,13 +7,13 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.course.grades.HealthGrade;
 import io.faultline.course.grades.HealthGrade.Damage;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.grading.HealthResult;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Points;
-import io.faultline.ui.verdict.TestResultList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -34,7 +34,7 @@ public final class HealthFindings extends Section {
             return;
         }
         addClassName("health-findings");
-        var list = new TestResultList(health.result().tests());
+        var list = new UnorderedList();
         add(heading, list);
         if (health.isUnfinished()) {
             var text = new Div(
@@ -64,11 +64,7 @@ public final class HealthFindings extends Section {
 
     /// Creates the section for a result page.
     public static HealthFindings readOnly(HealthGrade health, List<GradeOverride> overrides) {
-        return new HealthFindings(new H2(title(health)), health, overrides, _ -> List.of());
-    }
-
-    static String title(HealthGrade health) {
-        return health.result().tests().isEmpty() ? "Health check" : "Tests and health check";
+        return new HealthFindings(new H2("Health check"), health, overrides, _ -> List.of());
     }
 
     private static ListItem item(Damage damage, List<Component> actions) {

@@ -21,7 +21,7 @@ record HealthReviewActions(HealthReviews reviews, AttemptId attempt, Runnable ch
     /// Returns the findings for a score sheet, with buttons if the viewer may override grades.
     HealthFindings findings(GradeInputs inputs, boolean mayOverride) {
         var findings = new HealthFindings(
-                new H5(HealthFindings.title(inputs.health())),
+                new H5("Health check"),
                 inputs.health(),
                 inputs.overrides(),
                 damage -> mayOverride ? List.of(waiverButton(damage)) : List.of());

@@ -78,6 +78,11 @@ final class FixCheckDialog extends Dialog {
             setHeaderTitle(report.violations().isEmpty() ? "Not resolved yet" : "A constraint was violated");
         }
         content.add(new Paragraph(AcceptanceList.summarize(report)));
+        content.add(new Paragraph(
+                "The tests look ahead: they run on a copy of the environment, at least an hour later and after its operations have finished."
+                        + (consoleBusy || report.operationRunning()
+                                ? " The status panel still shows the present."
+                                : "")));
         if (!report.violations().isEmpty()) {
             content.add(
                     new Paragraph(
@@ -86,8 +91,6 @@ final class FixCheckDialog extends Dialog {
         content.add(new AcceptanceList(report));
         if (consoleBusy) {
             content.add(new Paragraph("Commands that have not run yet were not tested. Submitting discards them."));
-        } else if (report.operationRunning()) {
-            content.add(new Paragraph("An operation is still running. The tests show the result after it ends."));
         }
         if (!report.isSolved()) {
             var note = new Paragraph("Submitting ends the incident. " + consequence);

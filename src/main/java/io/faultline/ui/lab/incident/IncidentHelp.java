@@ -8,6 +8,9 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.grading.WrongRepairs;
+import io.faultline.lab.Mode;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.model.Purpose;
 import java.util.List;
 
 /// Explains the rules of an incident. The text is the same for every cause.
@@ -22,7 +25,7 @@ public final class IncidentHelp extends Dialog {
             List.of("WAN link", "-SiteLine SITE1, SITE2"),
             List.of("Witness device", "-Witness CLUSTER"));
 
-    public IncidentHelp(boolean exam) {
+    public IncidentHelp(Attempt attempt) {
         addClassName("incident-help");
         setHeaderTitle("How incidents work");
         setMaxWidth("min(100%, 640px)");
@@ -35,13 +38,13 @@ public final class IncidentHelp extends Dialog {
         var content = new Div(
                 new Paragraph(
                         "Find the cause and repair it in PowerShell. Any repair counts if it meets the ticket and damages nothing else. "
-                                + (exam
+                                + (attempt.mode() == Mode.EXAM
                                         ? "Your work is tested only when you submit it."
                                         : "Check my fix tests a copy of the environment, as often as you like, and submits the incident when everything passes.")),
                 new Paragraph(
                         "Get-Command and Get-Help list the cmdlets, and Tab completes names. To shorten a long operation, select ×10 or ×60."),
                 new H3("Ask a technician"),
-                new Paragraph(WrongRepairs.RULE),
+                new Paragraph(WrongRepairs.rule(attempt.purpose() != Purpose.PRACTICE)),
                 parts);
         content.getElement().setAttribute("tabindex", "0");
         add(content);

@@ -17,11 +17,11 @@ import io.faultline.lab.TextBlock;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.words.Moments;
+import io.faultline.ui.verdict.AcceptanceList;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.ReadMore;
 import io.faultline.ui.verdict.TaskWords;
 import io.faultline.ui.verdict.Telling;
-import io.faultline.ui.verdict.TestResultList;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,12 +153,12 @@ final class TaskLine extends ListItem {
             return;
         }
         CheckState state =
-                CheckState.combine(own.stream().map(TestResultList::stateOf).toList());
+                CheckState.combine(own.stream().map(AcceptanceList::stateOf).toList());
         tick.removeAll();
         tick.add(state.glyph());
         said.setText(state == CheckState.PASSED ? " (passed the last test)" : " (did not pass the last test)");
         seen.removeAll();
-        own.stream().map(TestResultList::describe).distinct().forEach(text -> seen.add(new Paragraph(text)));
+        own.stream().map(AcceptanceList::describe).distinct().forEach(text -> seen.add(new Paragraph(text)));
         details.setOpen(state != CheckState.PASSED);
     }
 

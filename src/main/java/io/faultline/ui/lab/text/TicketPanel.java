@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.text;
 
+import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
@@ -14,14 +15,20 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.lab.incident.Ticket;
 import io.faultline.ui.lab.pane.Bench;
+import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.model.Purpose;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The ticket of an incident, with its acceptance tests, constraints and hints.
 public final class TicketPanel extends Div implements Pane {
+    private static final Pattern COMMAND = Pattern.compile("`([^`]+)`");
+
     private final Attempt attempt;
     private final Ticket ticket;
     private final Step step;
@@ -50,18 +57,29 @@ public final class TicketPanel extends Div implements Pane {
                 .distinct()
                 .collect(Collectors.joining(" ")));
         constraints.addClassName("dim");
-        var technician = new Paragraph(WrongRepairs.RULE);
+        var technician = new Paragraph(WrongRepairs.rule(attempt.purpose() != Purpose.PRACTICE));
         technician.addClassNames("xs", "faint");
         add(
                 origin,
                 new H2(ticket.title()),
-                new Paragraph(ticket.text()),
+                withCommands(ticket.text()),
                 new H3("Resolved when"),
                 tests,
                 constraints,
                 technician,
                 hints,
                 hintOffer);
+    }
+
+    /// Formats what is between backticks as a command.
+    private static Paragraph withCommands(String text) {
+        var paragraph = new Paragraph();
+        int end = 0;
+        for (Matcher command = COMMAND.matcher(text); command.find(); end = command.end()) {
+            paragraph.add(new Text(text.substring(end, command.start())), new CommandCode(command.group(1)));
+        }
+        paragraph.add(text.substring(end));
+        return paragraph;
     }
 
     @Override
