@@ -30,6 +30,10 @@ workarounds:
   - name: Delete the temporary volume
     script:
       - Remove-VirtualDisk {{scratchVolume}}
+  - name: Create a thin volume
+    finish: false
+    script:
+      - New-Volume -StoragePoolFriendlyName '{{pool}}' -FriendlyName {{newVolume}} -Size 2TB -ProvisioningType Thin
 explanation: >-
   Two working drives of {{host}} had been retired. They counted toward the size of the pool, but took no data. Here, a {{resiliency}}
   needs a full copy on every server, so the server with the least space limits its size.

@@ -28,6 +28,10 @@ alternatives:
     script:
       - Enable-NetFirewallRule -DisplayName 'Hyper-V Replica {{protocol}} Listener (TCP-In)' -CimSession {{replicaHost}}
       - Get-VMReplication -ComputerName {{primaryHosts}} | Resume-VMReplication -Resynchronize
+  - name: Create a rule for the primary servers only
+    script:
+      - $sources = Get-VMHost {{primaryHosts}} | ForEach-Object { (Resolve-DnsName $_.Name).IPAddress }
+      - New-NetFirewallRule -DisplayName Replica -Protocol TCP -LocalPort {{port}} -RemoteAddress $sources -CimSession {{replicaHost}}
 workarounds:
   - name: Reset the statistics
     script:

@@ -27,6 +27,10 @@ alternatives:
       - Set-ADComputer {{host}} -Add @{'msDS-AllowedToDelegateTo' = 'cifs/{{fileServer}}', 'cifs/{{fileServer}}.contoso.com'}
       - Invoke-Command {{host}} { klist purge -li 0x3e7 }
       - Enter-PSSession {{host}}
+  - name: Use resource-based delegation
+    script:
+      - Enable-SmbDelegation -SmbServer {{fileServer}} -SmbClient {{host}}
+      - Invoke-Command {{host}} { klist purge -li 0x3e7 }
 workarounds:
   - name: Only move the VM from its host
     script:

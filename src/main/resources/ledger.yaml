@@ -849,6 +849,7 @@ behaviours:
     versions: [2012R2, 2016, 2019, 2022, 2025]
     fact: "06_live_migration/0xC03A0014"
     test: io.faultline.simulation.migration.MigrationRefusalsTest#anImageOnAShareOrACsvGoesAlongAndOneOnADriveOfTheHostDoesNot
+    note: After an offline move, Start-VM and Start-ClusterGroup report the missing image, as an error in incidents and strict mode and otherwise as a warning. A failover ignores the image.
 
   - id: migration.firewall
     behaviour: A live migration fails if a firewall blocks TCP 6600. The error code depends on whether the source or the destination blocks the port.
@@ -1392,7 +1393,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: "06_live_migration/authentication"
     test: io.faultline.rehearsal.MigrationLogonScriptsTest#delegationHasADirectionAndStandsOnTheAccountOfTheSource
-    note: Signing in to the source host does not replace delegation here. Unconstrained and resource-based delegation are not simulated.
+    note: Signing in to the source host does not replace delegation here. Unconstrained delegation is not simulated, and resource-based delegation only for file servers.
 
   - id: migration.protocol-transition
     behaviour: On Windows Server 2016 and later, delegation must be set to “Use any authentication protocol”. On earlier versions, “Use Kerberos only” is sufficient.

@@ -473,6 +473,7 @@ descriptions:
   VmHostSet.networks: "Migration networks in order of preference."
   DelegationSet: "The constrained delegation services of a host changed."
   ProtocolTransitionSet: "Delegation for a host now allows any authentication protocol, or Kerberos only."
+  SmbDelegationSet: "A file server allows or no longer allows resource-based delegation from a host."
   TicketsRenewed: "The host has new Kerberos tickets, so changes to its computer account take effect."
   CredentialGuardSet: "Credential Guard was turned on or off. It takes effect at the next start of the host."
   ClusterAccountSet: "The computer account of a cluster or a Replica Broker changed. If it cannot authenticate, its network name fails."

@@ -106,7 +106,7 @@ public final class Addresses {
     }
 
     /// Whether an address is in the subnet of one of a host's networks.
-    static boolean isNear(FabricState state, HostId host, String address) {
+    public static boolean isNear(FabricState state, HostId host, String address) {
         return state.host(host).nics().stream()
                 .map(nic -> state.network(nic.network()))
                 .anyMatch((Network network) -> network.holds(address));

@@ -24,6 +24,8 @@ final class DirectoryLines {
                                         + "}");
             case DirectoryCommand.SetProtocolTransition(var host, boolean on) ->
                 "Set-ADAccountControl " + q(host) + " -TrustedToAuthForDelegation $" + on;
+            case DirectoryCommand.SetSmbDelegation(var host, String server, boolean allowed) ->
+                (allowed ? "Enable" : "Disable") + "-SmbDelegation -SmbClient " + q(host) + " -SmbServer " + q(server);
             case DirectoryCommand.PurgeTickets(var host) ->
                 host == null ? "klist purge -li 0x3e7" : "Clear-HostTicket -Name " + q(host);
             case DirectoryCommand.SetCredentialGuard(var host, boolean on) ->

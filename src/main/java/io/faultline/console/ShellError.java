@@ -1,6 +1,7 @@
 package io.faultline.console;
 
 import io.faultline.console.budget.Budget;
+import io.faultline.console.cmdlet.RealCmdlet;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -130,15 +131,23 @@ public record ShellError(
     /// .NET's name of what was thrown, without its namespace.
     public String exception() {
         return switch (kind) {
-            case CLUSTER, STATE ->
-                isRemote()
-                        ? code
-                        : where.cmdlet().contains("Cluster") ? "ClusterCmdletException" : "VirtualizationException";
+            case CLUSTER, STATE -> isRemote() ? code : moduleException();
             case NOT_MODELLED -> "NotModelledException";
             case SCRIPT -> code.endsWith("Exception") ? code : "RuntimeException";
             case SYNTAX -> "ParentContainsErrorRecordException";
             case COMMAND -> "CommandNotFoundException";
             case PARAMETER -> "ParameterBindingException";
+        };
+    }
+
+    private String moduleException() {
+        if (where.cmdlet().contains("Cluster")) {
+            return "ClusterCmdletException";
+        }
+        return switch (RealCmdlet.find(where.cmdlet()).map(RealCmdlet::module).orElse("")) {
+            case "Storage", "SmbShare", "NetSecurity", "NetAdapter", "iSCSI" ->
+                code.startsWith("CmdletizationQuery") ? "CimJobException" : "CimException";
+            default -> "VirtualizationException";
         };
     }
 

@@ -75,10 +75,26 @@ public record VolumePlan(
         Shape shape = shape(state, pool);
         Coding coding = Coding.of(resiliency, shape);
         Drives free = PoolSpace.room(state, pool, servers);
-        Drives room = thin ? promised(Efficiency.of(resiliency, shape, mirrorShare()), free) : free;
+        if (!thin) {
+            return place(coding, shape, free);
+        }
+        double efficiency = Efficiency.of(resiliency, shape, mirrorShare());
+        return place(coding, shape, promised(efficiency, free))
+                .or(() -> place(coding, shape, unlimited(efficiency, free)));
+    }
+
+    private Optional<Layout> place(Coding coding, Shape shape, Drives room) {
         return mirrorBytes == 0
                 ? Layout.place(coding, sizeBytes, room)
                 : Layout.placeTiered(Coding.ofMirrorTier(resiliency, shape), coding, mirrorBytes, sizeBytes, room);
+    }
+
+    /// Lets each drive that is not full take all of a thin volume, for a pool whose free space is uneven.
+    private Drives unlimited(double efficiency, Drives room) {
+        long[] free = Arrays.stream(room.freeBytes())
+                .map(bytes -> bytes < GB ? 0 : (long) (sizeBytes / efficiency))
+                .toArray();
+        return new Drives(room.server(), room.chassis(), room.rack(), room.sizeBytes(), free);
     }
 
     private double mirrorShare() {

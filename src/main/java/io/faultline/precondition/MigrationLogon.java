@@ -116,6 +116,7 @@ public final class MigrationLogon {
         boolean any = !state.host(host).windows().needsProtocolTransition()
                 || account.known().anyProtocol();
         boolean may = !volume.share()
+                || account.known().isAllowedBy(volume.storage())
                 || state.directory().session().isSignedInAt(host)
                         && (state.directory().session().remote() == null || !isGuarded(state, host))
                 || any && account.known().names(Delegation.CIFS, volume.storage());

@@ -69,6 +69,8 @@ final class InverseCommands {
                                 c.host(), MigrationAuthentication.CREDSSP, null, null, null, null);
                     case DirectoryCommand.SetDelegation c ->
                         new DirectoryCommand.SetDelegation(c.host(), DirectoryCommand.Change.CLEAR, List.of());
+                    case DirectoryCommand.SetSmbDelegation c ->
+                        new DirectoryCommand.SetSmbDelegation(c.host(), c.server(), !c.allowed());
                     case DirectoryCommand.SetProtocolTransition c ->
                         new DirectoryCommand.SetProtocolTransition(c.host(), !c.on());
                     case PoolCommand.EnableSpacesDirect c -> new PoolCommand.DisableSpacesDirect(c.cluster());

@@ -140,6 +140,8 @@ final class HardwareForms {
                 new DirectoryCommand.SetDelegation(host, DirectoryCommand.Change.CLEAR, List.of()),
                 new DirectoryCommand.SetProtocolTransition(host, true),
                 new DirectoryCommand.SetProtocolTransition(host, false),
+                new DirectoryCommand.SetSmbDelegation(host, "FS1", true),
+                new DirectoryCommand.SetSmbDelegation(host, "FS1", false),
                 new DirectoryCommand.PurgeTickets(host),
                 new DirectoryCommand.PurgeTickets(null),
                 new DirectoryCommand.ChangeFeatures(

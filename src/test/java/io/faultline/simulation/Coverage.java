@@ -44,6 +44,7 @@ final class Coverage {
     private static final List<String> NEVER_REFUSED = List.of(
             "ChangeVmLoad",
             "SetProtocolTransition",
+            "SetSmbDelegation",
             "SetLogonRight",
             "SetClusterShareAccess",
             "SetBrokerAccount",

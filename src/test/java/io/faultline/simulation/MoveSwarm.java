@@ -164,7 +164,9 @@ final class MoveSwarm {
                                         ? Directory.WORKGROUP
                                         : Directory.DOMAIN,
                                 coin)
-                        : new DirectoryCommand.SetProtocolTransition(host, dice.roll("any", "", act) < 0.7);
+                        : dice.roll("resource-based", "", act) < 0.3
+                                ? new DirectoryCommand.SetSmbDelegation(host, "FS1", act % 2 == 0)
+                                : new DirectoryCommand.SetProtocolTransition(host, dice.roll("any", "", act) < 0.7);
             case 16 -> new DirectoryCommand.PurgeTickets(coin ? host : null);
             case 17 ->
                 dice.roll("features", "", act) < 0.5

@@ -3,6 +3,7 @@ package io.faultline.console.cmdlet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A cmdlet as data, and what it does.
 ///
@@ -16,6 +17,17 @@ public record Cmdlet(
     public static Cmdlet of(
             String name, Module module, String synopsis, String example, Body body, Parameter... parameters) {
         return new Cmdlet(name, module, synopsis, example, List.of(parameters), body);
+    }
+
+    /// Returns this cmdlet with further parameters.
+    public Cmdlet withParameters(List<Parameter> more) {
+        return new Cmdlet(
+                name,
+                module,
+                synopsis,
+                example,
+                Stream.concat(parameters.stream(), more.stream()).toList(),
+                body);
     }
 
     /// Those that may stand without their names, in order.

@@ -43,20 +43,8 @@ final class Binder {
 
     /// @param given what came through the pipe, by parameter name
     Map<String, @Nullable Object> bind(Map<String, Object> given) {
-        List<Expression> loose = new ArrayList<>();
-        List<Element> elements = new ArrayList<>();
-        for (Element element : invocation.elements()) {
-            elements.addAll(element instanceof Element.Splat splat ? splat(splat) : List.of(element));
-        }
-        Budget.work(Budget.STEP + 10L * elements.size());
-        for (int i = 0; i < elements.size(); i++) {
-            switch (elements.get(i)) {
-                case Element.Positional p -> loose.add(p.value());
-                case Element.Bound b -> put(named.find(b.name(), b.span()), b.value(), b.span());
-                case Element.Splat _ -> throw new IllegalStateException("Taken apart before");
-                case Element.Flag f -> i += flag(f, i + 1 < elements.size() ? elements.get(i + 1) : f);
-            }
-        }
+
+        List<Expression> loose = bindNamed();
         given.forEach(bound::putIfAbsent);
         place(loose);
         defaults();
@@ -203,5 +191,31 @@ final class Binder {
         if (bound.containsKey(parameter.name())) {
             throw mistakes.twice(parameter, at);
         }
+    }
+
+    /// Returns the named argument of one parameter, without requiring the mandatory ones.
+    @Nullable
+    Object argument(Parameter parameter) {
+        bindNamed();
+        return bound.get(parameter.name());
+    }
+
+    /// Binds the named arguments, and returns the positional ones.
+    private List<Expression> bindNamed() {
+        List<Expression> loose = new ArrayList<>();
+        List<Element> elements = new ArrayList<>();
+        for (Element element : invocation.elements()) {
+            elements.addAll(element instanceof Element.Splat splat ? splat(splat) : List.of(element));
+        }
+        Budget.work(Budget.STEP + 10L * elements.size());
+        for (int i = 0; i < elements.size(); i++) {
+            switch (elements.get(i)) {
+                case Element.Positional p -> loose.add(p.value());
+                case Element.Bound b -> put(named.find(b.name(), b.span()), b.value(), b.span());
+                case Element.Splat _ -> throw new IllegalStateException("Taken apart before");
+                case Element.Flag f -> i += flag(f, i + 1 < elements.size() ? elements.get(i + 1) : f);
+            }
+        }
+        return loose;
     }
 }

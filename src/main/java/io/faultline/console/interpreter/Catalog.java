@@ -7,6 +7,7 @@ import io.faultline.console.cmdlet.ClusterInputObjects;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
+import io.faultline.console.cmdlet.OptionalParameters;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.RemoteParameters;
 import io.faultline.console.cmdlet.cluster.BrokerCmdlets;
@@ -17,6 +18,7 @@ import io.faultline.console.cmdlet.cluster.ClusterRepairCmdlets;
 import io.faultline.console.cmdlet.cluster.FaultDomainCmdlets;
 import io.faultline.console.cmdlet.cluster.FaultDomainXmlCmdlets;
 import io.faultline.console.cmdlet.cluster.LifecycleCmdlets;
+import io.faultline.console.cmdlet.cluster.NetStart;
 import io.faultline.console.cmdlet.cluster.NodeCmdlets;
 import io.faultline.console.cmdlet.cluster.QuorumCmdlets;
 import io.faultline.console.cmdlet.cluster.ResourceCmdlets;
@@ -38,6 +40,7 @@ import io.faultline.console.cmdlet.host.PingCmdlets;
 import io.faultline.console.cmdlet.host.PowerShellSessionCmdlets;
 import io.faultline.console.cmdlet.host.SessionCmdlets;
 import io.faultline.console.cmdlet.host.SmbCmdlets;
+import io.faultline.console.cmdlet.host.SmbDelegationCmdlets;
 import io.faultline.console.cmdlet.host.SmbShareCmdlets;
 import io.faultline.console.cmdlet.host.TestNetConnection;
 import io.faultline.console.cmdlet.host.VmHostCmdlets;
@@ -174,6 +177,7 @@ public final class Catalog {
                     VmHostCmdlets.all(),
                     SmbCmdlets.all(),
                     SmbShareCmdlets.all(),
+                    SmbDelegationCmdlets.all(),
                     ClusterAccountCmdlets.all(),
                     CertificateCmdlets.all(),
                     FeatureCmdlets.all(),
@@ -223,6 +227,7 @@ public final class Catalog {
             .flatMap(List::stream)
             .map(Catalog::ofOneCluster)
             .map(ClusterInputObjects::addTo)
+            .map(OptionalParameters::addTo)
             .map(RemoteParameters::addTo)
             .sorted(Comparator.comparing(c -> c.name().toLowerCase(Locale.ROOT)))
             .toList();
@@ -232,6 +237,9 @@ public final class Catalog {
 
     static {
         ALL.forEach(cmdlet -> BY_NAME.put(cmdlet.name(), cmdlet));
+        ALL.stream()
+                .filter(cmdlet -> cmdlet.module() == Module.WINDOWS)
+                .forEach(program -> BY_NAME.put(program.name() + ".exe", program));
     }
 
     private Catalog() {}
@@ -270,6 +278,7 @@ public final class Catalog {
 
     static Cmdlet cmdlet(Invocation invocation) {
         return find(invocation.name())
+                .map(cmdlet -> NetStart.resolve(cmdlet, invocation))
                 .orElseThrow(() -> new ShellFailure(Missing.error(invocation.name(), invocation.nameSpan())));
     }
 

@@ -4,6 +4,7 @@ import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Module;
+import io.faultline.console.cmdlet.OptionalParameters;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.RemoteParameters;
 import io.faultline.console.cmdlet.Type;
@@ -48,6 +49,7 @@ final class IgnoredParameters {
             if (call.bound().containsKey(name)
                     && !call.read().contains(name)
                     && !isDeclared(parameter)
+                    && !parameter.equals(OptionalParameters.INPUT_OBJECT)
                     && !(parameter.type() instanceof Type.Choice choice
                             && choice.words().size() == 1)
                     && !parameter.note().endsWith(Parameter.ALWAYS_IN_EFFECT)

@@ -10,6 +10,7 @@ import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.CommandProcessor;
 import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Module;
+import io.faultline.console.cmdlet.OptionalParameters;
 import io.faultline.console.cmdlet.Output;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Remoting;
@@ -170,6 +171,7 @@ final class Invoker {
                 : written.with(written.elements().stream().map(this::evaluated).toList());
         Consumer<Map<String, Object>> process = given -> {
             Call call = output.configure(bind(cmdlet, invocation, given));
+            OptionalParameters.verify(call);
             // A cmdlet may search the fabric without returning anything.
             Budget.work((call.state().vms().size() + call.state().hosts().size()) / 16);
             output.run(() -> body.accept(call));
@@ -184,10 +186,23 @@ final class Invoker {
                 }),
                 () -> {
                     if (!hasInput) {
-                        process.accept(Map.of());
+                        inputObjects(cmdlet, invocation)
+                                .ifPresentOrElse(
+                                        rows -> rows.forEach(row -> process.accept(given(cmdlet, invocation, row))),
+                                        () -> process.accept(Map.of()));
                     }
                     end.run();
                 });
+    }
+
+    /// Returns the argument of [OptionalParameters#INPUT_OBJECT], if the cmdlet is given one.
+    private Optional<List<Row>> inputObjects(Cmdlet cmdlet, Invocation invocation) {
+        if (!cmdlet.parameters().contains(OptionalParameters.INPUT_OBJECT)) {
+            return Optional.empty();
+        }
+        Object input = new Binder(cmdlet, invocation, evaluator).argument(OptionalParameters.INPUT_OBJECT);
+        return Optional.ofNullable(input)
+                .map(value -> Objects.list(value).stream().map(Objects::row).toList());
     }
 
     /// Replaces an argument by its value, so that it is evaluated once and not for each input object.

@@ -107,6 +107,8 @@ public final class NetTypes {
             when row.kind() == Kind.ERROR_RECORD && row.values().get("Type") instanceof String thrown ->
                 switch (thrown) {
                             case "VirtualizationException" -> "Microsoft.HyperV.PowerShell.";
+                            case "CimException" -> "Microsoft.Management.Infrastructure.";
+                            case "CimJobException" -> "Microsoft.PowerShell.Cmdletization.Cim.";
                             case "ClusterCmdletException" -> "Microsoft.FailoverClusters.PowerShell.";
                             case String name when ErrorRecords.isSystem(name) -> "System.";
                             case "IOException", "FileNotFoundException" -> "System.IO.";

@@ -37,6 +37,9 @@ public sealed interface DirectoryCommand extends Command {
     /// `Set-ADAccountControl -TrustedToAuthForDelegation`
     record SetProtocolTransition(HostId host, boolean on) implements DirectoryCommand {}
 
+    /// Allows or forbids resource-based delegation from a host to a file server.
+    record SetSmbDelegation(HostId host, String server, boolean allowed) implements DirectoryCommand {}
+
     /// `klist purge -li 0x3e7` on the host
     ///
     /// @param host none means where the console is

@@ -18,6 +18,9 @@ public sealed interface DirectoryEvent extends Event {
     /// @param on "use any authentication protocol", else Kerberos only
     record ProtocolTransitionSet(HostId host, boolean on) implements DirectoryEvent {}
 
+    /// A file server allows or no longer allows resource-based delegation from a host.
+    record SmbDelegationSet(HostId host, String server, boolean allowed) implements DirectoryEvent {}
+
     /// The host has new tickets: what was changed in its account counts now.
     record TicketsRenewed(HostId host) implements DirectoryEvent {}
 

@@ -1,5 +1,6 @@
 package io.faultline.fabric.host;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -8,13 +9,32 @@ import java.util.Locale;
 /// @param services    msDS-AllowedToDelegateTo, as `cifs/HV02`; as they were written
 /// @param anyProtocol TrustedToAuthForDelegation: also for users who did not come with Kerberos, which is protocol
 ///     transition
-public record Delegation(List<String> services, boolean anyProtocol) {
+/// @param fileServers those whose own accounts allow it, which is resource-based delegation
+public record Delegation(List<String> services, boolean anyProtocol, List<String> fileServers) {
     public static final String MIGRATION = "Microsoft Virtual System Migration Service";
     public static final String CIFS = "cifs";
     public static final Delegation NONE = new Delegation(List.of(), false);
 
     public Delegation {
         services = List.copyOf(services);
+        fileServers = List.copyOf(fileServers);
+    }
+
+    public Delegation(List<String> services, boolean anyProtocol) {
+        this(services, anyProtocol, List.of());
+    }
+
+    public boolean isAllowedBy(String fileServer) {
+        return fileServers.stream().anyMatch(fileServer::equalsIgnoreCase);
+    }
+
+    public Delegation withFileServer(String name, boolean allowed) {
+        List<String> next = new ArrayList<>(fileServers);
+        next.removeIf(name::equalsIgnoreCase);
+        if (allowed) {
+            next.add(name);
+        }
+        return new Delegation(services, anyProtocol, next);
     }
 
     /// By the host's short name or its full one.
@@ -38,10 +58,10 @@ public record Delegation(List<String> services, boolean anyProtocol) {
     }
 
     public Delegation withServices(List<String> next) {
-        return new Delegation(next, anyProtocol);
+        return new Delegation(next, anyProtocol, fileServers);
     }
 
     public Delegation withAnyProtocol(boolean any) {
-        return new Delegation(services, any);
+        return new Delegation(services, any, fileServers);
     }
 }

@@ -7,6 +7,7 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.command.DirectoryCommand;
 import io.faultline.fabric.command.DirectoryCommand.*;
 import io.faultline.fabric.event.ClusterEvent.NodeRestarted;
+import io.faultline.fabric.event.DirectoryEvent;
 import io.faultline.fabric.event.DirectoryEvent.*;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HostEvent;
@@ -38,6 +39,10 @@ public final class AccountLife {
             case SetDelegation c -> set(c, turn);
             case SetProtocolTransition c -> {
                 turn.emit(new ProtocolTransitionSet(c.host(), c.on()));
+                wait(c.host(), turn);
+            }
+            case DirectoryCommand.SetSmbDelegation c -> {
+                turn.emit(new DirectoryEvent.SmbDelegationSet(c.host(), c.server(), c.allowed()));
                 wait(c.host(), turn);
             }
             case DirectoryCommand.ChangeFeatures c -> FeatureInstallation.decide(c, turn);

@@ -21,6 +21,8 @@ public final class DirectoryEvolution {
                 account(state, e.host(), a -> a.withSet(a.set().withServices(e.services())));
             case ProtocolTransitionSet e ->
                 account(state, e.host(), a -> a.withSet(a.set().withAnyProtocol(e.on())));
+            case DirectoryEvent.SmbDelegationSet e ->
+                account(state, e.host(), a -> a.withSet(a.set().withFileServer(e.server(), e.allowed())));
             case TicketsRenewed e -> account(state, e.host(), ComputerAccount::renewed);
             case CredentialGuardSet e -> account(state, e.host(), a -> a.withGuard(e.on()));
             case LogonRightSet e -> account(state, e.host(), a -> a.withLogonRight(e.granted()));

@@ -3,6 +3,7 @@ package io.faultline.console.cmdlet.cluster;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Clusters;
+import io.faultline.console.cmdlet.vm.LocalIsoCheck;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Reference;
@@ -36,7 +37,7 @@ public final class RoleActions {
         }
         return List.of(
                 online
-                        ? new OperatorCommand.StartVm(id)
+                        ? LocalIsoCheck.start(call, id)
                         : new OperatorCommand.StopVm(id, vm.spec().policy().offlineAction()));
     }
 

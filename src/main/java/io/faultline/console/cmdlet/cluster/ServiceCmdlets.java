@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The cluster service on one node, as Windows has it, and on all of them at once.
 public final class ServiceCmdlets {
@@ -81,6 +82,20 @@ public final class ServiceCmdlets {
                         "Stops the Cluster service on a host. Its roles are moved to other nodes first.",
                         OperatorCommand.StopNode::new),
                 Cmdlet.of(
+                        "Set-Service",
+                        Module.MANAGEMENT,
+                        "Starts the Cluster service on a host. Its startup type is always Automatic in this simulator.",
+                        "Set-Service ClusSvc -ComputerName HV02 -Status Running",
+                        (Body.Action) ServiceCmdlets::set,
+                        name().called("ServiceName", "InputObject").required().piped(Kind.SERVICE),
+                        computer(),
+                        Parameter.choice("Status", "System.String", new String[] {"Running"}, "Starts the service."),
+                        Parameter.choice(
+                                "StartupType",
+                                "System.ServiceProcess.ServiceStartMode",
+                                new String[] {"Automatic"},
+                                "Specifies the startup type.")),
+                Cmdlet.of(
                         "Restart-Service",
                         Module.MANAGEMENT,
                         "Starts a stopped Cluster service. A restart of vmms changes nothing in this simulator.",
@@ -116,7 +131,9 @@ public final class ServiceCmdlets {
                         .filter(node -> !isAlready(call, node, name.startsWith("Start")))
                         .map(command)
                         .toList(),
-                name().called("ServiceName", "InputObject").required().piped(Kind.SERVICE),
+                name().called("ServiceName", "InputObject", "DisplayName")
+                        .required()
+                        .piped(Kind.SERVICE),
                 Parameter.flag("Force", "Runs the command without asking for confirmation."));
     }
 
@@ -148,6 +165,18 @@ public final class ServiceCmdlets {
         return List.of(new OperatorCommand.StartNode(host, StartKind.NORMAL));
     }
 
+    private static List<Command> set(Call call) {
+        List<String> computers = call.texts("ComputerName");
+        return call.texts("Name").stream()
+                .flatMap(service -> computers.isEmpty()
+                        ? Stream.of(service)
+                        : computers.stream().map(host -> service + "@" + CimSession.host(call, host)))
+                .map(service -> node(call, service))
+                .filter(node -> call.has("Status") && !isAlready(call, node, true))
+                .<Command>map(node -> new OperatorCommand.StartNode(node, StartKind.NORMAL))
+                .toList();
+    }
+
     private static boolean isAlready(Call call, HostId host, boolean running) {
         Node node = call.state().node(host);
         return !call.variables().options().verbatim()
@@ -157,7 +186,7 @@ public final class ServiceCmdlets {
 
     /// One that came through the pipe says where it is: `ClusSvc@HV02`.
     private static HostId node(Call call, String service) {
-        String[] parts = service.split("@", 2);
+        String[] parts = service.replaceFirst("(?i)^Cluster Service", CLUSTER).split("@", 2);
         requireSimulated(call, parts[0]);
         if (!parts[0].equalsIgnoreCase(CLUSTER)) {
             throw call.fails(

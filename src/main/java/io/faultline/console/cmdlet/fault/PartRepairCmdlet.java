@@ -7,6 +7,8 @@ import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.rows.Listing;
+import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.Incident;
@@ -29,7 +31,10 @@ public final class PartRepairCmdlet {
             + "-Network <network>, -StoragePath <node>, -Volume <volume>, -PowerLoss <host>, -SiteLine <site>, <site> "
             + "or -Witness <cluster>. Use Windows cmdlets to change settings.";
     private static final List<Parameter> PARTS = List.of(
-            part("Drive", Names.DRIVE, "Specifies the drive to reseat or replace."),
+            part(
+                    "Drive",
+                    Names.DRIVE,
+                    "Specifies the drive to reseat or replace, by name, serial number or unique ID."),
             part(
                     "NetworkPort",
                     Names.HOST,
@@ -80,7 +85,10 @@ public final class PartRepairCmdlet {
                 "Sends a technician to repair one physical part. If the part is not faulty, that counts as a hint, and the solution is not unaided.",
                 "Repair-Fault -NetworkPort HV01 -Adapter NIC1",
                 parameters,
-                (Body.Action) call -> repair(call, (Body.Action) unrestricted.body()));
+                Body.returning(
+                        call -> repair(call, (Body.Action) unrestricted.body()),
+                        (_, _, _) -> Listing.of(
+                                List.of(Objects.row("The technician found a fault in this part and repaired it.")))));
     }
 
     private static Parameter part(String name, Names names, String help) {

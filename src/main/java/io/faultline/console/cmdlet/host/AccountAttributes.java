@@ -30,6 +30,7 @@ final class AccountAttributes {
             "servicePrincipalName",
             "msDS-AllowedToDelegateTo",
             "TrustedToAuthForDelegation",
+            SmbDelegationCmdlets.PRINCIPALS,
             AccountControl.UNCONSTRAINED,
             AccountControl.ATTRIBUTE);
 

@@ -163,7 +163,7 @@ public final class AdapterCmdlets {
     }
 
     /// Returns the adapter that has the host's address on a network: a virtual one if a switch shares the uplink.
-    static String interfaceAlias(Host host, String network) {
+    public static String interfaceAlias(Host host, String network) {
         return sharedSwitches(host)
                 .filter(shared -> shared.uplinks().contains(network))
                 .findFirst()

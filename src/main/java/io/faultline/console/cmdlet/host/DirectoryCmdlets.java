@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.host;
 
+import io.faultline.connectivity.Computer;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -71,7 +72,11 @@ public final class DirectoryCmdlets {
                         Parameter.of("Properties", Names.OTHER, "Specifies the additional attributes to get.")
                                 .list()),
                 DomainCmdlet.get(),
-                change("Set-ADComputer", AccountControl.unconstrained(), ClusterAccountCmdlets.enabledParameter()),
+                change(
+                        "Set-ADComputer",
+                        AccountControl.unconstrained(),
+                        ClusterAccountCmdlets.enabledParameter(),
+                        SmbDelegationCmdlets.principalsParameter()),
                 change("Set-ADObject"),
                 Cmdlet.of(
                         "Set-ADAccountControl",
@@ -80,6 +85,7 @@ public final class DirectoryCmdlets {
                         "Set-ADAccountControl HV01$ -TrustedToAuthForDelegation $true",
                         (Body.Action) DirectoryCmdlets::trust,
                         identity(),
+                        ClusterAccountCmdlets.enabledParameter(),
                         Truth.parameter(
                                 TRUSTED,
                                 "Specifies whether delegation can use any authentication protocol ($true) or Kerberos only ($false)."),
@@ -118,7 +124,10 @@ public final class DirectoryCmdlets {
     private static List<Command> change(Call call) {
         AccountControl.rejectUnconstrained(call);
         List<Command> commands = new ArrayList<>(ClusterAccountCmdlets.setEnabled(call));
-        if (call.has("Enabled")
+        if (call.has(SmbDelegationCmdlets.PRINCIPALS)) {
+            commands.addAll(SmbDelegationCmdlets.replacePrincipals(call));
+        }
+        if ((call.has("Enabled") || call.has(SmbDelegationCmdlets.PRINCIPALS))
                 && Stream.of("Add", "Remove", "Replace", "Clear").noneMatch(call::has)) {
             return commands;
         }
@@ -161,14 +170,15 @@ public final class DirectoryCmdlets {
 
     private static List<Command> trust(Call call) {
         AccountControl.rejectUnconstrained(call);
-        if (!call.has(TRUSTED) && !call.has(AccountControl.UNCONSTRAINED)) {
+        if (!call.has(TRUSTED) && !call.has("Enabled") && !call.has(AccountControl.UNCONSTRAINED)) {
             throw call.oneSet();
         }
         boolean on = Boolean.TRUE.equals(Truth.of(call, TRUSTED));
-        return hosts(call).stream()
-                .filter(_ -> call.has(TRUSTED))
-                .<Command>map(host -> new DirectoryCommand.SetProtocolTransition(host, on))
-                .toList();
+        List<Command> commands = new ArrayList<>(ClusterAccountCmdlets.setEnabled(call));
+        if (call.has(TRUSTED)) {
+            hosts(call).forEach(host -> commands.add(new DirectoryCommand.SetProtocolTransition(host, on)));
+        }
+        return commands;
     }
 
     private static List<HostId> hosts(Call call) {
@@ -176,7 +186,7 @@ public final class DirectoryCmdlets {
     }
 
     /// By its name, its account's name with a dollar, or its full name.
-    private static HostId host(Call call, String name) {
+    static HostId host(Call call, String name) {
         return ComputerObject.require(call, name)
                 .host()
                 .orElseThrow(
@@ -201,7 +211,8 @@ public final class DirectoryCmdlets {
         }
         String query = call.text("Filter").orElse("*");
         boolean deleted = query.matches("(?i)\\s*(is)?Deleted\\s+-eq\\s+\\$?true\\s*");
-        String filter = deleted ? "*" : FILTER.matcher(query).replaceFirst("$1");
+        boolean disabled = query.matches("(?i)\\s*Enabled\\s+-eq\\s+[$'\"]?false['\"]?\\s*");
+        String filter = deleted || disabled ? "*" : FILTER.matcher(query).replaceFirst("$1");
         if (filter.contains("$") || filter.matches("(?s).*\\s-[a-zA-Z].*")) {
             throw call.notSupported("This Active Directory filter", "Use * or a filter such as 'Name -like \"HV*\"'.");
         }
@@ -210,6 +221,7 @@ public final class DirectoryCmdlets {
                         .filter(object -> object.isVisible(call)
                                 && object.isInDomain()
                                 && (!deleted || object.isDeleted())
+                                && (!disabled || !object.account().enabled())
                                 && Wildcard.matches(filter, object.name()))
                 : named.stream().map(name -> ComputerObject.require(call, name));
         AccountAttributes.warnOfUnsupported(call);
@@ -244,6 +256,9 @@ public final class DirectoryCmdlets {
                     AccountControl.ATTRIBUTE,
                     AccountControl.flags(delegation.anyProtocol())
                             | (object.account().enabled() ? 0 : AccountControl.ACCOUNT_DISABLE));
+        }
+        if (asks(call, SmbDelegationCmdlets.PRINCIPALS) && object.computer() instanceof Computer.FileServer) {
+            row.with(SmbDelegationCmdlets.PRINCIPALS, SmbDelegationCmdlets.principals(call, object.name()));
         }
         if (asks(call, TRUSTED)) {
             row.with(TRUSTED, delegation.anyProtocol());

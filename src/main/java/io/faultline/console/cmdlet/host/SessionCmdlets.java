@@ -90,7 +90,12 @@ public final class SessionCmdlets {
                         (Body.Action) SessionCmdlets::purge,
                         Parameter.of("Command", Names.OTHER, "purge").at(0).required(),
                         Parameter.of(
-                                "li", Names.OTHER, "Specifies the logon session. Use 0x3e7 for the computer account.")),
+                                "li", Names.OTHER, "Specifies the logon session. Use 0x3e7 for the computer account."),
+                        Parameter.choice(
+                                "lh",
+                                "System.String",
+                                new String[] {"0"},
+                                "Specifies the high part of the logon ID, which is 0.")),
                 Cmdlet.of(
                         "Clear-HostTicket",
                         Module.FAULTLINE,
@@ -143,7 +148,7 @@ public final class SessionCmdlets {
                     "Running klist without purge is not supported in this simulator. The host details show whether its Kerberos tickets are current.",
                     "");
         }
-        if (!call.text("li").orElse("").equalsIgnoreCase(COMPUTER)) {
+        if (!call.text("li").orElse("").replaceFirst("^0:", "").equalsIgnoreCase(COMPUTER)) {
             throw call.fails(
                     Kind.PARAMETER,
                     "TicketsOfNobody",

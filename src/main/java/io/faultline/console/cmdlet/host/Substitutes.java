@@ -38,8 +38,7 @@ public final class Substitutes {
                 "Run Get-NetFirewallRule to list the rules and their ports, and Enable-NetFirewallRule to open one.",
                 "Get-NetFirewallProfile",
                 "Set-NetFirewallProfile",
-                "Get-NetFirewallPortFilter",
-                "netsh");
+                "Get-NetFirewallPortFilter");
         add("Run Get-ADComputer with -Properties ServicePrincipalNames.", "setspn");
         add("To check a computer account, run Get-ADComputer.", "Test-ComputerSecureChannel", "nltest");
         add("Run Get-NetIPAddress and Get-NetAdapter.", "Get-NetIPConfiguration", "ipconfig");
@@ -61,12 +60,6 @@ public final class Substitutes {
                 "Firmware settings never keep a simulated VM from starting. Check its disks with Get-VMHardDiskDrive.",
                 "Get-VMFirmware",
                 "Get-VMBios");
-        add(
-                "Use constrained delegation on the account of the host: Get-ADComputer and Set-ADComputer with msDS-AllowedToDelegateTo.",
-                "Get-SmbDelegation",
-                "Enable-SmbDelegation",
-                "Disable-SmbDelegation",
-                "PrincipalsAllowedToDelegateToAccount");
     }
 
     private Substitutes() {}

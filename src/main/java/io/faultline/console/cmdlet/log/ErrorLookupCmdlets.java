@@ -35,7 +35,7 @@ public final class ErrorLookupCmdlets {
                 Cmdlet.of(
                         "net",
                         Module.WINDOWS,
-                        "Displays the message of a Win32 error code. Only helpmsg is supported in this simulator.",
+                        "Displays the message of a Win32 error code (net helpmsg), or starts the Cluster service (net start ClusSvc).",
                         "net helpmsg 5",
                         (Body.Query) ErrorLookupCmdlets::net,
                         arguments("Specifies helpmsg, followed by the error code in decimal notation.")));
@@ -58,7 +58,7 @@ public final class ErrorLookupCmdlets {
     }
 
     private static Listing net(Call call) {
-        String typed = argumentOf(call, "helpmsg", "helpmsg");
+        String typed = argumentOf(call, "helpmsg", "helpmsg and net start ClusSvc");
         int code =
                 parse(call, typed, "\\d{1,5}", "Specify a decimal code. For a hexadecimal one, run certutil -error.");
         return lines("", find(call, code, typed).message(), "");

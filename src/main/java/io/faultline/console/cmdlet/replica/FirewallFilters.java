@@ -6,7 +6,6 @@ import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.rows.Row;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The parameters of `Get-NetFirewallRule` that select rules by a property of the same name.
@@ -29,13 +28,7 @@ final class FirewallFilters {
     }
 
     static Cmdlet addTo(Cmdlet base) {
-        return new Cmdlet(
-                base.name(),
-                base.module(),
-                base.synopsis(),
-                base.example(),
-                Stream.concat(base.parameters().stream(), FILTERS.stream()).toList(),
-                base.body());
+        return base.withParameters(FILTERS);
     }
 
     /// Returns the matching rules. As on Windows, finding none is an error.

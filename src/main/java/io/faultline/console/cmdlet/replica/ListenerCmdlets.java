@@ -37,6 +37,7 @@ public final class ListenerCmdlets {
                         false),
                 setRule(),
                 NewFirewallRule.cmdlet(),
+                Netsh.cmdlet(),
                 FirewallFilters.addTo(cmdlet(
                         "Get-NetFirewallRule",
                         "Gets the firewall rules for live migration and the Hyper-V Replica listeners.",
@@ -51,15 +52,14 @@ public final class ListenerCmdlets {
         Cmdlet base = cmdlet(
                 "Set-NetFirewallRule",
                 "Enables or disables the firewall rule for live migration or a Hyper-V Replica listener.",
-                (Body.Action) call ->
-                        commands(call, Boolean.parseBoolean(call.text("Enabled").orElseThrow())));
+                (Body.Action) ListenerCmdlets::set);
         List<Parameter> parameters = new ArrayList<>(base.parameters());
         parameters.add(Parameter.choice(
-                        "Enabled",
-                        "Microsoft.PowerShell.Cmdletization.GeneratedTypes.NetSecurity.Enabled",
-                        new Object[] {"True", "False"},
-                        "Specifies whether the rule is enabled.")
-                .required());
+                "Enabled",
+                "Microsoft.PowerShell.Cmdletization.GeneratedTypes.NetSecurity.Enabled",
+                new Object[] {"True", "False"},
+                "Specifies whether the rule is enabled."));
+        parameters.addAll(FirewallScope.PARAMETERS);
         return new Cmdlet(
                 base.name(),
                 base.module(),
@@ -67,6 +67,18 @@ public final class ListenerCmdlets {
                 base.example() + " -Enabled True",
                 parameters,
                 base.body());
+    }
+
+    static List<Command> set(Call call) {
+        for (HostId host : CimSession.hosts(call)) {
+            asked(call).forEach(rule -> FirewallScope.verify(call, host, rule));
+        }
+        if (FirewallScope.PARAMETERS.stream().map(Parameter::name).anyMatch(call::has)) {
+            call.warn("This simulator checks the conditions of a rule, but stores only whether it is enabled.");
+        }
+        return call.text("Enabled")
+                .map(enabled -> commands(call, Boolean.parseBoolean(enabled)))
+                .orElse(List.of());
     }
 
     private static List<Command> commands(Call call, boolean open) {
@@ -128,7 +140,7 @@ public final class ListenerCmdlets {
         return found;
     }
 
-    private static Listing rules(Call call) {
+    static Listing rules(Call call) {
         boolean all = Stream.of("Name", DISPLAY, GROUP).noneMatch(call::has);
         List<Row> rows = new ArrayList<>();
         for (HostId host : CimSession.hosts(call)) {

@@ -19,56 +19,49 @@ final class NewFirewallRule {
 
     static Cmdlet cmdlet() {
         return Cmdlet.of(
-                "New-NetFirewallRule",
-                Module.NET_SECURITY,
-                "Opens the port of live migration or of a Hyper-V Replica listener. This simulator enables the built-in rule for that port.",
-                "New-NetFirewallRule -DisplayName 'Live migration' -Protocol TCP -LocalPort 6600 -CimSession HV02",
-                (Body.Action) NewFirewallRule::open,
-                Parameter.of("DisplayName", Names.OTHER, "Specifies the display name, which is not stored.")
-                        .required(),
-                Parameter.of("Name", Names.OTHER, "Specifies the name, which is not stored."),
-                Parameter.of("LocalPort", Names.OTHER, "Specifies the ports.")
-                        .list()
-                        .required(),
-                Parameter.of("Protocol", Names.OTHER, "Specifies the protocol, which must be TCP.")
-                        .required(),
-                Parameter.of("Direction", Names.OTHER, "Specifies the direction, which must be Inbound."),
-                Parameter.of("Action", Names.OTHER, "Specifies the action, which must be Allow."),
-                Parameter.of("Enabled", Names.OTHER, "Specifies whether the rule is enabled, which must be True."),
-                Parameter.of("Profile", Names.OTHER, "Specifies the profiles, which must include Domain or Any.")
-                        .list(),
-                CimSession.parameter());
+                        "New-NetFirewallRule",
+                        Module.NET_SECURITY,
+                        "Opens the port of live migration or of a Hyper-V Replica listener. This simulator enables the built-in rule for that port.",
+                        "New-NetFirewallRule -DisplayName 'Live migration' -Protocol TCP -LocalPort 6600 -CimSession HV02",
+                        (Body.Action) NewFirewallRule::open,
+                        Parameter.of("DisplayName", Names.OTHER, "Specifies the display name, which is not stored.")
+                                .required(),
+                        Parameter.of(
+                                "Name",
+                                Names.OTHER,
+                                "Specifies the name. This parameter has no effect in this simulator."),
+                        Parameter.of(
+                                "Group",
+                                Names.OTHER,
+                                "Specifies the rule group. This parameter has no effect in this simulator."),
+                        Parameter.of(
+                                "Enabled", Names.OTHER, "Specifies whether the rule is enabled, which must be True."),
+                        CimSession.parameter())
+                .withParameters(FirewallScope.PARAMETERS);
     }
 
-    private static List<Command> open(Call call) {
-        require(call, "Protocol", "TCP", "6");
-        require(call, "Direction", "Inbound");
-        require(call, "Action", "Allow");
-        require(call, "Enabled", "True");
-        require(call, "Profile", "Any", "Domain");
+    static List<Command> open(Call call) {
+        FirewallScope.require(call, "Enabled", "True");
+        if (!call.has("LocalPort") || !call.has("Protocol")) {
+            throw call.notSupported("A rule without a protocol and a local port", "Specify both.");
+        }
         List<Command> commands = new ArrayList<>();
         for (HostId host : CimSession.hosts(call)) {
-            for (String port : call.texts("LocalPort")) {
-                FirewallRule rule = Arrays.stream(FirewallRule.values())
-                        .filter(known -> port.equals(Integer.toString(known.port(call.state(), host))))
-                        .findFirst()
-                        .orElseThrow(() -> call.notSupported(
-                                "A rule for port " + port,
-                                "The firewall filters only live migration and Hyper-V Replica."));
-                call.warn("This simulator enables the rule '" + rule.displayName() + "' instead of creating another.");
+            List<FirewallRule> rules = Arrays.stream(FirewallRule.values())
+                    .filter(rule -> FirewallScope.includesPort(call, rule.port(call.state(), host)))
+                    .toList();
+            if (rules.isEmpty()) {
+                throw call.notSupported(
+                        "A rule for port " + String.join(", ", call.texts("LocalPort")),
+                        "The firewall filters only live migration and Hyper-V Replica.");
+            }
+            rules.forEach(rule -> FirewallScope.verify(call, host, rule));
+            for (FirewallRule rule : rules) {
+                call.warn("This simulator enables the rule '" + rule.displayName() + "' instead of creating '"
+                        + call.text("DisplayName").orElse("") + "'.");
                 commands.add(rule.set(host, true));
             }
         }
         return commands;
-    }
-
-    private static void require(Call call, String parameter, String... supported) {
-        List<String> values = call.texts(parameter);
-        if (!values.isEmpty()
-                && values.stream().noneMatch(value -> Arrays.stream(supported).anyMatch(value::equalsIgnoreCase))) {
-            throw call.notSupported(
-                    "A rule with -" + parameter + " " + String.join(", ", values),
-                    "Use -" + parameter + " " + supported[0] + ".");
-        }
     }
 }

@@ -185,6 +185,9 @@ public final class DriveCmdlets {
     }
 
     static List<Command> mended(Call call) {
-        return each(call, "Drive", Incident.MendDrive::new);
+        return call.texts("Drive").stream()
+                .flatMap(name -> Pools.drivesByNameOrSerial(call, name).stream())
+                .<Command>map(Incident.MendDrive::new)
+                .toList();
     }
 }

@@ -81,6 +81,14 @@ final class Pools {
         return found(call, name, drives, Drive::id, Names.DRIVE);
     }
 
+    static List<DriveId> drivesByNameOrSerial(Call call, String text) {
+        List<DriveId> bySerial = call.state().storage().drives().stream()
+                .filter(drive -> PoolRows.serial(drive).equalsIgnoreCase(text))
+                .map(Drive::id)
+                .toList();
+        return bySerial.isEmpty() ? drives(call, text) : bySerial;
+    }
+
     private static <T, I> List<I> found(Call call, String name, List<T> all, Function<T, I> id, Names names) {
         List<I> ids = all.stream().map(id).toList();
         List<I> same =

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.vm;
 
+import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Cmdlet;
@@ -29,6 +30,10 @@ import java.util.function.Function;
 /// What VMs ask of their hosts.
 public final class HardwareCmdlets {
     private static final int MOST_PROCESSORS = 2_048;
+    private static final Parameter CONTROLLER =
+            Parameter.whole("ControllerNumber", 0, 3, "Specifies the controller of the DVD drive.");
+    private static final Parameter LOCATION =
+            Parameter.whole("ControllerLocation", 0, 63, "Specifies the location of the drive on the controller.");
 
     private HardwareCmdlets() {}
 
@@ -75,14 +80,19 @@ public final class HardwareCmdlets {
                         Module.HYPER_V,
                         "Inserts an ISO image into the DVD drive of a virtual machine, or ejects it.",
                         "Set-VMDvdDrive -VMName WEB01 -Path 'D:\\ISO\\setup.iso'",
-                        (Body.Action) call ->
-                                each(call, "VMName", vm -> new HardwareCommand.SetDvd(vm, image(call, vm))),
-                        name("VMName"),
+                        (Body.Action) call -> each(
+                                call,
+                                "VMName",
+                                vm -> new HardwareCommand.SetDvd(requireSlot(call, vm), image(call, vm))),
+                        dvdOwner(),
+                        CONTROLLER.at(1),
+                        LOCATION.at(2),
                         VmNames.computer(),
                         Parameter.of(
-                                "Path",
-                                Names.OTHER,
-                                "Specifies the path of the ISO image. Use '' or omit the path to eject the image."),
+                                        "Path",
+                                        Names.OTHER,
+                                        "Specifies the path of the ISO image. Use '' or omit the path to eject the image.")
+                                .at(3),
                         unverifiedPaths()),
                 Cmdlet.of(
                         "Add-VMDvdDrive",
@@ -102,7 +112,7 @@ public final class HardwareCmdlets {
                         "Get-VMDvdDrive WEB01 | Remove-VMDvdDrive",
                         (Body.Action) call ->
                                 each(call, "VMName", vm -> new HardwareCommand.SetDvd(vm, "", DvdChange.REMOVE)),
-                        name("VMName"),
+                        dvdOwner(),
                         VmNames.computer(),
                         Parameter.whole(
                                         "ControllerNumber",
@@ -123,6 +133,8 @@ public final class HardwareCmdlets {
                         "Get-VMDvdDrive WEB01",
                         (Body.Query) HardwareCmdlets::drives,
                         name("VMName"),
+                        CONTROLLER,
+                        LOCATION,
                         VmNames.computer()));
     }
 
@@ -135,9 +147,33 @@ public final class HardwareCmdlets {
                 .piped(Kind.VM, Kind.VM_PROCESSOR, Kind.VM_DVD);
     }
 
+    private static Parameter dvdOwner() {
+        return name("VMName").called("Name", "VM", "VMDvdDrive");
+    }
+
+    private static boolean matchesSlot(Call call, VmId vm) {
+        DriveSlot slot = dvdSlot(call.state().vm(vm));
+        return call.number(CONTROLLER.name()).stream().allMatch(number -> number.intValue() == slot.controllerNumber())
+                && call.number(LOCATION.name()).stream()
+                        .allMatch(number -> number.intValue() == slot.controllerLocation());
+    }
+
+    private static VmId requireSlot(Call call, VmId vm) {
+        if (!matchesSlot(call, vm)) {
+            throw call.fails(
+                    ShellError.Kind.STATE,
+                    "ObjectNotFound",
+                    "NoDvdDrive",
+                    "Hyper-V was unable to find a DVD drive at that location in " + vm + ".",
+                    "Run Get-VMDvdDrive to see its location.");
+        }
+        return vm;
+    }
+
     private static Listing drives(Call call) {
         return Listing.of(call.texts("VMName").stream()
                 .flatMap(name -> Lookup.vms(call, name).stream())
+                .filter(vm -> matchesSlot(call, vm))
                 .flatMap(vm -> dvdDrives(call.state().vm(vm)).stream())
                 .toList());
     }

@@ -111,7 +111,11 @@ final class ItemCmdlets {
                         ? name.regionMatches(true, 0, path + "\\", 0, path.length() + 1)
                         : pattern ? Wildcard.matches(path, name) : name.equalsIgnoreCase(path);
                 if (matches && (recurse || depth(name) == depth) && wanted.test(leaf(name), bytes)) {
-                    rows.add(row(name, bytes));
+                    Row row = row(name, bytes);
+                    rows.add(
+                            bytes == FOLDER || name.toLowerCase(Locale.ROOT).endsWith("vhdx")
+                                    ? FileTimes.addTo(row)
+                                    : row);
                 }
             });
         }
@@ -165,6 +169,7 @@ final class ItemCmdlets {
                 .with("Extension", name.substring(dot))
                 .with("DirectoryName", folder ? null : parent)
                 .with("Attributes", folder ? "Directory" : "Archive")
+                .with("Mode", folder ? "d-----" : "-a----")
                 .with("Length", folder ? null : bytes)
                 .with("PSIsContainer", folder)
                 .with("Exists", true)

@@ -79,6 +79,7 @@ public final class SwitchCmdlets {
                         adapterName("Name").called("VMNetworkAdapterName"),
                         Parameter.of("SwitchName", Names.OTHER, "Specifies the virtual switch to connect to.")
                                 .called("VMSwitch")
+                                .piped(Kind.VM_SWITCH)
                                 .required(),
                         VmNames.computer()),
                 Cmdlet.of(

@@ -19,6 +19,8 @@ final class DirectoryWords {
                         : host + " can delegate credentials to " + String.join(", ", services);
             case DirectoryEvent.ProtocolTransitionSet(var host, boolean on) ->
                 host + (on ? " can delegate with any authentication protocol" : " can delegate with Kerberos only");
+            case DirectoryEvent.SmbDelegationSet(var host, String server, boolean allowed) ->
+                server + (allowed ? " allows" : " no longer allows") + " delegation from " + host;
             case DirectoryEvent.TicketsRenewed(var host) -> host + " renewed its Kerberos tickets";
             case DirectoryEvent.CredentialGuardSet(var host, boolean on) ->
                 host + " will have Credential Guard turned " + (on ? "on" : "off") + " after the next restart";
