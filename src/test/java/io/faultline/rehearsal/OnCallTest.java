@@ -1,6 +1,4 @@
 package io.faultline.rehearsal;
-import java.util.Objects;
-import io.faultline.eventlog.Message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +7,7 @@ import io.faultline.console.Shell;
 import io.faultline.eventlog.EventLogs;
 import io.faultline.eventlog.Level;
 import io.faultline.eventlog.LogEntry;
+import io.faultline.eventlog.Message;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,20 +65,28 @@ class OnCallTest {
         assertThat(codes).hasSize(7);
     }
 
-    @Test void theSetupHasSettledAndItsErrorsHaveAPast() {
-Rehearsal night = Rehearsal.of(Objects.requireNonNull(PLAYS.get("memory")));
-List<LogEntry> log = EventLogs.of(night.state(), night.stage().past());
+    @Test
+    void theSetupHasSettledAndItsErrorsHaveAPast() {
+        Rehearsal night = Rehearsal.of(Objects.requireNonNull(PLAYS.get("memory")));
+        List<LogEntry> log = EventLogs.of(night.state(), night.stage().past());
 
-assertThat(night.state().vms()).allMatch(vm -> vm.heartbeatOk());
-assertThat(log).anyMatch(entry -> entry.message() == Message.DCOM_PERMISSION);
-assertThat(log.stream().filter(entry -> entry.message() == Message.DRAIN_FAILED).map(LogEntry::at)).hasSize(2).doesNotHaveDuplicates().allMatch(night.now()::isAfter); }
+        assertThat(night.state().vms()).allMatch(vm -> vm.heartbeatOk());
+        assertThat(log).anyMatch(entry -> entry.message() == Message.DCOM_PERMISSION);
+        assertThat(log.stream()
+                        .filter(entry -> entry.message() == Message.DRAIN_FAILED)
+                        .map(LogEntry::at))
+                .hasSize(2)
+                .doesNotHaveDuplicates()
+                .allMatch(night.now()::isAfter);
+    }
 
-private static List<String> errorsAtTheStart(Play play) {
+    private static List<String> errorsAtTheStart(Play play) {
         Rehearsal night = Rehearsal.of(play);
 
         return EventLogs.of(night.state(), night.stage().past()).stream()
                 .filter(entry -> entry.message().level() != Level.INFORMATION)
-                .filter(entry -> entry.message() != Message.DCOM_PERMISSION && entry.message() != Message.DNS_TIMEOUT).map(LogEntry::text)
+                .filter(entry -> entry.message() != Message.DCOM_PERMISSION && entry.message() != Message.DNS_TIMEOUT)
+                .map(LogEntry::text)
                 .toList();
     }
 }

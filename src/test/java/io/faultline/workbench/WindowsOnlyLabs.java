@@ -27,7 +27,8 @@ record WindowsOnlyLabs(Lab withheld, Lab explained) {
                         .replace("diagnosis: no", "diagnosis: " + diagnosis)
                         .replace("deny: [Repair-Fault]", "")
                         .replace("modes: [", "modes: [assisted, "));
-        Files.copy(Path.of("labs/catalog.yaml"), lab.resolveSibling("catalog.yaml")); return LabLibrary.in(folder.resolve(diagnosis)).lab("on-call");
+        Files.copy(Path.of("labs/catalog.yaml"), lab.resolveSibling("catalog.yaml"));
+        return LabLibrary.in(folder.resolve(diagnosis)).lab("on-call");
     }
 
     static ModeSeat open(Lab lab, Mode mode, String cause) {
