@@ -20,6 +20,7 @@ class StorageDiagnosisTest {
             Invoke-Command DR { Get-VM | Format-List Generation } ~ Generation : 2 ~ Uptime
             Invoke-Command HV01, DR { Get-VM | Format-Table Generation } ~ Generation ~ Uptime
             Invoke-Command DR { Get-VMHost | Format-Table Name; Get-VM | Format-List Generation } ~ Generation : 2 ~ Uptime
+            Invoke-Command DR { Get-VMHost | Format-Table; Get-VM | Format-Table } ~ Uptime ~ Generation
             Invoke-Command DR { Get-VM } ~ Uptime ~ Generation
             Get-VMReplication APP | Format-List ReplicatedDisks ~ D:\\APP.vhdx ~ @
             """)

@@ -16,6 +16,7 @@ import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Remoting;
 import io.faultline.console.cmdlet.ScriptBlock;
 import io.faultline.console.cmdlet.storage.FileServerSession;
+import io.faultline.console.rows.Column;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Objects;
@@ -125,7 +126,7 @@ public final class InvokeCommand {
         boolean oneFormat = first.format() != Rows.Format.AUTO
                 && results.stream()
                         .allMatch(result -> result.format() == first.format()
-                                && result.columns().equals(first.columns()));
+                                && shownColumns(result).equals(shownColumns(first)));
         List<Row> rows = new ArrayList<>();
         for (Listing result : results) {
             rows.addAll(
@@ -134,5 +135,9 @@ public final class InvokeCommand {
                             : List.of(Objects.row(result.opened().show().text() + "\n")));
         }
         return oneFormat ? new Listing(rows, first.columns(), first.format(), errors) : Listing.of(rows, errors);
+    }
+
+    private static List<Column> shownColumns(Listing result) {
+        return result.columns().isEmpty() ? Listing.columnsOf(result.rows().getFirst()) : result.columns();
     }
 }
