@@ -14,6 +14,7 @@ import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// What came of a line, as the console shows it.
 final class Answers {
@@ -53,19 +54,21 @@ final class Answers {
         for (Event.CommandRefused refused :
                 accepted.refusals().stream().limit(most).toList()) {
             String nothing = "No changes were made to " + refused.subject() + ".";
+            Where where = Where.of(line, commandFor(refused.subject(), accepted.canonical()));
             for (Refusal no : refused.refusals()) {
                 errors.add(error(
-                        new ShellError(
-                                ShellError.Kind.CLUSTER,
-                                no.code(),
-                                no.reason(),
-                                no.text(),
-                                "",
-                                Where.of(line, accepted.canonical().getFirst())),
+                        new ShellError(ShellError.Kind.CLUSTER, no.code(), no.reason(), no.text(), "", where),
                         nothing));
             }
         }
         return errors;
+    }
+
+    /// Returns the first command that names the subject, or else the first of all. A wildcard gives several.
+    private static String commandFor(String subject, List<String> commands) {
+        String name = Pattern.quote(subject);
+        Pattern argument = Pattern.compile(" (?:" + name + "|'" + name + "')(?: -| \\||$)");
+        return commands.stream().filter(argument.asPredicate()).findFirst().orElseGet(commands::getFirst);
     }
 
     /// It was done, and something is wrong with it.

@@ -27,6 +27,19 @@ class AnswersTest {
     private final Story story = Story.of(Fabrics.cluster(2, VmPlan.vm("SQL01").on("HV01")));
 
     @Test
+    void aLaterStepQuotesTheCommandOfTheRefusedVm() {
+        Event refused = new Event.CommandRefused("DC", List.of(new Refusal("", "NotReplicated", "Not enabled.")));
+        var outcome = new Outcome.Accepted(
+                List.of("Resume-VMReplication -VMName DC-2", "Resume-VMReplication -VMName DC"),
+                List.of(new Recorded<>(1, SimTime.ZERO, refused, 0, 0)));
+        assertThat(Answers.to(new ConsoleEntry(1, SimTime.ZERO, "", Optional.of(outcome)), 63))
+                .singleElement()
+                .asString()
+                .contains("-VMName DC")
+                .doesNotContain("DC-2");
+    }
+
+    @Test
     void aQueryIsATableWithItsHeadsAndItsNumbersOnTheRight() {
         EntryView answer = only("Get-ClusterNode | Select-Object Name, NodeWeight");
         assertThat(answer.kind()).isEqualTo(Kind.TABLE);
