@@ -45,7 +45,7 @@ final class ResultHead extends Header {
         Div tags = new Div(
                 tag(result.isPractice() ? "Practice" : "Assignment"),
                 tag(result.mode().shown()));
-        if (result.disclosure().showsSeed()) {
+        if (result.disclosure().showsSeed() && !result.lab().isIncident()) {
             tags.add(tag("Variant " + VariantCard.code(result.variant())));
         }
         if (!result.own()) {

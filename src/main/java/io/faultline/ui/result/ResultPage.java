@@ -53,17 +53,22 @@ final class ResultPage extends Div {
         if (!result.hasRegradedDeductions()) {
             side.add(new Costs(result));
         }
-        if (result.disclosure().showsSeed()) {
+        boolean incident = result.lab().isIncident();
+        if (!incident && result.disclosure().showsSeed()) {
             side.add(new VariantCard(result));
         }
-        side.getElement().setAttribute("aria-label", "Deductions and variant");
+        side.getElement().setAttribute("aria-label", incident ? "Deductions" : "Deductions and variant");
         Div body = new Div(rows, side);
         body.addClassName("result-body");
         var health = result.graded()
                 .map(GradeSheet::inputs)
                 .map(inputs -> HealthFindings.readOnly(inputs.health(), inputs.overrides()))
                 .orElseGet(() -> HealthFindings.readOnly(result.health(), List.of()));
-        add(new ResultHead(result, ways(result, again, next, assigned)), health, new StepStrip(result, sections), body);
+        add(new ResultHead(result, ways(result, again, next, assigned)), health);
+        if (!incident) {
+            add(new StepStrip(result, sections));
+        }
+        add(body);
     }
 
     private static Div ways(Result result, Runnable again, Optional<LearningPath.Item> next, boolean assigned) {

@@ -95,6 +95,15 @@ class IncidentPageFlowTest extends BrowserlessFlow {
     }
 
     @Test
+    void aFailedCheckNamesARunningCommandFirst() {
+        SimulatedBrowser learner = practice("Early Bird").press("×60").press("Pause");
+        learner.enterCommand("'now' + 'waiting'; Move-ClusterVirtualMachineRole (Get-ClusterGroup *DC*).Name");
+        awaitText(awaitText(learner, "nowwaiting").press("Check my fix"), "Let it finish");
+
+        assertThat(learner.text()).containsSubsequence("Let it finish", "Results if you submit now");
+    }
+
+    @Test
     void aViolationIsFinalAndTheIncidentCanBeSubmittedAsIs() {
         SimulatedBrowser learner = practice("Vic Violator").press("×60");
         run(
@@ -122,6 +131,7 @@ class IncidentPageFlowTest extends BrowserlessFlow {
         String grade = learner.path() + "/grade";
         assertThat(learner.attributes(".debrief a", "href")).contains(grade);
         awaitText(learner.open(grade), "0 of 100 points");
+        assertThat(learner.text()).doesNotContain("Variant", "same for every attempt", "undone tasks");
     }
 
     @Test

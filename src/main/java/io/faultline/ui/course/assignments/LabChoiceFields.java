@@ -140,7 +140,8 @@ final class LabChoiceFields {
             return "Each attempt is one of " + Plural.of(IncidentSeeds.countDraws(lab), "incident") + ", from "
                     + Plural.of(lab.incident().orElseThrow().causes().size(), "cause")
                     + ". In a larger class, some learners get the same one. " + lab.minutes() + " min, "
-                    + Plural.of(lab.points(), "point") + ".";
+                    + Plural.of(lab.points(), "point")
+                    + ". By default, an exam closes incident practice for this class and all guests until you release the grades.";
         }
         return DecisionLab.is(lab.id())
                 ? ""

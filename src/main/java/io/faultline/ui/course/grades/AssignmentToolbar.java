@@ -10,6 +10,7 @@ import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.TaskFailures;
 import io.faultline.course.incidents.IncidentRecord;
 import io.faultline.lab.Mode;
+import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.ui.course.AssignmentHeader;
 import io.faultline.ui.course.Deed;
 import io.faultline.ui.course.Desk;
@@ -69,6 +70,7 @@ final class AssignmentToolbar extends Div {
         var chart = new Anchor(
                 Desk.path(courseClass, "answers") + "?of=" + assignment.id().value(), "Answer chart");
         chart.addClassNames("btn", "small");
+        chart.setVisible(IncidentSeries.ofId(assignment.lab().id()).isEmpty());
         var failed = new Deed(
                 "Most failed tasks",
                 () -> new FailedTasksDialog(

@@ -51,7 +51,7 @@ public final class HealthFindings extends Section {
                             ? new ListItem(
                                     CheckState.PASSED.glyph(),
                                     new Div(
-                                            "No damage found. The check compares with the start of the lab; undone tasks are listed with their steps."))
+                                            "No damage found. The check compares with the starting state, so unfinished work is not damage."))
                             : new ListItem(
                                     CheckState.FAILED.glyph(),
                                     new Div(health.result().unmet().stream()

@@ -5,6 +5,7 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.grading.AcceptanceReport;
 import io.faultline.ui.shell.Later;
@@ -72,13 +73,21 @@ final class FixCheckDialog extends Dialog {
             closeAndSubmit();
             return;
         }
-        if (report.isSolved()) {
+        if (consoleBusy) {
             setHeaderTitle("A command is still running");
+            content.add(
+                    new Paragraph(
+                            "Let it finish, and check again. Commands that have not run yet were not tested. Submitting discards them."));
         } else {
             setHeaderTitle(report.violations().isEmpty() ? "Not resolved yet" : "A constraint was violated");
         }
-        content.add(new Paragraph(AcceptanceList.summarize(report)));
-        content.add(new Paragraph(
+        Div results = content;
+        if (consoleBusy && !report.isSolved() && report.violations().isEmpty()) {
+            results = new Div();
+            content.add(new NativeDetails("Results if you submit now", results));
+        }
+        results.add(new Paragraph(AcceptanceList.summarize(report)));
+        results.add(new Paragraph(
                 "The tests look ahead: they run on a copy of the environment, at least an hour later and after its operations have finished."
                         + (consoleBusy || report.operationRunning()
                                 ? " The status panel still shows the present."
@@ -88,10 +97,7 @@ final class FixCheckDialog extends Dialog {
                     new Paragraph(
                             "A violation cannot be undone, so this incident can no longer count as solved. You can still finish the repair, or submit it as is."));
         }
-        content.add(new AcceptanceList(report));
-        if (consoleBusy) {
-            content.add(new Paragraph("Commands that have not run yet were not tested. Submitting discards them."));
-        }
+        results.add(new AcceptanceList(report));
         if (!report.isSolved()) {
             var note = new Paragraph("Submitting ends the incident. " + consequence);
             note.addClassNames("s", "dim");

@@ -117,6 +117,7 @@ class AssignmentFormTest {
         assertThat(form.values().isVisible(form.values().form().field("Topic"))).isFalse();
 
         enter(form, "Lab", "Incident (by topic and level)");
+        assertThat(form.values().help(form.values().form().field("Lab"))).contains("an exam closes incident practice");
         enter(form, "Topic", IncidentTopic.LIVE_MIGRATION.label());
         enter(form, "Level", "Hard: two causes");
         assertThat(choice.lab(form.values()).id()).isEqualTo("incidents-live-migration-hard");
