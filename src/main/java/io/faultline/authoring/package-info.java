@@ -8,6 +8,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "coordination",
+            "coordination::gate",
             "course",
             "course :: administration",
             "course :: access",

@@ -1,5 +1,6 @@
 package io.faultline.coordination;
 
+import io.faultline.coordination.gate.WorkGate;
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -17,6 +18,11 @@ class CoordinationConfiguration {
     @Bean
     ChangeFeed changeFeed(DataSource database, Deployment deployment) {
         return deployment.shared() ? PostgresChangeFeed.start(database, deployment) : ChangeFeed.NONE;
+    }
+
+    @Bean
+    WorkGate workGate() {
+        return new WorkGate();
     }
 
     @Bean

@@ -8,6 +8,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "coordination",
+            "coordination::gate",
             "units",
             "rehearsal",
             "rehearsal :: incident",

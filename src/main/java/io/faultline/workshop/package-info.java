@@ -6,6 +6,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "coordination",
+            "coordination::gate",
             "account",
             "account :: access",
             "account :: person",

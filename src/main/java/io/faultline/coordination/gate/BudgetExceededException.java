@@ -1,0 +1,27 @@
+package io.faultline.coordination.gate;
+
+import java.time.Duration;
+
+/// Work has used up its time or memory and has no result. Repeating it would not help. The message is for the user.
+public final class BudgetExceededException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    private BudgetExceededException(WorkKind kind, String reason) {
+        super("The " + kind.noun() + " was stopped because it " + reason + ".");
+    }
+
+    static BudgetExceededException time(WorkKind kind, Duration budget) {
+        String limit = budget.toMinutes() > 1 ? budget.toMinutes() + " minutes" : budget.toSeconds() + " seconds";
+        return new BudgetExceededException(kind, "takes more than " + limit);
+    }
+
+    static BudgetExceededException memory(WorkKind kind) {
+        return new BudgetExceededException(kind, "needs more memory than the server has free");
+    }
+
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
+}
