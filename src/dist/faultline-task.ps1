@@ -8,6 +8,10 @@ This script has not run on Windows; see "Windows and macOS" in docs/operations.m
 
 .PARAMETER Action
 Install creates or replaces the task and starts it. Run it again after you change a path or upgrade Faultline.
+Install and Restart wait until the server is ready. If it does not start, they print its errors and exit with 2.
+
+.PARAMETER TimeoutSeconds
+How long Install and Restart wait.
 
 .PARAMETER OpenFirewall
 With Install, allows inbound connections to the configured port on domain and private networks.
@@ -23,7 +27,10 @@ param(
     [ValidateSet('Install', 'Restart', 'Stop', 'Remove')]
     [string] $Action,
 
-    [switch] $OpenFirewall
+    [switch] $OpenFirewall,
+
+    [ValidateRange(1, 86400)]
+    [int] $TimeoutSeconds = 180
 )
 
 Set-StrictMode -Version 2
@@ -40,7 +47,10 @@ $system = 'S-1-5-18'
 # The server validates the file. This reads only enough to find the paths and the port.
 function Read-Settings {
     $settings = @{}
-    if (-not (Test-Path -LiteralPath $settingsFile)) { return $settings }
+    if (-not (Test-Path -LiteralPath $settingsFile)) {
+        if (Test-Path -LiteralPath "$settingsFile.txt") { throw "'$settingsFile.txt' has the extension .txt. Rename it to faultline.conf." }
+        return $settings
+    }
     try {
         $lines = [IO.File]::ReadAllLines($settingsFile, [Text.UTF8Encoding]::new($false, $true))
     } catch [Text.DecoderFallbackException] {
@@ -74,9 +84,59 @@ function Grant-Access([string] $Path, [string] $Rights, [switch] $Private) {
     if ($LASTEXITCODE -ne 0) { throw "Cannot set the permissions of '$Path'. Use a local NTFS or ReFS volume." }
 }
 
-# Ending the task may end only cmd.exe, so this also ends the Java processes that the task started.
+function Resolve-Log($Settings) {
+    if ($Settings['log-file']) { Resolve-Setting $Settings['log-file'] } else { Resolve-Setting 'task/faultline.log' }
+}
+
+function Test-TaskRunning { (Get-ScheduledTask -TaskName $taskName -TaskPath '\').State -eq 'Running' }
+
+# Returns the text after an offset, without keeping the server from writing or rotating the file.
+function Read-Log([string] $Path, [long] $Offset) {
+    try { $stream = [IO.File]::Open($Path, 'Open', 'Read', 'ReadWrite, Delete') } catch [IO.IOException] { return '' }
+    try {
+        $rotated = ''
+        if ($stream.Length -lt $Offset) { $rotated = Read-Log "$Path.1" $Offset } else { $stream.Position = $Offset }
+        $rotated + [IO.StreamReader]::new($stream).ReadToEnd()
+    } finally {
+        $stream.Dispose()
+    }
+}
+
+# Waits for the server's own message, because another program could answer on its port.
+function Start-Server {
+    $task = Get-ScheduledTask -TaskName $taskName -TaskPath '\'
+    $definition = $task.Actions[0]
+    $log = if ($definition.Arguments -match '-log-?file "([^"]+)"') { $Matches[1] } else { Resolve-Log (Read-Settings) }
+    $errors = [IO.Path]::Combine($definition.WorkingDirectory, 'task', 'start-errors.txt')
+    $failure = [IO.Path]::Combine($definition.WorkingDirectory, 'task', 'last-failure.txt')
+    $earlierFailure = [IO.File]::GetLastWriteTimeUtc($failure)
+    $offset = if (Test-Path -LiteralPath $log) { [IO.FileInfo]::new($log).Length } else { 0 }
+    Start-ScheduledTask -TaskName $taskName
+    'Waiting for the server to start...'
+    foreach ($second in 1..$TimeoutSeconds) {
+        Start-Sleep -Seconds 1
+        if ([IO.File]::GetLastWriteTimeUtc($failure) -ne $earlierFailure) {
+            Stop-Server $task
+            $reason = (Get-Content -LiteralPath $failure | Select-Object -Skip 1) -join "`n"
+            throw "$reason`nThe task is stopped. Correct the problem, and run this script with Install."
+        }
+        $messages = Read-Log $log $offset
+        if ($messages.Contains('Faultline is ready: ')) { return $messages.TrimEnd(), "The log is in $log." }
+        if ($second -ge 15 -and -not (Test-TaskRunning)) {
+            throw ("The task is not running. See its last run result in Task Scheduler, and $errors. " +
+                'Check that no Group Policy blocks faultline-supervisor.ps1.')
+        }
+    }
+    throw "The server is not ready after $TimeoutSeconds s. The task keeps running; see $log and $errors."
+}
+
+# Ends the supervisor first, so that it does not restart the server. That may leave the task's Java processes running.
 function Stop-Server($Task) {
     Stop-ScheduledTask -TaskName $taskName
+    for ($second = 0; (Test-TaskRunning); $second++) {
+        if ($second -ge 30) { throw "The task $taskName does not stop. End it in Task Scheduler, and try again." }
+        Start-Sleep -Seconds 1
+    }
     $marker = '-Dfaultline.home=' + $Task.Actions[0].WorkingDirectory + '"'
     foreach ($process in @(Get-CimInstance -ClassName Win32_Process -Filter "Name = 'java.exe'")) {
         if ("$($process.CommandLine)".IndexOf($marker, [StringComparison]::OrdinalIgnoreCase) -lt 0) { continue }
@@ -101,9 +161,7 @@ function Install-Task($Existing) {
     if ($port -notmatch '^\d{1,5}$') { throw "${settingsFile}: '$port' is not a valid port number. Use a port such as 443." }
     if (-not $settings['data']) { $settings['data'] = '.data' }
     $taskFolder = Join-Path $PSScriptRoot 'task'
-    $log = Join-Path $taskFolder 'faultline.log'
-    $options = " --log-file `"$log`""
-    if ($settings['log-file']) { $log, $options = (Resolve-Setting $settings['log-file']), '' }
+    $log = Resolve-Log $settings
 
     $writable = @($taskFolder, $settings['data'], $settings['backups'], [IO.Path]::GetDirectoryName($log)) |
         Where-Object { $_ } | ForEach-Object { Resolve-Setting $_ } | Select-Object -Unique
@@ -132,14 +190,13 @@ function Install-Task($Existing) {
         Grant-Access $folder 'F' -Private:$isNew
     }
 
-    # A startup cache contains code, so the task must not write the one that administrators use.
-    $cache = Join-Path $taskFolder 'cache'
-    $errors = Join-Path $taskFolder 'start-errors.txt'
-    $command = "/d /s /c `"set `"FAULTLINE_CACHE=$cache`" && `"$program`" run$options >NUL 2>`"$errors`"`""
+    $supervisor = Join-Path $PSScriptRoot 'faultline-supervisor.ps1'
+    $command = "-NoProfile -NonInteractive -ExecutionPolicy Bypass -File `"$supervisor`" -LogFile `"$log`""
     $definition = @{
         TaskName = $taskName
         Description = 'Faultline Hyper-V high availability lab'
-        Action = New-ScheduledTaskAction -Execute '%SystemRoot%\System32\cmd.exe' -Argument $command -WorkingDirectory $PSScriptRoot
+        Action = New-ScheduledTaskAction -Execute '%SystemRoot%\System32\WindowsPowerShell\v1.0\powershell.exe' `
+            -Argument $command -WorkingDirectory $PSScriptRoot
         Trigger = New-ScheduledTaskTrigger -AtStartup
         Principal = New-ScheduledTaskPrincipal -UserId $localService -LogonType ServiceAccount -RunLevel Limited
         # By default, a task ends after three days and runs below normal priority.
@@ -153,14 +210,13 @@ function Install-Task($Existing) {
         New-NetFirewallRule -Name $firewallRule -DisplayName 'Faultline' -Direction Inbound -Action Allow `
             -Protocol TCP -LocalPort $port -Profile Domain, Private | Out-Null
     }
-    Start-ScheduledTask -TaskName $taskName
-    "The task $taskName is installed and starting. The address and the one-time password will be in $log."
-    "If the server does not start, see $errors."
+    "The task $taskName is installed."
+    Start-Server
 }
 
 try {
     $task = Get-ScheduledTask -TaskName $taskName -TaskPath '\' -ErrorAction SilentlyContinue
-    if ($task -and $task.Actions[0].Arguments -notlike '*FAULTLINE_CACHE=*') {
+    if ($task -and $task.Actions[0].Arguments -notmatch 'faultline-supervisor\.ps1|FAULTLINE_CACHE=') {
         throw "The task $taskName was not created by this script. Move its options to faultline.conf, then end and delete it."
     }
     if ($Action -eq 'Install') {
@@ -174,7 +230,7 @@ try {
         "The task $taskName is removed. The data, backups, logs and settings remain."
     } elseif ($task) {
         Stop-Server $task
-        if ($Action -eq 'Restart') { Start-ScheduledTask -TaskName $taskName }
+        if ($Action -eq 'Restart') { Start-Server }
     } else {
         throw "The task $taskName is not installed. Run this script with Install."
     }

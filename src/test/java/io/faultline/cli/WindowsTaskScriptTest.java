@@ -34,8 +34,7 @@ class WindowsTaskScriptTest {
                 .containsSubsequence(
                         "icacls ROOT /grant *S-1-5-19:(OI)(CI)RX",
                         "ROOT/.data /grant *S-1-5-19:(OI)(CI)F *S-1-5-32-544:(OI)(CI)F *S-1-5-18:(OI)(CI)F /inheritance:r",
-                        "Register /d /s /c \"set \"FAULTLINE_CACHE=ROOT/task/cache\" && \"ROOT/faultline.cmd\" run "
-                                + "--log-file \"ROOT/task/faultline.log\" >NUL 2>\"ROOT/task/start-errors.txt\"\"",
+                        "-File \"ROOT/faultline-supervisor.ps1\" -LogFile \"ROOT/task/faultline.log\"",
                         "-AtStartup",
                         "-UserId S-1-5-19 -LogonType ServiceAccount -RunLevel Limited",
                         "-ExecutionTimeLimit 00:00:00",
@@ -54,9 +53,10 @@ class WindowsTaskScriptTest {
                         "ROOT/logs /grant",
                         "Stop-Process -Id server",
                         "Register",
+                        "-LogFile \"ROOT/logs/server.log\"",
                         "Open port 443",
                         "exit 0")
-                .doesNotContain("--log-file", "unused", ".data");
+                .doesNotContain("faultline.log", "unused", ".data");
         assertThat(read("ansi").lines()).contains("icacls ROOT/Büro /grant *S-1-5-19:(OI)(CI)F");
     }
 
@@ -71,8 +71,39 @@ class WindowsTaskScriptTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"default", "restart", "rotating", "earlier-task"})
+    void aStartPrintsOnlyItsOwnMessages(String scenario) throws IOException {
+        assertThat(read(scenario)).contains("exit 0");
+        assertThat(read(scenario + "-output")).containsOnlyOnce("Faultline is ready");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"failing, Port 443 is in use.", "silent, not ready after 20 s", "blocked, The task is not running"})
+    void aServerThatDoesNotBecomeReadyFailsTheScript(String scenario, String message) throws IOException {
+        assertThat(read(scenario)).contains("exit 2");
+        assertThat(read("errors")).contains(message);
+    }
+
+    @Test
+    void theSupervisorRestartsAfterEachFailureWithAGrowingDelay() throws IOException {
+        assertThat(read("failing"))
+                .contains("Run /d /s /c \"\"ROOT/faultline.cmd\" run --log-file \"ROOT/task/faultline.log\" "
+                        + ">NUL 2>\"ROOT/task/start-errors.txt\"\" with ROOT/task/cache");
+        assertThat(read("failing").lines().filter(line -> line.startsWith("Sleep")))
+                .containsExactly("Sleep 10", "Sleep 20", "Sleep 40", "Sleep 60", "Sleep 60", "Sleep 10", "Sleep 20");
+    }
+
+    @Test
+    void stopEndsTheSupervisorBeforeTheServer() throws IOException {
+        assertThat(read("stop"))
+                .containsSubsequence("Stop-ScheduledTask", "Stop-Process -Id server", "exit 0")
+                .doesNotContain("Start-");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "not-installed, is not installed",
+        "text-file, has the extension .txt",
         "writable-program, must not control all of",
         "missing-file, https-key does not exist",
         "denied, Cannot set the permissions",
@@ -80,7 +111,7 @@ class WindowsTaskScriptTest {
     })
     void aFailureLeavesTheTaskAsItIs(String scenario, String message) throws IOException {
         assertThat(read(scenario)).contains("exit 2").doesNotContain("Register", "Stop-", "Start-");
-        assertThat(read("errors")).contains(message).hasLineCount(5);
+        assertThat(read("errors")).contains(message).hasLineCount(11);
     }
 
     private static String read(String name) throws IOException {
