@@ -1,5 +1,8 @@
 package io.faultline;
 
+import static io.faultline.upkeep.RenewableCertificate.BUNDLE_NAME;
+
+import io.faultline.upkeep.RenewableCertificate;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -11,12 +14,16 @@ import org.springframework.context.support.GenericApplicationContext;
 ///
 /// @param hostName the name under which other computers can verify the certificate, if it has one
 @NullMarked
-public record HttpsSettings(SslBundle bundle, Optional<String> hostName) {
-    private static final String BUNDLE_NAME = "faultline";
+public record HttpsSettings(RenewableCertificate certificate, Optional<String> hostName) {
+    /// Returns the certificate in use.
+    public SslBundle bundle() {
+        return certificate.current().bundle();
+    }
 
     void registerWith(GenericApplicationContext context) {
-        SslBundleRegistrar registrar = registry -> registry.registerBundle(BUNDLE_NAME, bundle);
+        SslBundleRegistrar registrar = registry -> registry.registerBundle(BUNDLE_NAME, bundle());
         context.registerBean(SslBundleRegistrar.class, () -> registrar);
+        context.registerBean(RenewableCertificate.class, () -> certificate);
     }
 
     Stream<String> arguments() {

@@ -44,6 +44,11 @@ final class CertificateReader {
             }
             return pfx;
         }
+        // The parser skips an unfinished block, and browsers would then lack an intermediate certificate.
+        String text = pemText(content);
+        if (text.lastIndexOf("-----BEGIN") > text.lastIndexOf("-----END")) {
+            throw problem(CERTIFICATE, "'" + file + "' is incomplete.", "Copy the whole file again.");
+        }
         PrivateKey key = keyFile == null ? readKey(CERTIFICATE, file, password) : readKey(KEY, keyFile, password);
         return ServerCertificate.of(file, key, certificates);
     }

@@ -5,11 +5,15 @@ import static io.faultline.cli.OptionInput.problem;
 import io.faultline.HttpsSettings;
 import io.faultline.source.ProblemException;
 import io.faultline.source.SavedText;
+import io.faultline.upkeep.RenewableCertificate;
+import java.nio.ByteBuffer;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -59,12 +63,33 @@ final class HttpsOptions {
             }
             return Optional.empty();
         }
+        Path path = certificate;
+        Supplier<List<ByteBuffer>> files = () -> key == null
+                ? List.of(content(CERTIFICATE, path))
+                : List.of(content(CERTIFICATE, path), content(KEY, key));
+        List<ByteBuffer> content = files.get();
+        ServerCertificate first = read(path, file, environment);
+        var renewable = new RenewableCertificate(first.load(), content, files, () -> {
+            // A renewed PFX file often has a new password.
+            ServerCertificate renewed =
+                    read(path, file.path().map(SettingsFile::read).orElse(file), environment);
+            renewed.requireNameOf(first);
+            return renewed.load();
+        });
+        return Optional.of(new HttpsSettings(renewable, first.hostName(host)));
+    }
+
+    private ServerCertificate read(Path path, SettingsFile file, Map<String, String> environment) {
         String password = passwordFile != null
                 ? readPassword(passwordFile)
                 : file.value(PASSWORD).orElse(environment.getOrDefault(PASSWORD_VARIABLE, ""));
-        ServerCertificate loaded = CertificateReader.read(certificate, key, password);
+        ServerCertificate loaded = CertificateReader.read(path, key, password);
         loaded.requireValidAt(Instant.now());
-        return Optional.of(new HttpsSettings(loaded.toBundle(), loaded.hostName(host)));
+        return loaded;
+    }
+
+    private static ByteBuffer content(String option, Path file) {
+        return ByteBuffer.wrap(OptionInput.read(option, file));
     }
 
     private static String readPassword(String file) {

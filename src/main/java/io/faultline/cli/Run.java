@@ -165,8 +165,9 @@ final class Run implements Callable<Integer> {
         outbound.install();
         requireFreePort();
         var monitoring = monitoringOptions.open(deployment, port);
+        var folder = backups == null ? new DataFolder(data.path()) : new DataFolder(data.path(), backups);
         var address = Application.start(new ServerSettings(
-                backups == null ? new DataFolder(data.path()) : new DataFolder(data.path(), backups),
+                folder,
                 postgres,
                 deployment,
                 host,
@@ -178,6 +179,7 @@ final class Run implements Callable<Integer> {
                 oidcSettings,
                 monitoring,
                 httpsSettings));
+        monitoring.reportLocations(file.path(), folder, postgres);
         monitoring.reportReady(address);
         if (once) {
             FirstVisit.to(address);

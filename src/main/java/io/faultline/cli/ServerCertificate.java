@@ -3,6 +3,7 @@ package io.faultline.cli;
 import static io.faultline.cli.HttpsOptions.CERTIFICATE;
 import static io.faultline.cli.OptionInput.problem;
 
+import io.faultline.upkeep.RenewableCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -78,25 +79,59 @@ record ServerCertificate(Path file, PrivateKey key, List<X509Certificate> chain)
     /// the certificate has only wildcard names.
     Optional<String> hostName(String host) {
         try {
-            var alternatives = chain.getFirst().getSubjectAlternativeNames();
-            if (alternatives == null || InetAddress.getByName(host).isLoopbackAddress()) {
+            if (InetAddress.getByName(host).isLoopbackAddress()) {
                 return Optional.empty();
             }
-            List<String> names = Stream.of(DNS_NAME, IP_ADDRESS)
-                    .flatMap(type -> alternatives.stream().filter(name -> type.equals(name.getFirst())))
-                    .map(name -> String.valueOf(name.get(1)))
+            List<String> names = names().stream()
                     .filter(name -> name.matches("(?!localhost$|127\\.)[A-Za-z0-9.-]+"))
                     .toList();
             return names.stream()
                     .filter(host::equalsIgnoreCase)
                     .findFirst()
                     .or(() -> names.stream().findFirst());
-        } catch (CertificateParsingException | UnknownHostException _) {
+        } catch (UnknownHostException _) {
             return Optional.empty();
         }
     }
 
-    SslBundle toBundle() {
+    /// Refuses the certificate of another server, which would lock out every browser.
+    void requireNameOf(ServerCertificate previous) {
+        List<String> before = previous.names();
+        if (!before.isEmpty()
+                && names().stream()
+                        .noneMatch(name -> before.stream().anyMatch(old -> covers(name, old) || covers(old, name)))) {
+            throw problem(
+                    CERTIFICATE,
+                    "The certificate in '" + file + "' is not for " + String.join(" or ", before) + ".",
+                    "Use this server's certificate, or restart the server if its name has changed.");
+        }
+    }
+
+    RenewableCertificate.Loaded load() {
+        return new RenewableCertificate.Loaded(
+                toBundle(), chain.getFirst().getNotAfter().toInstant());
+    }
+
+    private static boolean covers(String pattern, String name) {
+        return pattern.equalsIgnoreCase(name) || pattern.equalsIgnoreCase(name.replaceFirst("^[^.]+", "*"));
+    }
+
+    private List<String> names() {
+        try {
+            var alternatives = chain.getFirst().getSubjectAlternativeNames();
+            if (alternatives == null) {
+                return List.of();
+            }
+            return Stream.of(DNS_NAME, IP_ADDRESS)
+                    .flatMap(type -> alternatives.stream().filter(name -> type.equals(name.getFirst())))
+                    .map(name -> String.valueOf(name.get(1)))
+                    .toList();
+        } catch (CertificateParsingException _) {
+            return List.of();
+        }
+    }
+
+    private SslBundle toBundle() {
         try {
             // The store exists only in memory, so its password protects nothing.
             var store = KeyStore.getInstance("PKCS12");

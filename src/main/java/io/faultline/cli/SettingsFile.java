@@ -48,10 +48,8 @@ final class SettingsFile implements IDefaultValueProvider {
 
     /// Reads the valid lines. Only [#applyTo] reports the others, so that the log file can be opened first.
     static SettingsFile read(Path file) {
-        List<String> lines = SavedText.of(OptionInput.read(SettingsOption.NAME, file))
-                .text()
-                .lines()
-                .toList();
+        byte[] content = OptionInput.read(SettingsOption.NAME, file);
+        List<String> lines = SavedText.of(content).text().lines().toList();
         List<OptionSpec> options = CommandSpec.forAnnotatedObject(new Run()).options().stream()
                 .filter(option -> !option.hidden() || option.longestName().equals(HttpsOptions.PASSWORD))
                 .filter(option -> !COMMAND_LINE_ONLY.contains(option.longestName()))
@@ -115,6 +113,10 @@ final class SettingsFile implements IDefaultValueProvider {
                 : null;
     }
 
+    Optional<Path> path() {
+        return file.toString().isEmpty() ? Optional.empty() : Optional.of(file.toAbsolutePath());
+    }
+
     Optional<String> value(String option) {
         return find(option).map(Setting::value).findFirst();
     }
@@ -174,10 +176,8 @@ final class SettingsFile implements IDefaultValueProvider {
         }
         String value = text.replaceFirst("(^|\\h+)#(\\h.*)?$", "");
         if (value.matches("[\"'“„‘].*|.*\\h[#;].*")) {
-            throw problem(
-                    line,
-                    "It is unclear where the value ends.",
-                    "Enclose the whole value in quotes, and put a comment on its own line.");
+            String hint = "Enclose the whole value in quotes, and put a comment on its own line.";
+            throw problem(line, "It is unclear where the value ends.", hint);
         }
         return value;
     }

@@ -1,6 +1,10 @@
 package io.faultline.monitoring;
 
 import io.faultline.coordination.Deployment;
+import io.faultline.database.DataFolder;
+import io.faultline.database.PostgresSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
@@ -37,6 +41,28 @@ public final class Monitoring {
             Thread.setDefaultUncaughtExceptionHandler((_, failure) ->
                     LoggerFactory.getLogger(Monitoring.class).error("A thread ended with an error", failure));
         }
+    }
+
+    /// Prints where the settings, the data and the daily backups are.
+    public void reportLocations(Optional<Path> settings, DataFolder data, Optional<PostgresSettings> postgres) {
+        print(Level.INFO, "Settings file: " + settings.map(this::describe).orElse("none"));
+        settings.map(file -> Path.of(file + ".txt"))
+                .filter(Files::exists)
+                .ifPresent(
+                        copy -> print(
+                                Level.WARN,
+                                "Warning: " + describe(copy)
+                                        + " is ignored, because it has the extension .txt. Move its settings to the settings file, and delete it."));
+        print(
+                Level.INFO,
+                postgres.map(database -> "Database: " + database).orElse("Data folder: " + describe(data.path())));
+        boolean daily = postgres.isEmpty() || data.backupsSpecified();
+        print(Level.INFO, "Daily backups: " + (daily ? describe(data.backups()) : "off"));
+    }
+
+    /// The JSON log has no folders, because their paths often contain an account name.
+    private String describe(Path path) {
+        return json.isPresent() ? "[redacted]" : path.toString();
     }
 
     /// Prints the addresses of the server.

@@ -13,7 +13,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -26,10 +29,18 @@ final class DailyBackup implements SmartLifecycle {
     static final int KEPT = 14;
     private static final Logger LOG = LoggerFactory.getLogger(DailyBackup.class);
 
+    /// A day, the 30 minutes between two rounds, and time to write the file.
+    private static final Duration MAX_AGE = Duration.ofHours(26);
+
+    /// Two rounds, because another server may hold the lock during the first.
+    private static final Duration START_GRACE = Duration.ofHours(1);
+
     private final DataFolder data;
     private final Optional<PostgresSettings> postgres;
     private final JobLocks locks;
     private final Clock clock;
+    private final Instant started;
+    private volatile Optional<Instant> lastSuccess = Optional.empty();
     private volatile boolean running;
     private volatile Optional<String> failure = Optional.empty();
 
@@ -43,6 +54,8 @@ final class DailyBackup implements SmartLifecycle {
         this.postgres = postgres;
         this.locks = locks;
         this.clock = clock;
+        this.started = clock.instant();
+        findLastSuccess();
     }
 
     @Override
@@ -71,6 +84,7 @@ final class DailyBackup implements SmartLifecycle {
         Path today = data.backups().resolve("faultline-" + LocalDate.now(clock) + ".zip");
         if (Files.exists(today)) {
             failure = Optional.empty(); // another server may have written it to a shared folder
+            findLastSuccess();
             return;
         }
         if (postgres.isEmpty() && !Files.exists(data.database())) {
@@ -85,6 +99,7 @@ final class DailyBackup implements SmartLifecycle {
                             : DiskErrors.describe(fault) + ".");
             LOG.error("The daily backup failed and will be retried in 30 minutes. {}", failure.get());
         }
+        findLastSuccess();
     }
 
     private void write(Path today) {
@@ -105,6 +120,46 @@ final class DailyBackup implements SmartLifecycle {
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
+    }
+
+    /// Reads the time from the folder, so that it survives a restart and includes the backups of other servers.
+    private void findLastSuccess() {
+        try {
+            for (Path file : data.dailyBackups().reversed()) {
+                var day = LocalDate.parse(String.valueOf(file.getFileName()).replaceAll("faultline-|\\.zip", ""));
+                if (!day.isAfter(LocalDate.now(clock))) {
+                    // Copying the folder can change the time of a file, but not the date in its name.
+                    Instant modified = Files.getLastModifiedTime(file).toInstant();
+                    lastSuccess = Optional.of(
+                            LocalDate.ofInstant(modified, clock.getZone()).equals(day)
+                                    ? modified
+                                    : day.atStartOfDay(clock.getZone()).toInstant());
+                    return;
+                }
+            }
+        } catch (IOException | UncheckedIOException | DateTimeParseException unreadable) {
+            LOG.debug("Cannot list the daily backups", unreadable);
+        }
+    }
+
+    Optional<Instant> lastSuccess() {
+        return lastSuccess;
+    }
+
+    /// Returns how long the first round waits. An outdated backup is replaced at once, so that a restart does not
+    /// hide a lasting failure.
+    Duration firstDelay() {
+        return lastSuccess.filter(this::isOutdated).isPresent() ? Duration.ZERO : Duration.ofMinutes(2);
+    }
+
+    /// Returns whether there is no recent backup although this server has had time to write one.
+    boolean isOverdue() {
+        return clock.instant().isAfter(started.plus(START_GRACE))
+                && lastSuccess.map(this::isOutdated).orElse(true);
+    }
+
+    private boolean isOutdated(Instant written) {
+        return clock.instant().isAfter(written.plus(MAX_AGE));
     }
 
     /// Returns why the last attempt failed, as a sentence; empty if it succeeded.

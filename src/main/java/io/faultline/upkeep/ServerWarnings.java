@@ -2,22 +2,31 @@ package io.faultline.upkeep;
 
 import io.faultline.database.DataFolder;
 import io.faultline.units.Units;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// What an instructor should pass on to whoever runs the server, before it costs the class any work.
 public final class ServerWarnings {
     private static final long LOW_SPACE_BYTES = 200_000_000;
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final Optional<DataFolder> data;
     private final Optional<DailyBackup> backup;
+    private final Optional<CertificateMonitor> certificate;
 
     /// @param data empty on PostgreSQL, which saves nothing on this server's disk
     /// @param backup empty if this server writes no daily backups
-    ServerWarnings(Optional<DataFolder> data, Optional<DailyBackup> backup) {
+    /// @param certificate empty if this server does not serve HTTPS itself
+    ServerWarnings(Optional<DataFolder> data, Optional<DailyBackup> backup, Optional<CertificateMonitor> certificate) {
         this.data = data;
         this.backup = backup;
+        this.certificate = certificate;
     }
 
     /// Returns one message for each current problem.
@@ -31,7 +40,20 @@ public final class ServerWarnings {
                         + folder.path() + ".");
             }
         });
-        backup.flatMap(DailyBackup::failure).ifPresent(reason -> warnings.add("Today's backup failed. " + reason));
+        backup.ifPresent(daily -> {
+            String last = daily.lastSuccess()
+                    .map(time -> "The last daily backup is from " + format(time) + ".")
+                    .orElse("No daily backup was found.");
+            daily.failure()
+                    .map(reason -> "Today's backup failed. " + reason)
+                    .or(() -> daily.isOverdue() ? Optional.of("Today's backup is overdue.") : Optional.empty())
+                    .ifPresent(problem -> warnings.add(problem + " " + last + " Tell the server's administrator."));
+        });
+        certificate.map(CertificateMonitor::warnings).ifPresent(warnings::addAll);
         return warnings;
+    }
+
+    static String format(Instant time) {
+        return TIME.format(time);
     }
 }

@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.ssl.SslBundleRegistry;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -23,8 +24,32 @@ import org.springframework.context.annotation.Configuration;
 class UpkeepConfiguration {
 
     @Bean
-    ServerWarnings serverWarnings(DataFolder data, Optional<PostgresSettings> postgres, Optional<DailyBackup> backup) {
-        return new ServerWarnings(postgres.isPresent() ? Optional.empty() : Optional.of(data), backup);
+    ServerWarnings serverWarnings(
+            DataFolder data,
+            Optional<PostgresSettings> postgres,
+            Optional<DailyBackup> backup,
+            Optional<CertificateMonitor> certificate) {
+        return new ServerWarnings(postgres.isPresent() ? Optional.empty() : Optional.of(data), backup, certificate);
+    }
+
+    @Bean
+    UpkeepMetrics upkeepMetrics(Optional<DailyBackup> backup, Optional<CertificateMonitor> certificate) {
+        return new UpkeepMetrics(backup, certificate);
+    }
+
+    @Bean
+    @Nullable
+    CertificateMonitor certificateMonitor(
+            Optional<RenewableCertificate> certificate,
+            SslBundleRegistry bundles,
+            Clock clock,
+            JobScheduler scheduler) {
+        if (certificate.isEmpty()) {
+            return null;
+        }
+        var monitor = new CertificateMonitor(certificate.get(), bundles, clock);
+        scheduler.repeat("CertificateMonitor", Duration.ZERO, CertificateMonitor.INTERVAL, monitor::check);
+        return monitor;
     }
 
     /// Part of readiness under the name `storage`. It does not query the database, so it answers during an outage.
@@ -46,7 +71,7 @@ class UpkeepConfiguration {
         }
         // As a dependent bean it stops before the scheduler, so exams go on while a shutdown waits for a backup.
         var backup = new DailyBackup(data, postgres, locks, clock);
-        scheduler.repeat("DailyBackup", Duration.ofMinutes(2), Duration.ofMinutes(30), backup::runUnlessStopped);
+        scheduler.repeat("DailyBackup", backup.firstDelay(), Duration.ofMinutes(30), backup::runUnlessStopped);
         return backup;
     }
 

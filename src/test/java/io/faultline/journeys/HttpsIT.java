@@ -45,9 +45,10 @@ class HttpsIT extends Journey {
             assertThat(server.url()).startsWith("https://localhost:");
             checkInstructorLinks(server);
 
-            Files.delete(pfx);
             maintain("backup");
+            Path aside = Files.move(pfx, home.resolve("aside.pfx"));
             maintain("restore");
+            Files.move(aside, pfx);
 
             openLab(server);
             var signIn = client.send(
@@ -60,6 +61,9 @@ class HttpsIT extends Journey {
             assertThat(home.resolve("school/replaced")).isDirectory();
             assertThat(Files.readString(home.resolve("logs/faultline.log")))
                     .contains("one-time password", "Faultline is ready: " + server.url(), "The server has restarted.")
+                    .contains(
+                            "Settings file: " + home.resolve("faultline.conf"),
+                            "Data folder: " + home.resolve("school"))
                     .doesNotContain(PASSWORD, "ERROR", "WARN");
         }
     }

@@ -39,7 +39,7 @@ class PostgresDailyBackupTest {
 
         DailyBackup unlucky =
                 Objects.requireNonNull(beans.dailyBackup(data, postgres, JobLocks.NONE, CLOCK, scheduler));
-        ServerWarnings warnings = beans.serverWarnings(data, postgres, Optional.of(unlucky));
+        ServerWarnings warnings = beans.serverWarnings(data, postgres, Optional.of(unlucky), Optional.empty());
         Files.createFile(data.backups());
         unlucky.round();
         assertThat(warnings.current()).singleElement().asString().startsWith("Today's backup failed");

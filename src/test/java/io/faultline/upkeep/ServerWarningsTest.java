@@ -24,7 +24,7 @@ class ServerWarningsTest {
             var data = new DataFolder(disk.getPath("C:\\data"), disk.getPath("D:\\share\\backups"));
             RecoveringDataSource.open(data).close();
             var backup = new DailyBackup(data, Clock.fixed(Instant.parse("2027-01-09T08:00:00Z"), ZoneOffset.UTC));
-            var warnings = new ServerWarnings(Optional.of(data), Optional.of(backup));
+            var warnings = new ServerWarnings(Optional.of(data), Optional.of(backup), Optional.empty());
             assertThat(warnings.current()).isEmpty();
 
             Path obstacle = Files.write(disk.getPath("D:\\share"), new byte[40_000_000]);

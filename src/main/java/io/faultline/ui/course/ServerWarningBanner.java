@@ -7,7 +7,7 @@ import com.vaadin.flow.shared.Registration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Shows an instructor the problems of the server: low disk space and a failed backup.
+/// Shows an instructor the problems of the server with its disk space, backups and certificate.
 final class ServerWarningBanner extends Div {
     private final Supplier<List<String>> warnings;
     private List<String> shown = List.of();
