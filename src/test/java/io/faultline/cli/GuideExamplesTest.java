@@ -25,7 +25,30 @@ class GuideExamplesTest {
         Ran lint = Ran.by("lint", "--labs", folder.resolve("my-labs").toString());
 
         assertThat(lint.code()).as(lint.said()).isZero();
-        assertThat(lint.said().lines()).singleElement().asString().startsWith("drain-a-node: ");
+        assertThat(lint.said().lines()).singleElement().asString().isEqualTo("change-a-vlan: valid");
+    }
+
+    @Test
+    void theExampleIncidentPassesLintAndItsRepairSolvesIt(@TempDir Path folder) throws IOException {
+        extract("labs/README.md", folder);
+        String page = extract("labs/incidents/README.md", folder);
+        String labs = folder.resolve("my-labs").toString();
+
+        Ran lint = Ran.by("incident", "--labs", labs, "--lint", "mistyped-vlan", "--all");
+
+        assertThat(lint.code()).as(lint.said()).isZero();
+        assertThat(lint.said()).contains("W100");
+        assertQuotes(page, Ran.by("incident", "--labs", labs, "mistyped-vlan", "--repair"));
+    }
+
+    @Test
+    void theBlueprintGuideQuotesTheOutputOfItsExample(@TempDir Path folder) throws IOException {
+        String page = extract("labs/blueprints/README.md", folder);
+
+        Ran simulate = Ran.by("simulate", folder.resolve("cluster.yaml").toString());
+
+        assertThat(page)
+                .contains("```json\n" + simulate.out().lines().findFirst().orElseThrow());
     }
 
     @Test

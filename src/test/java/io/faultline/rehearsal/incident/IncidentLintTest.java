@@ -6,7 +6,6 @@ import io.faultline.lab.incident.DraftCatalog;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.rehearsal.Finding;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -94,14 +93,6 @@ class IncidentLintTest {
         assertThat(lintInTwoNodes(IncidentLint.Depth.SINGLE))
                 .filteredOn(finding -> finding.code().equals("L100"))
                 .hasSize(found ? 1 : 0);
-    }
-
-    @Test
-    void theExampleInTheGuideIsPartOfTheValidCatalog() throws IOException {
-        String guide = Files.readString(Path.of("labs/incidents/README.md")).replace("\r", "");
-        assertThat(draft.library().incidents().files().values())
-                .filteredOn(guide::contains)
-                .hasSize(3);
     }
 
     private List<Finding> lintInTwoNodes(IncidentLint.Depth depth) {

@@ -90,12 +90,13 @@ class TroubleshootingTest {
     }
 
     @Test
-    void theManualListsEveryRootCause() throws IOException {
+    void theManualCountsTheRootCausesWithoutNamingThem() throws IOException {
         String manual = Files.readString(Path.of("src/docs/troubleshooting.md"));
         assertThat(rootCauses()).allMatch(one -> one.has("operation") || one.has("event"));
         assertThat(rootCauses().stream().map(one -> text(one, "name")).distinct())
                 .hasSize(25)
-                .allMatch(name -> manual.contains("| " + name + " |"));
+                .noneMatch(manual::contains);
+        assertThat(manual).contains("25 of 30 root causes");
     }
 
     @ParameterizedTest
