@@ -22,9 +22,9 @@ class SourceTidyTest {
     private static final List<String> NOT_OURS =
             List.of("target", "node_modules", "generated", ".git", ".node", ".data", ".idea");
 
-    private static final Pattern MACHINE_PATH =
-            Pattern.compile("(?<![\\w.:/~$}-])/(" + String.join("|", "work", "tmp", "root", "home", "Users") + ")/\\w");
-    private static final Pattern LEFT_UNDONE = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
+    private static final Pattern MACHINE_PATH = Pattern.compile(
+            "/(?<![\\w.:/~$}-]/)(" + String.join("|", "work", "tmp", "root", "home", "Users") + ")/\\w");
+    private static final Pattern LEFT_UNDONE = Pattern.compile("(?=[TFX])\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
 
     @Test
     void noJavaFileIsLongerThanAReaderCanHold() throws IOException {

@@ -45,6 +45,14 @@ public final class RealCommandCheck {
             Set.of("ComputerName", "CimSession", "VM", "VMNetworkAdapter", "CompatibilityReport", "VMRecoverySnapshot");
     private static final Pattern FULL_PATH = Pattern.compile("([A-Za-z]:|\\\\)\\\\.*");
 
+    /// The JVM creates the components of a record anew for each call, which would be most of the check's time.
+    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+            return type.getRecordComponents();
+        }
+    };
+
     private final List<String> problems = new ArrayList<>();
     private final Set<String> functions = new HashSet<>();
     private final boolean partial;
@@ -94,7 +102,7 @@ public final class RealCommandCheck {
             children.forEach(child -> visit(child, onHost));
         } else if (node instanceof Record) {
             boolean remote = node instanceof Invocation call && call.name().equals("Invoke-Command");
-            for (RecordComponent component : node.getClass().getRecordComponents()) {
+            for (RecordComponent component : COMPONENTS.get(node.getClass())) {
                 visit(ReflectionSupport.invokeMethod(component.getAccessor(), node), onHost || remote);
             }
         }
