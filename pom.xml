@@ -51,6 +51,8 @@
     <error-prone.version>2.52.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <license.version>2.7.1</license.version>
+    <cyclonedx.version>2.9.3</cyclonedx.version>
+    <cyclonedx-core.version>9.0.5</cyclonedx-core.version>
     <spotless.version>3.11.0</spotless.version>
     <palantir.version>2.103.0</palantir.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -398,6 +400,123 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- The license texts and the SBOM of the archives. `./faultline package` runs `initialize -Plicenses`. -->
+      <id>licenses</id>
+      <properties>
+        <legal>${project.build.directory}/legal</legal>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>${cyclonedx.version}</version>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <configuration>
+                  <outputDirectory>${legal}</outputDirectory>
+                  <outputName>faultline.cdx</outputName>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <version>${license.version}</version>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals>
+                  <goal>add-third-party</goal>
+                </goals>
+                <configuration>
+                  <excludedScopes>test,provided,system</excludedScopes>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <force>true</force>
+                  <failOnMissing>true</failOnMissing>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>library-licenses</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <includes>**/*LICENSE*,**/*NOTICE*,**/license.txt,**/notice.txt,about.html</includes>
+                  <excludes>**/*.class</excludes>
+                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <stripType>true</stripType>
+                  <overWriteReleases>true</overWriteReleases>
+                  <outputDirectory>${legal}/licenses</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Many jars have no license file. This one has the texts of SPDX, so no web site is needed. -->
+                <id>standard-licenses</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>unpack</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.cyclonedx:cyclonedx-core-java:${cyclonedx-core.version}</artifact>
+                  <includes>*/Apache-2.0.txt,*/BSD-2-Clause.txt,*/BSD-3-Clause.txt,*/CDDL-1.0.txt,*/EPL-2.0.txt,*/MIT.txt,*/MIT-0.txt,*/MPL-2.0.txt</includes>
+                  <overWriteReleases>true</overWriteReleases>
+                  <outputDirectory>${legal}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>notices</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <concat destfile="${legal}/THIRD-PARTY-NOTICES.txt" encoding="UTF-8" outputencoding="UTF-8">
+                      <file file="src/main/resources/META-INF/resources/java-libraries.txt"/>
+                      <file file="${project.build.directory}/THIRD-PARTY.txt"/>
+                      <string value="${line.separator}"/>
+                      <file file="src/main/resources/META-INF/resources/notices.txt"/>
+                    </concat>
+                    <!-- Maven does not know the npm packages in the frontend bundle, so they are added to the SBOM. -->
+                    <loadresource property="npm" encoding="UTF-8">
+                      <zipentry zipfile="src/main/bundles/prod.bundle" name="config/stats.json"/>
+                      <filterchain>
+                        <tokenfilter>
+                          <filetokenizer/>
+                          <replaceregex pattern='^.*"npmModules": \{(.*?)\s*\}.*' replace="\1" flags="s"/>
+                          <replaceregex pattern='"(.+)": "(.+)",?' flags="g"
+                                        replace='  { "type" : "library", "name" : "\1", "version" : "\2", "purl" : "pkg:npm/\1@\2" },'/>
+                          <replacestring from="npm/@" to="npm/%40"/>
+                        </tokenfilter>
+                      </filterchain>
+                    </loadresource>
+                    <replaceregexp file="${legal}/faultline.cdx.json" encoding="UTF-8" flags="m"
+                                   match='^ {2}"components" : \[' replace="\0${npm}"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
   <build>
@@ -525,18 +644,6 @@
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- `./mvnw license:add-third-party` writes anew which Java libraries are in the jar, with their licences. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>license-maven-plugin</artifactId>
-        <version>${license.version}</version>
-        <configuration>
-          <excludedScopes>test,provided,system</excludedScopes>
-          <outputDirectory>${project.basedir}/src/main/resources/META-INF/resources</outputDirectory>
-          <force>true</force>
-          <thirdPartyFilename>java-libraries.txt</thirdPartyFilename>
         </configuration>
       </plugin>
       <plugin>

@@ -8,7 +8,8 @@ RUN groupadd --gid 10001 faultline \
     && install -d -o faultline -g faultline -m 700 /var/lib/faultline
 
 COPY --chmod=755 faultline /opt/faultline/
-COPY faultline.jar server.options cli.options LICENSE /opt/faultline/
+COPY faultline.jar server.options cli.options LICENSE THIRD-PARTY-NOTICES.txt faultline.cdx.json /opt/faultline/
+COPY licenses /opt/faultline/licenses
 
 # Without --database, all data is here. Name the volume to find it again:  -v faultline:/var/lib/faultline
 VOLUME /var/lib/faultline

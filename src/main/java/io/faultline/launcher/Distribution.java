@@ -21,10 +21,13 @@ final class Distribution {
             "java.se,jdk.charsets,jdk.httpserver,jdk.localedata,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs";
 
     private final Project project;
+    private final Path licenses;
     private final Progress progress = new Progress();
 
-    Distribution(Project project) {
+    /// Prepares archives that have the content of the folder `licenses` beside `LICENSE`.
+    Distribution(Project project, Path licenses) {
         this.project = project;
+        this.licenses = licenses;
     }
 
     /// Returns the modules of a runtime. `jdk.crypto.mscapi` reads the certificate store of Windows.
@@ -87,6 +90,9 @@ final class Distribution {
         content.resolve("faultline").toFile().setExecutable(true, false);
         for (Path file : FileTrees.files(project.file("src/dist"))) {
             copy(file, content.resolve(file.getFileName()));
+        }
+        for (Path file : FileTrees.files(licenses)) {
+            copy(file, content.resolve(licenses.relativize(file)));
         }
         new ManualCopy(project, content.resolve("docs")).copy();
         for (String example : List.of("advise.yaml", "simulate.yaml")) {

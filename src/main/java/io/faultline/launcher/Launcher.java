@@ -88,7 +88,8 @@ public final class Launcher {
             case "package" -> {
                 Optional<WindowsRuntime> windows = windowsRuntime(rest);
                 new AppBuild(project).buildJar();
-                new Distribution(project)
+                new Progress().phase("Collecting the licenses and the SBOM");
+                new Distribution(project, new Maven(project).collectLicenses())
                         .create(project.target("dist"), windows)
                         .forEach(System.out::println);
             }

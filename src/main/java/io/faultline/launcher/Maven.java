@@ -76,6 +76,14 @@ final class Maven {
         build(List.of("package", "-Dmaven.test.skip=true"), "build.log", line -> report(line, progress));
     }
 
+    /// Writes the license texts and the SBOM, and returns their folder.
+    Path collectLicenses() throws IOException {
+        Path folder = project.target("legal");
+        FileTrees.delete(folder);
+        build(List.of("initialize", "-Plicenses"), "licenses.log", _ -> {});
+        return folder;
+    }
+
     /// Runs Maven, and passes each line of its output to a listener and to a log in `target`.
     ///
     /// @throws LauncherException with Maven's errors

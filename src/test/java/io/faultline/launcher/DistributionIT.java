@@ -25,7 +25,9 @@ class DistributionIT {
 
     @BeforeAll
     static void createArchives(@TempDir Path folder) throws IOException {
-        archives = new Distribution(new Project(Path.of("")))
+        // LicensesIT checks the real files, which need Maven.
+        FileTrees.write(folder.resolve("legal/licenses/MIT.txt"), "text");
+        archives = new Distribution(new Project(Path.of("")), folder.resolve("legal"))
                 .create(
                         folder.resolve("dist"),
                         Optional.of(
@@ -79,7 +81,12 @@ class DistributionIT {
         try (var zip = FileSystems.newFileSystem(archives.getLast())) {
             assertThat(FileTrees.files(zip.getPath("/")))
                     .map(file -> file.subpath(1, file.getNameCount()).toString())
-                    .contains("faultline.cmd", "faultline.jar", "docs/lti.md")
+                    .contains(
+                            "faultline.cmd",
+                            "faultline.jar",
+                            "docs/lti.md",
+                            "faultline-supervisor.ps1",
+                            "licenses/MIT.txt")
                     .filteredOn(name -> name.startsWith("runtime/"))
                     .containsExactly("runtime/bin/java.exe", "runtime/lib/modules", "runtime/release");
         }
