@@ -546,6 +546,20 @@
         <directory>labs</directory>
         <targetPath>labs</targetPath>
       </resource>
+      <resource>
+        <!-- The manual at /help, and below it the downloads that it links to. -->
+        <directory>src/docs</directory>
+        <targetPath>docs</targetPath>
+      </resource>
+      <resource>
+        <directory>src/deploy</directory>
+        <includes>
+          <include>haproxy.cfg</include>
+          <include>Dockerfile</include>
+          <include>compose.yaml</include>
+        </includes>
+        <targetPath>deploy</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -14,7 +14,8 @@ import java.util.List;
 /// Keeps `target/app` up to date: the extracted jar and its startup caches.
 final class AppBuild {
     /// What the build reads. `./faultline` has the same list.
-    private static final List<String> INPUTS = List.of("pom.xml", "src/main", "src/dist", "labs", "rules", "frontend");
+    private static final List<String> INPUTS =
+            List.of("pom.xml", "src/main", "src/dist", "src/docs", "src/deploy", "labs", "rules", "frontend");
 
     private final Project project;
     private final Path app;

@@ -21,10 +21,10 @@ final class DevBuild {
 
     /// Each resource folder of `pom.xml` that a server reads, with its place among the classes.
     private static final Map<String, String> RESOURCES =
-            Map.of("src/main/resources", "", "labs", "labs", "rules", "rules");
+            Map.of("src/main/resources", "", "src/docs", "docs", "labs", "labs", "rules", "rules");
 
     /// Everything that the server is built from.
-    static final List<String> INPUTS = List.of("pom.xml", "src/main", "labs", "rules");
+    static final List<String> INPUTS = List.of("pom.xml", "src/main", "src/docs", "labs", "rules");
 
     private final Project project;
     private final Progress progress;

@@ -111,7 +111,7 @@ final class Maven {
 
     /// Deletes what Maven would keep although its source was deleted, and the files of the previous bundle.
     void removeCopiedResources() throws IOException {
-        for (String folder : List.of("labs", "rules", "META-INF/VAADIN")) {
+        for (String folder : List.of("docs", "labs", "rules", "META-INF/VAADIN")) {
             FileTrees.delete(project.target("classes/" + folder));
         }
     }

@@ -292,6 +292,7 @@ public final class RuleBase {
                 : String.valueOf(error.getResource().getSourcePath());
         int line = error.getLines().length == 0 ? 0 : Math.max(0, error.getLines()[0]);
         return Problem.at(path, line, "", error.getMessage().strip())
-                .maybe("Check the fact names, field names and brackets. rules/README.md lists the facts.");
+                .maybe(
+                        "Check the fact names, field names and brackets. The manual lists the facts at /help/rules#facts.");
     }
 }

@@ -79,6 +79,6 @@ final class CardText {
 
     private static ProblemException missing(String file, String what) {
         return ProblemException.of(Problem.at(file, 0, "", "The file must contain " + what + ".")
-                .maybe("See rules/README.md for how to write a rule."));
+                .maybe("See /help/rules in the manual for how to write a rule."));
     }
 }

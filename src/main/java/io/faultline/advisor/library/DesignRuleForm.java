@@ -23,12 +23,14 @@ final class DesignRuleForm {
         String code = RuleText.withoutWords(file.rule());
         Matcher older = OLDER_FACT.matcher(code);
         if (older.find()) {
-            throw ProblemException.of(Problem.at(
-                            file.path(),
-                            RuleText.line(code, older.start()),
-                            older.group(),
-                            "A design rule cannot match a scenario fact.")
-                    .maybe("Use only the facts in io.faultline.advisor.facts; rules/design-rules.md lists them."));
+            throw ProblemException.of(
+                    Problem.at(
+                                    file.path(),
+                                    RuleText.line(code, older.start()),
+                                    older.group(),
+                                    "A design rule cannot match a scenario fact.")
+                            .maybe(
+                                    "Use only the facts in io.faultline.advisor.facts; see /help/rules/design-rules in the manual."));
         }
         if (!code.contains("advice.check")) {
             throw ProblemException.of(Problem.at(
@@ -36,7 +38,7 @@ final class DesignRuleForm {
                             RuleText.line(code, RuleText.then(code)),
                             "",
                             "A rule on design facts must report with advice.check.")
-                    .maybe("See rules/design-rules.md for an example."));
+                    .maybe("See /help/rules/design-rules in the manual for an example."));
         }
         if (!supported) {
             throw ProblemException.of(

@@ -21,6 +21,8 @@ import io.faultline.ui.lab.sandbox.RehearsalSession;
 import io.faultline.ui.lab.sandbox.RunbookPane;
 import io.faultline.ui.lab.sandbox.SandboxTools;
 import io.faultline.ui.lab.tries.RetryDialogs;
+import io.faultline.ui.manual.link.ManualLink;
+import io.faultline.ui.manual.link.ManualSections;
 import io.faultline.ui.shell.HasHead;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.shell.MainLayout;
@@ -129,6 +131,11 @@ public class BenchScreen extends Div
 
     private void enter(UI ui, Attempt attempt, Optional<SimTime> at) {
         title = attempt.title();
+        ManualLink.assign(
+                this,
+                attempt.lab()
+                        .map(lab -> lab.isIncident() ? ManualSections.INCIDENT : ManualSections.LAB)
+                        .orElse(ManualSections.SANDBOX));
         PageGuard.closeWhen(ui, workbench, attempt::withheldBy);
         if (attempt.closed().isPresent()) {
             add(ClosedBench.of(attempt, attempt.closed().get(), () -> workbench.goOnFrom(attempt.id())));
@@ -179,6 +186,7 @@ public class BenchScreen extends Div
                                 bench,
                                 retries,
                                 passed -> rehearsals.saveResult(workshop, attempt.id(), passed))));
+        rehearsal.ifPresent(_ -> ManualLink.assign(this, ManualSections.REHEARSAL));
         // A rehearsal has its own button to start over.
         var tools = bench.slot(
                 new SandboxTools(workbench, environments, attempt, bench, retries.filter(_ -> rehearsal.isEmpty())));

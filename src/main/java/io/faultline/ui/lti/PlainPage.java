@@ -109,6 +109,11 @@ final class PlainPage {
     }
 
     void send(HttpServletResponse response) throws IOException {
+        main.appendElement("p")
+                .appendElement("a")
+                .attr("href", "/help/lti")
+                .attr("target", "_blank")
+                .text("Manual (new tab)");
         response.setHeader(
                 "Content-Security-Policy",
                 "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; script-src " + scripts

@@ -4,17 +4,17 @@ import com.vaadin.flow.component.Svg;
 import com.vaadin.flow.component.html.NativeButton;
 
 /// Light or dark. The browser keeps the choice; until there is one, the system's counts.
-final class Lamp extends NativeButton {
+public final class Lamp extends NativeButton {
 
     /// Runs in the page's head, so that nobody who works in the dark is lit up first.
-    static final String BEFORE_FIRST_PAINT = """
+    public static final String BEFORE_FIRST_PAINT = """
             try {
               const chosen = localStorage.getItem('faultline.theme');
               if (chosen === 'light' || chosen === 'dark') document.documentElement.dataset.theme = chosen;
             } catch (closed) { /* no storage: the system's choice counts */ }
             """;
 
-    private static final String SWITCH = """
+    public static final String SWITCH = """
             const root = document.documentElement;
             const dark = root.dataset.theme ? root.dataset.theme === 'dark'
                 : matchMedia('(prefers-color-scheme: dark)').matches;
@@ -22,11 +22,13 @@ final class Lamp extends NativeButton {
             try { localStorage.setItem('faultline.theme', root.dataset.theme); } catch (closed) { /* until reload */ }
             """;
 
+    public static final String ICON = """
+            <svg class="ic" viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="5.5"/>\
+            <path d="M8 2.5a5.5 5.5 0 0 1 0 11z" fill="currentColor"/></svg>""";
+
     Lamp() {
         addClassNames("btn", "quiet", "icon");
-        add(new Svg("""
-                <svg class="ic" viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="5.5"/>\
-                <path d="M8 2.5a5.5 5.5 0 0 1 0 11z" fill="currentColor"/></svg>"""));
+        add(new Svg(ICON));
         setAriaLabel("Switch between light and dark theme");
         setTitle("Switch between light and dark theme");
         // In the browser alone: the server need not know.

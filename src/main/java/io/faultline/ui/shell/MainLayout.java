@@ -18,6 +18,7 @@ import io.faultline.account.person.Role;
 import io.faultline.course.live.HelpRequests;
 import io.faultline.course.live.LearnerInboxes;
 import io.faultline.database.DemoFolder;
+import io.faultline.ui.manual.link.ManualLink;
 import io.faultline.ui.messages.HelpButton;
 import io.faultline.ui.shell.signin.AccountView;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
             }, 100)""";
 
     private final Navigation navigation;
+    private final ManualLink manual = new ManualLink();
     private final Main content = new Main();
     private final Div head = new Div();
     private final Div act = new Div();
@@ -93,6 +95,7 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
         setClassName("still", first.equals("bench"));
         // A page can belong to another section than its route suggests.
         navigation.mark(event.getActiveChain().getFirst().getElement().getProperty("section", first));
+        manual.follow(event);
         if (event.getLocationChangeEvent().getTrigger() != NavigationTrigger.PAGE_LOAD) {
             getElement().executeJs(TO_HEADING);
         }
@@ -103,7 +106,7 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
         bar.addClassName("bar");
         var separator = new Span();
         separator.addClassName("sep");
-        bar.add(new Brand(sampleData), head, navigation, separator, new Keys(), new Lamp());
+        bar.add(new Brand(sampleData), head, navigation, separator, manual, new Keys(), new Lamp());
         visitor.person()
                 .ifPresentOrElse(
                         person -> bar.add(identity(person), person.isGuest() ? keepWork() : signOut(visitor)),

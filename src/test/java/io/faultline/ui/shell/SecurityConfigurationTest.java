@@ -77,6 +77,15 @@ class SecurityConfigurationTest {
                 .hasValueSatisfying(place -> assertThat(place).endsWith("/sign-in"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"/help", "/help/labs/blueprints", "/help/search?q=backup", "/help/manual.js", "/manual.css"})
+    void theManualNeedsNoSignInAndCreatesNoSession(String path) throws Exception {
+        var answer = send(request(path).header("Accept", "text/html").GET());
+        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(answer.headers().allValues("Set-Cookie")).isEmpty();
+    }
+
     @Test
     void thereIsNoUserButOurs() {
         assertThat(rooms.getBeanProvider(UserDetailsService.class).stream()).isEmpty();
@@ -89,6 +98,7 @@ class SecurityConfigurationTest {
                 "/join",
                 "/no-such-place",
                 "/styles.css",
+                "/help",
                 "/VAADIN/build/no-such.js",
                 "/error",
                 "/?v-r=uidl",

@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
 import io.faultline.ui.advisor.answer.ShareButton;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.manual.link.ManualLink;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.workshop.Workshop;
 import java.util.stream.Stream;
@@ -38,9 +39,11 @@ final class FlowHeader extends Div {
                     .flatMap(Workshop::self)
                     .ifPresent(self -> actions.add(Pieces.span("flow-viewer", self.name())));
         }
-        actions.add(Controls.button(state.canEdit() ? "Invite" : "People", "", state::invite), menu());
+        var manual = new ManualLink();
+        actions.add(Controls.button(state.canEdit() ? "Invite" : "People", "", state::invite), manual, menu());
         add(name, stepper, actions);
         state.observe(this, () -> {
+            FlowStep.of(state.section()).map(FlowStep::manualSection).ifPresent(manual::setSection);
             name.setText(state.name().isEmpty() ? "New scenario" : state.name());
             if (state.inputs().clusters().size() > 1) {
                 name.add(Pieces.span("dim", " · " + state.inputs().cluster()));

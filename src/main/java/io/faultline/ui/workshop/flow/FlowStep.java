@@ -40,6 +40,11 @@ public enum FlowStep {
         return "workshops/" + id + "/" + segment();
     }
 
+    /// Returns the section of the manual about this step.
+    public String manualSection() {
+        return "advisor#" + number() + "-" + segment();
+    }
+
     int number() {
         return List.of(values()).indexOf(this) + 1;
     }

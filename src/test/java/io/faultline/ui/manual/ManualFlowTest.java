@@ -1,0 +1,127 @@
+package io.faultline.ui.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.course.Assignments;
+import io.faultline.course.assignments.AssignmentPlan;
+import io.faultline.course.assignments.AssignmentResult;
+import io.faultline.course.assignments.AttemptRule;
+import io.faultline.course.assignments.Dates;
+import io.faultline.course.assignments.LateRule;
+import io.faultline.course.assignments.SeedKind;
+import io.faultline.course.exams.ExamSettings;
+import io.faultline.course.exams.Exams;
+import io.faultline.lab.Mode;
+import io.faultline.ui.flows.BrowserlessFlow;
+import io.faultline.ui.flows.SimulatedBrowser;
+import java.math.BigDecimal;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+
+/// The link on the pages of the application, and what it opens during an exam.
+class ManualFlowTest extends BrowserlessFlow {
+    private static final String LAB = "choose-for-the-scenario";
+    private final ApplicationContext beans;
+
+    ManualFlowTest(ApplicationContext beans) {
+        super(beans);
+        this.beans = beans;
+    }
+
+    @Test
+    void theLinkFollowsThePageAndOpensANewTab() {
+        SimulatedBrowser visitor = newBrowser().open("/sign-in");
+        assertThat(visitor.attributes(".manual-link", "target")).containsExactly("_blank");
+        assertThat(link(visitor)).isEqualTo("/help/learner#join-a-class");
+        assertThat(link(visitor.follow("/incidents"))).isEqualTo("/help/incidents");
+        assertThat(link(visitor.follow("/advisor"))).isEqualTo("/help/advisor#2-requirements");
+        assertThat(link(visitor.follow("/advisor?step=today"))).isEqualTo("/help/advisor#1-today");
+        assertThat(link(newLearner("Sam Sandbox").open("/?free"))).isEqualTo("/help/learner#the-sandbox");
+    }
+
+    @Test
+    void aClosedBookExamLeavesOnlyItsSectionsUntilItIsSubmitted() {
+        SimulatedBrowser learner = startExam(LAB, false);
+        assertThat(link(learner)).isEqualTo("/help/learner#the-lab-page");
+        var own = request(learner, "/learner");
+        assertThat(own.getStatusCode()).isEqualTo(HttpStatus.OK);
+        assertThat(headings(own)).containsExactly("The lab page", "Take an exam");
+        assertThat(ServedManual.parse(own).select("a, nav, form, img")).isEmpty();
+        for (String path : List.of("", "/search", "/cmdlets/hyper-v", "/advisor", "/quorum", "/files/facts.csv")) {
+            var other = request(learner, path);
+            assertThat(other.getStatusCode()).as(path).isEqualTo(HttpStatus.FORBIDDEN);
+            assertThat(other.getBody()).isEqualTo(own.getBody());
+        }
+        assertThat(request(newLearner("Nora Notyet"), "/cmdlets").getStatusCode())
+                .isEqualTo(HttpStatus.OK);
+
+        learner.await(() -> assertThat(learner.texts(".bench-map h2")).isNotEmpty());
+        learner.press("Submit")
+                .press("Submit lab")
+                .await(() -> assertThat(learner.texts(".result-head")).isNotEmpty());
+        assertThat(request(learner, "/cmdlets").getStatusCode()).isEqualTo(HttpStatus.OK);
+    }
+
+    @Test
+    void anOpenBookExamKeepsTheManual() {
+        assertThat(request(startExam(LAB, true), "/cmdlets").getStatusCode()).isEqualTo(HttpStatus.OK);
+    }
+
+    @Test
+    void anIncidentExamGetsTheSectionsAboutIncidents() {
+        SimulatedBrowser learner = startExam("incidents-live-migration-hard", false);
+
+        assertThat(link(learner)).isEqualTo("/help/incidents#what-you-can-see");
+        assertThat(headings(request(learner, "/incidents")))
+                .containsExactly("What you can see", "Repair hardware", "Take an exam");
+    }
+
+    private SimulatedBrowser startExam(String lab, boolean openBook) {
+        return start(
+                lab,
+                openBook,
+                asInstructor(beans, () -> beans.getBean(Assignments.class).create(classId(), plan(lab))));
+    }
+
+    private AssignmentPlan plan(String lab) {
+        return new AssignmentPlan(
+                lab,
+                "Final",
+                Mode.EXAM,
+                Dates.from(beans.getBean(InstantSource.class).instant()),
+                AttemptRule.ANY_NUMBER,
+                new LateRule.NotAccepted(),
+                SeedKind.SAME_FOR_ALL,
+                BigDecimal.ONE);
+    }
+
+    private SimulatedBrowser start(String lab, boolean openBook, AssignmentResult created) {
+        var exam = ((AssignmentResult.Done) created).assignment().id();
+        // A withheld lab would be closed to the guests of other tests.
+        var settings = new ExamSettings(Optional.empty(), false, false, false, false).withOpenBook(openBook, lab);
+        assertThat(asInstructor(beans, () -> beans.getBean(Exams.class).configure(exam, settings)))
+                .isEmpty();
+        SimulatedBrowser learner = newLearner("Eve Examinee");
+        learner.press(
+                learner.attributes(".your-assignments button", "aria-label").getFirst());
+        return learner.path().startsWith("/bench/") ? learner : learner.press("Start exam");
+    }
+
+    private ResponseEntity<byte[]> request(SimulatedBrowser browser, String path) {
+        return browser.onView(
+                Object.class, _ -> beans.getBean(ManualController.class).page(path, "quorum"));
+    }
+
+    private static List<String> headings(ResponseEntity<byte[]> response) {
+        return ServedManual.parse(response).select("h2").eachText();
+    }
+
+    private static String link(SimulatedBrowser browser) {
+        return browser.attributes(".manual-link", "href").getFirst();
+    }
+}
