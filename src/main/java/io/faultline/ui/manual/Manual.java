@@ -20,7 +20,7 @@ final class Manual {
     private static final int PNG_HEIGHT_OFFSET = 20;
 
     /// A page as the index lists it, in a part such as Teach.
-    record IndexEntry(String part, String label, String address) {}
+    record IndexEntry(String part, String label, String description, String address) {}
 
     private final Map<String, ManualPage> pages = new LinkedHashMap<>();
     private final Map<String, byte[]> attachments = new HashMap<>();
@@ -34,7 +34,8 @@ final class Manual {
                 part = item.text();
             } else {
                 String source = ManualFiles.resolve(ManualFiles.INDEX, item.attr("href"));
-                index.add(new IndexEntry(part, item.text(), ManualFiles.pageAddress(source)));
+                index.add(new IndexEntry(
+                        part, item.text(), item.parents().getFirst().text(), ManualFiles.pageAddress(source)));
                 readWithSubpages(source, bodies);
             }
         }

@@ -2,11 +2,13 @@ package io.faultline.ui.manual;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -20,10 +22,24 @@ final class ManualSearch {
     private static final double TITLE_WEIGHT = 0.3;
     private static final double PHRASE_FACTOR = 1.6;
     private static final double EXACT_HEADING_FACTOR = 2;
+    /// Favors the page that the index names for a subject.
+    private static final double INDEX_FACTOR = 1.25;
     /// The cmdlet reference has most of the headings, and would otherwise crowd out the guides.
     private static final double REFERENCE_FACTOR = 0.4;
 
-    record Hit(ManualPage page, ManualPage.Section section) {
+    record Passage(String text, List<String> terms) {}
+
+    record Hit(ManualPage page, ManualPage.Section section, List<Passage> passages) {
+        /// Returns the first passage that has the most of these terms.
+        Optional<String> findBestPassage(Set<String> terms) {
+            return passages.stream()
+                    .max(Comparator.comparingLong(passage -> passage.terms().stream()
+                            .filter(terms::contains)
+                            .distinct()
+                            .count()))
+                    .map(Passage::text);
+        }
+
         String address() {
             return page.address() + (section.level() == 1 ? "" : "#" + section.id());
         }
@@ -35,7 +51,8 @@ final class ManualSearch {
     /// @param partial whether the hits have only some of the words, because no section has all
     record Result(List<Hit> hits, Set<String> terms, boolean partial) {}
 
-    private record Indexed(Hit hit, List<String> title, List<String> heading, List<String> text) {}
+    private record Indexed(
+            Hit hit, List<String> title, List<String> description, List<String> heading, List<String> text) {}
 
     private final List<Indexed> sections = new ArrayList<>();
     /// For each term, its weight in each section that has it, by position in `sections`.
@@ -44,15 +61,7 @@ final class ManualSearch {
     ManualSearch(Manual manual) {
         for (ManualPage page : manual.pages()) {
             manual.findEntry(page.address())
-                    .ifPresent(entry -> page.sections()
-                            .forEach(section -> sections.add(new Indexed(
-                                    new Hit(page, section),
-                                    SearchTerms.of(page.title() + " " + entry.label()),
-                                    SearchTerms.of(section.heading()),
-                                    SearchTerms.of(section.heading() + " " + String.join(" ", section.passages()))
-                                            .stream()
-                                            .map(String::intern)
-                                            .toList()))));
+                    .ifPresent(entry -> page.sections().forEach(section -> sections.add(read(entry, page, section))));
         }
         double meanLength = sections.stream()
                 .mapToInt(section -> section.text().size())
@@ -82,13 +91,31 @@ final class ManualSearch {
             });
         }
         int most = matches.values().stream().max(Integer::compare).orElse(0);
-        scores.keySet().removeIf(position -> matches.getOrDefault(position, 0) < most);
+        // A whole question usually has one word that its answer lacks.
+        int required = most > 2 ? most - 1 : most;
+        scores.keySet().removeIf(position -> matches.getOrDefault(position, 0) < required);
         scores.replaceAll((position, score) -> score * boost(sections.get(position), terms, query));
         List<Hit> hits = scores.entrySet().stream()
                 .sorted(Map.Entry.<Integer, Double>comparingByValue().reversed())
                 .map(score -> sections.get(score.getKey()).hit())
                 .toList();
         return new Result(hits, matched, most < distinct.size());
+    }
+
+    private static Indexed read(Manual.IndexEntry entry, ManualPage page, ManualPage.Section section) {
+        List<Passage> passages = section.passages().stream()
+                .map(text -> new Passage(
+                        text, SearchTerms.of(text).stream().map(String::intern).toList()))
+                .toList();
+        List<String> heading = SearchTerms.of(section.heading());
+        List<String> text = new ArrayList<>(heading);
+        passages.forEach(passage -> text.addAll(passage.terms()));
+        return new Indexed(
+                new Hit(page, section, passages),
+                SearchTerms.of(page.title() + " " + entry.label()),
+                SearchTerms.of(entry.description()),
+                heading,
+                text);
     }
 
     /// Takes a term that the manual does not have as the beginning of a word.
@@ -117,6 +144,8 @@ final class ManualSearch {
         if (reference) {
             return phrase * REFERENCE_FACTOR;
         }
-        return section.heading().equals(terms) ? phrase * EXACT_HEADING_FACTOR : phrase;
+        return phrase
+                * (section.heading().equals(terms) ? EXACT_HEADING_FACTOR : 1)
+                * (section.description().containsAll(terms) ? INDEX_FACTOR : 1);
     }
 }

@@ -1,7 +1,6 @@
 package io.faultline.ui.manual;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import org.jsoup.nodes.Element;
@@ -40,19 +39,10 @@ final class SearchResults {
                     .ifPresent(entry -> item.appendElement("p")
                             .addClass("manual-place")
                             .text(entry.part() + " › " + entry.label()));
-            hit.section().passages().stream()
-                    .map(passage -> Map.entry(passage, countMatches(passage, result.terms())))
-                    .max(Map.Entry.comparingByValue())
-                    .ifPresent(best -> appendExcerpt(item.appendElement("p"), best.getKey(), result.terms()));
+            hit.findBestPassage(result.terms())
+                    .ifPresent(best -> appendExcerpt(item.appendElement("p"), best, result.terms()));
         });
         return body.html();
-    }
-
-    private static long countMatches(String passage, Set<String> terms) {
-        return SearchTerms.of(passage).stream()
-                .filter(terms::contains)
-                .distinct()
-                .count();
     }
 
     private static void appendExcerpt(Element target, String passage, Set<String> terms) {

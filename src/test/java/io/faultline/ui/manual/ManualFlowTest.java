@@ -1,5 +1,6 @@
 package io.faultline.ui.manual;
 
+import static io.faultline.ui.advisor.AnswerFixture.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.course.Assignments;
@@ -11,9 +12,12 @@ import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.Exams;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.DecisionLab;
 import io.faultline.ui.flows.BrowserlessFlow;
 import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.workbench.library.Labs;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.List;
@@ -81,11 +85,19 @@ class ManualFlowTest extends BrowserlessFlow {
                 .containsExactly("What you can see", "Repair hardware", "Take an exam");
     }
 
-    private SimulatedBrowser startExam(String lab, boolean openBook) {
-        return start(
-                lab,
-                openBook,
-                asInstructor(beans, () -> beans.getBean(Assignments.class).create(classId(), plan(lab))));
+    @Test
+    void aScenarioExamAlsoGetsTheStepsOfTheAdvisor() {
+        Lab lab = DecisionLab.of(
+                scenario("needs: { unplannedHostFailure: { rto: 10m } }"),
+                "Bakery",
+                "Decide.",
+                DecisionLab.rubric("9 Says why"));
+        beans.getBean(Labs.class).keep(lab);
+        SimulatedBrowser learner = startExam(lab.id(), false);
+
+        assertThat(headings(request(learner, "/advisor")))
+                .containsExactly("1. Today", "2. Requirements", "3. Options", "4. Decision");
+        assertThat(request(learner, "/assessment").getStatusCode()).isEqualTo(HttpStatus.FORBIDDEN);
     }
 
     private AssignmentPlan plan(String lab) {
@@ -100,7 +112,8 @@ class ManualFlowTest extends BrowserlessFlow {
                 BigDecimal.ONE);
     }
 
-    private SimulatedBrowser start(String lab, boolean openBook, AssignmentResult created) {
+    private SimulatedBrowser startExam(String lab, boolean openBook) {
+        var created = asInstructor(beans, () -> beans.getBean(Assignments.class).create(classId(), plan(lab)));
         var exam = ((AssignmentResult.Done) created).assignment().id();
         // A withheld lab would be closed to the guests of other tests.
         var settings = new ExamSettings(Optional.empty(), false, false, false, false).withOpenBook(openBook, lab);
