@@ -1,14 +1,20 @@
 package io.faultline.authoring;
 
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkOwner;
+import io.faultline.coordination.gate.WorkRequest;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.stereotype.Component;
 
@@ -16,36 +22,43 @@ import org.springframework.stereotype.Component;
 /// is reused while checks keep coming, because its start takes longer than a quick check.
 @Component
 final class ProcessLinter implements DraftLinter, DisposableBean {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessLinter.class);
     private static final int IDLE_MINUTES = 5;
 
     private final Map<CheckKind, LintProcess> processes = new ConcurrentHashMap<>();
-    private final ThreadPoolExecutor quickThread = newThread(CheckKind.QUICK);
-    private final ThreadPoolExecutor fullThread = newThread(CheckKind.FULL);
+    private final Map<CheckKind, Long> startedTasks = new EnumMap<>(CheckKind.class);
+    private final WorkGate gate;
     private volatile boolean stopping;
 
-    /// One waiting task is enough, because each empties the queue in the database.
-    private ThreadPoolExecutor newThread(CheckKind kind) {
-        var executor = new ThreadPoolExecutor(
-                1,
-                1,
-                IDLE_MINUTES,
-                TimeUnit.MINUTES,
-                new LinkedBlockingQueue<>(1),
-                work -> Thread.ofPlatform().daemon().name("lab-check").unstarted(() -> {
-                    try {
-                        work.run();
-                    } finally {
-                        stopProcess(kind);
-                    }
-                }),
-                new ThreadPoolExecutor.DiscardPolicy());
-        executor.allowCoreThreadTimeOut(true);
-        return executor;
+    ProcessLinter(WorkGate gate) {
+        this.gate = gate;
     }
 
+    /// A refusal loses nothing: the checks stay in the database, and [DraftCheckQueue] asks again periodically.
     @Override
     public void execute(CheckKind kind, Runnable task) {
-        (kind == CheckKind.QUICK ? quickThread : fullThread).execute(task);
+        WorkKind work = kind == CheckKind.QUICK ? WorkKind.QUICK_LAB_CHECK : WorkKind.FULL_LAB_CHECK;
+        var _ = gate.submit(WorkRequest.of(work, WorkOwner.SERVER), _ -> {
+            requireRunning();
+            long number = countTask(kind);
+            try {
+                task.run();
+            } catch (RuntimeException | Error failure) {
+                LOG.error("A lab check failed", failure);
+            }
+            CompletableFuture.delayedExecutor(IDLE_MINUTES, TimeUnit.MINUTES).execute(() -> stopIfIdle(kind, number));
+            return number;
+        });
+    }
+
+    private synchronized long countTask(CheckKind kind) {
+        return startedTasks.merge(kind, 1L, Long::sum);
+    }
+
+    private synchronized void stopIfIdle(CheckKind kind, long lastTask) {
+        if (startedTasks.getOrDefault(kind, 0L) == lastTask) {
+            stopProcess(kind);
+        }
     }
 
     @Override
@@ -79,8 +92,7 @@ final class ProcessLinter implements DraftLinter, DisposableBean {
     @Override
     public void destroy() {
         stopping = true;
-        quickThread.shutdown();
-        fullThread.shutdown();
+
         List.of(CheckKind.values()).forEach(this::stopProcess);
     }
 }

@@ -3,7 +3,13 @@ package io.faultline.authoring;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.faultline.account.access.ForInstructors;
+import io.faultline.coordination.gate.BudgetExceededException;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkOwner;
+import io.faultline.coordination.gate.WorkRequest;
 import io.faultline.rehearsal.exercise.Demonstration;
+import io.faultline.rehearsal.exercise.ExerciseException;
 import io.faultline.rehearsal.exercise.ExerciseGenerator;
 import io.faultline.rehearsal.exercise.ExerciseProposal;
 import io.faultline.rehearsal.exercise.ExerciseQuestion;
@@ -14,6 +20,7 @@ import io.faultline.workbench.model.SandboxHistory.Position;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.springframework.stereotype.Service;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -40,7 +47,7 @@ public class RecordedExercises {
     private final DraftAccess access;
     private final Workbench workbench;
     private final LabDrafts drafts;
-    private final ExerciseWorker worker;
+    private final WorkGate gate;
 
     RecordedExercises(
             SolutionRecordingTable table,
@@ -48,13 +55,13 @@ public class RecordedExercises {
             DraftAccess access,
             Workbench workbench,
             LabDrafts drafts,
-            ExerciseWorker worker) {
+            WorkGate gate) {
         this.table = table;
         this.labs = labs;
         this.access = access;
         this.workbench = workbench;
         this.drafts = drafts;
-        this.worker = worker;
+        this.gate = gate;
     }
 
     /// Returns the commands before and during a recording.
@@ -81,7 +88,7 @@ public class RecordedExercises {
     @ForInstructors
     public CompletableFuture<ExerciseProposal> propose(long id) {
         Demonstration demonstration = demonstration(id);
-        return worker.submit(checkpoint -> ExerciseGenerator.propose(demonstration, checkpoint));
+        return analyze(checkpoint -> ExerciseGenerator.propose(demonstration, checkpoint));
     }
 
     /// Generates the files for [#saveLab] in the background. The result can fail with an
@@ -89,7 +96,7 @@ public class RecordedExercises {
     @ForInstructors
     public CompletableFuture<Map<String, String>> generate(long id, ExerciseSelection selection) {
         Demonstration demonstration = demonstration(id);
-        return worker.submit(checkpoint -> ExerciseGenerator.generate(demonstration, selection, checkpoint));
+        return analyze(checkpoint -> ExerciseGenerator.generate(demonstration, selection, checkpoint));
     }
 
     /// Returns the lab that was generated from a recording, unless it has been deleted.
@@ -141,5 +148,22 @@ public class RecordedExercises {
 
     private SolutionRecording require(long id) {
         return table.find(access.requireAuthor(), id).orElseThrow(SolutionRecordings::discarded);
+    }
+
+    /// Runs a job that regularly calls its argument.
+    private <T> CompletableFuture<T> analyze(Function<Runnable, T> job) {
+        return gate.submit(WorkRequest.of(WorkKind.EXERCISE, WorkOwner.account(access.requireAuthor())), permit -> {
+            try {
+                return job.apply(() -> {
+                    permit.checkpoint();
+                    permit.requireFreeHeap();
+                });
+            } catch (BudgetExceededException exceeded) {
+                throw new AuthoringException(
+                        exceeded.getMessage() + " Record a shorter solution, or use a smaller environment.");
+            } catch (ExerciseException refused) {
+                throw new AuthoringException(String.valueOf(refused.getMessage()));
+            }
+        });
     }
 }

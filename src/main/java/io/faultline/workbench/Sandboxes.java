@@ -4,6 +4,13 @@ import io.faultline.account.person.PersonId;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.blueprint.Script;
 import io.faultline.blueprint.ScriptFile;
+import io.faultline.coordination.gate.BudgetExceededException;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkOwner;
+import io.faultline.coordination.gate.WorkPermit;
+import io.faultline.coordination.gate.WorkRequest;
+import io.faultline.kernel.SimTime;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.live.ScriptPlayback;
@@ -17,77 +24,96 @@ import io.faultline.workbench.model.SandboxHistory;
 import io.faultline.workbench.replay.Tasks;
 import io.faultline.workbench.store.AttemptDeletion;
 import io.faultline.workbench.store.AttemptTables;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Opens sandboxes that have a history already, and reads the history of a sandbox.
 final class Sandboxes {
     private static final int LONGEST_FILE = 1_000_000;
 
-    private static final Duration LARGE_TIME_LIMIT = Duration.ofSeconds(60);
-    private static final int MOST_WAITING = 10;
     private static final String ENVIRONMENT = "environment";
 
     private final OpenAttempts attempts;
     private final Surroundings around;
 
-    /// Reading a file takes about 100 times its size in memory, and running it a whole core.
-    private final Semaphore importing = new Semaphore(1, true);
+    private final WorkGate gate;
 
-    Sandboxes(OpenAttempts attempts, Surroundings around) {
+    Sandboxes(OpenAttempts attempts, Surroundings around, WorkGate gate) {
+        this.gate = gate;
         this.attempts = attempts;
         this.around = around;
     }
 
-    /// @throws ProblemException when the blueprint cannot be read
-    AttemptId open(PersonId owner, Prepared prepared) {
-        Blueprint blueprint = Blueprint.read("own.yaml", prepared.blueprint());
-        Beginning beginning = Tasks.own(prepared.title(), prepared.blueprint(), blueprint);
-        return open(owner, beginning, prepared, () -> {});
+    /// Opens a sandbox in the background. If the future is cancelled, no sandbox is left behind.
+    <T> CompletableFuture<T> inBackground(PersonId owner, Supplier<T> open, Function<T, AttemptId> id) {
+        var created = new CompletableFuture<AttemptId>();
+        CompletableFuture<T> result = gate.submit(request(owner), _ -> {
+            T sandbox = open.get();
+            created.complete(id.apply(sandbox));
+            return sandbox;
+        });
+        var _ = result.whenComplete((_, _) -> {
+            if (result.isCancelled()) {
+                var _ = created.thenAccept(unwanted -> delete(owner, List.of(unwanted)));
+            }
+        });
+        return result;
     }
 
-    /// Opens a confidential sandbox, after waiting for others that are being opened.
+    /// Opens an environment of the editor. It is small and has no commands, so it needs no slot.
+    AttemptId openEmpty(PersonId owner, String title, String yaml) {
+        gate.requireCapacity(request(owner));
+        Beginning beginning = Tasks.own(title, yaml, Blueprint.read("own.yaml", yaml));
+        return open(owner, beginning, new Prepared(title, yaml, List.of(), SimTime.ZERO), () -> {});
+    }
+
+    /// @throws ProblemException if the blueprint is invalid or too large, or running takes too long
+    AttemptId open(PersonId owner, Prepared prepared) {
+        return open(
+                owner,
+                prepared,
+                "Replay a smaller design.",
+                blueprint -> Tasks.own(prepared.title(), prepared.blueprint(), blueprint));
+    }
+
+    /// Opens a confidential sandbox.
     ///
-    /// @throws ProblemException if the blueprint is invalid or too large, or if waiting or running takes too long
+    /// @throws ProblemException if the blueprint is invalid or too large, or running takes too long
     AttemptId openLarge(PersonId owner, Prepared prepared) {
         String advice = "Select a smaller cluster, or run it with faultline import and faultline simulate.";
+        return open(
+                owner,
+                prepared,
+                advice,
+                blueprint -> Tasks.confidential(prepared.title(), prepared.blueprint(), blueprint));
+    }
+
+    private AttemptId open(PersonId owner, Prepared prepared, String advice, Function<Blueprint, Beginning> begin) {
         if (prepared.blueprint().length() > AttemptTables.LONGEST_BLUEPRINT) {
             throw refuse(ENVIRONMENT, "The environment is too large for the sandbox.", advice);
         }
-        if (!awaitTurn()) {
-            throw refuse(ENVIRONMENT, "The server is opening other environments.", "Try again in a minute.");
-        }
+        return inSlot(owner, ENVIRONMENT, advice, permit -> {
+            Beginning beginning = begin.apply(Blueprint.read(ENVIRONMENT, prepared.blueprint()));
+            return open(owner, beginning, prepared, permit::checkpoint);
+        });
+    }
+
+    private <T> T inSlot(PersonId owner, String file, String advice, Function<WorkPermit, T> work) {
         try {
-            long deadline = around.wall().nanos() + LARGE_TIME_LIMIT.toNanos();
-            Blueprint blueprint = Blueprint.read(ENVIRONMENT, prepared.blueprint());
-            Beginning beginning = Tasks.confidential(prepared.title(), prepared.blueprint(), blueprint);
-            return open(owner, beginning, prepared, () -> {
-                if (around.wall().nanos() > deadline) {
-                    throw refuse(
-                            ENVIRONMENT,
-                            "The environment takes more than " + LARGE_TIME_LIMIT.toSeconds() + " seconds to open.",
-                            advice);
-                }
-            });
-        } finally {
-            importing.release();
+            return gate.call(request(owner), work);
+        } catch (BudgetExceededException exceeded) {
+            throw refuse(file, exceeded.getMessage(), advice);
         }
     }
 
-    private boolean awaitTurn() {
-        try {
-            return importing.getQueueLength() < MOST_WAITING
-                    && importing.tryAcquire(LARGE_TIME_LIMIT.toSeconds(), TimeUnit.SECONDS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+    private static WorkRequest request(PersonId owner) {
+        return WorkRequest.of(WorkKind.SANDBOX, WorkOwner.account(owner));
     }
 
     private AttemptId open(PersonId owner, Beginning beginning, Prepared prepared, Runnable checkpoint) {
@@ -119,31 +145,19 @@ final class Sandboxes {
         if (text.length() > LONGEST_FILE) {
             throw refuse(file, "The file has more than 1,000,000 characters.", "Run it with faultline simulate.");
         }
-        if (!importing.tryAcquire()) {
-            throw refuse(file, "The server is opening another file.", "Try again in a few seconds.");
-        }
-        try {
+        return inSlot(owner, file, "Shorten the script, or run it with faultline simulate.", permit -> {
+            permit.setBudget(ScriptPlayback.TIME_LIMIT);
             Script script = Script.read(file, text);
             Beginning beginning = Tasks.own(
                     script.blueprint().title(), ScriptFile.blueprintOf(file, text), script.blueprint(), script.seed());
-            long deadline = around.wall().nanos() + ScriptPlayback.TIME_LIMIT.toNanos();
-            var playback = new ScriptPlayback(around.replay().fresh(beginning), () -> {
-                if (around.wall().nanos() > deadline) {
-                    throw refuse(
-                            file,
-                            "The script takes more than " + ScriptPlayback.TIME_LIMIT.toSeconds() + " seconds to run.",
-                            "Shorten it, or run it with faultline simulate.");
-                }
-            });
+            var playback = new ScriptPlayback(around.replay().fresh(beginning), permit::checkpoint);
             playback.play(script);
             return new ImportedSandbox(
                     open(owner, beginning, playback),
                     script.blueprint().warnings().stream()
                             .map(Problem::toString)
                             .toList());
-        } finally {
-            importing.release();
-        }
+        });
     }
 
     private AttemptId open(PersonId owner, Beginning beginning, ScriptPlayback playback) {

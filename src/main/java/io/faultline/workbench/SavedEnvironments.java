@@ -5,7 +5,6 @@ import io.faultline.account.access.ForSignedIn;
 import io.faultline.blueprint.ScriptFile;
 import io.faultline.blueprint.edit.EnvironmentDocument;
 import io.faultline.blueprint.edit.InvalidEditException;
-import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.StorableText;
@@ -202,7 +201,7 @@ public class SavedEnvironments {
     /// @throws io.faultline.workbench.model.RestrictedException if an exam closes the sandbox
     @ForSignedIn
     public AttemptId start(EnvironmentDocument document) {
-        return start(document, title -> workbench.open(new Prepared(title, document.yaml(), List.of(), SimTime.ZERO)));
+        return start(document, title -> workbench.openEmpty(title, document.yaml()));
     }
 
     /// Opens a sandbox under a name that the caller does not use yet, and links the environment to it.

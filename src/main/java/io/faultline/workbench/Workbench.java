@@ -5,10 +5,10 @@ import io.faultline.account.CurrentPerson;
 import io.faultline.account.access.ForAnyone;
 import io.faultline.account.access.ForInstructors;
 import io.faultline.account.access.ForSignedIn;
-import io.faultline.account.access.GuestLimitException;
 import io.faultline.account.access.Oversight;
 import io.faultline.account.person.Person;
 import io.faultline.account.person.PersonId;
+import io.faultline.coordination.gate.WorkGate;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Surroundings;
@@ -31,7 +31,6 @@ import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
 import io.faultline.workbench.model.TrySummary;
-import io.faultline.workbench.replay.TryMeter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -39,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,8 +53,6 @@ public class Workbench {
     public static final int MAX_GUEST_ATTEMPTS = 100;
 
     private static final Duration LATELY = Duration.ofDays(1);
-    private static final Executor IMPORT_THREAD =
-            task -> Thread.ofPlatform().daemon().name("sandbox-import").start(task);
 
     private final OpenAttempts attempts;
     private final Surroundings around;
@@ -65,6 +61,7 @@ public class Workbench {
     private final Givens givens;
     private final Accounts accounts;
     private final Retries retries;
+    private final TryReplays replays;
     private final Sandboxes sandboxes;
     private final AttemptPolicy policy;
 
@@ -74,15 +71,17 @@ public class Workbench {
             CurrentPerson current,
             Oversight oversight,
             Givens givens,
-            Accounts accounts) {
+            Accounts accounts,
+            WorkGate gate) {
         this.givens = givens;
         this.attempts = attempts;
         this.around = around;
         this.current = current;
         this.oversight = oversight;
         this.accounts = accounts;
-        this.retries = new Retries(attempts, around, givens, Thread::startVirtualThread);
-        this.sandboxes = new Sandboxes(attempts, around);
+        this.replays = new TryReplays(attempts, around, gate);
+        this.retries = new Retries(attempts, around, givens, replays::runRetry);
+        this.sandboxes = new Sandboxes(attempts, around, gate);
         this.policy = attempts.monitor().policy();
     }
 
@@ -122,7 +121,7 @@ public class Workbench {
     @ForSignedIn
     public AttemptId open(Task task, Terms terms, Consumer<AttemptId> assign) {
         Beginning beginning = around.tasks().of(task, terms);
-        PersonId owner = newOwner();
+        PersonId owner = AttemptQuota.require(current.require(), task instanceof Task.FreeBench, around);
         around.attempts().keepRevision(beginning, around.wall().instant());
         AttemptId id = around.journal().inTransaction(() -> {
             AttemptId added = around.attempts()
@@ -150,10 +149,15 @@ public class Workbench {
 
     /// Begins a free bench for the caller that has a past already. Its clock stands.
     ///
-    /// @throws io.faultline.source.ProblemException when its blueprint cannot be read
+    /// @return completed with a [io.faultline.source.ProblemException] if it is invalid or takes too long
     @ForSignedIn
-    public AttemptId open(Prepared prepared) {
-        return sandboxes.open(newSandboxOwner(), prepared);
+    public CompletableFuture<AttemptId> open(Prepared prepared) {
+        PersonId owner = newSandboxOwner();
+        return sandboxes.inBackground(owner, () -> sandboxes.open(owner, prepared), id -> id);
+    }
+
+    AttemptId openEmpty(String title, String blueprint) {
+        return sandboxes.openEmpty(newSandboxOwner(), title, blueprint);
     }
 
     /// Opens a blueprint as a sandbox for the caller, after running its script.
@@ -162,7 +166,7 @@ public class Workbench {
     @ForSignedIn
     public CompletableFuture<ImportedSandbox> openFile(String name, String text) {
         PersonId owner = newSandboxOwner();
-        return CompletableFuture.supplyAsync(() -> sandboxes.open(owner, name, text), IMPORT_THREAD);
+        return sandboxes.inBackground(owner, () -> sandboxes.open(owner, name, text), ImportedSandbox::id);
     }
 
     /// Opens an imported environment as a sandbox that only the caller can see. One is opened at a time.
@@ -172,7 +176,7 @@ public class Workbench {
     @ForSignedIn
     public CompletableFuture<AttemptId> openLarge(Prepared prepared) {
         PersonId owner = newSandboxOwner();
-        return CompletableFuture.supplyAsync(() -> sandboxes.openLarge(owner, prepared), IMPORT_THREAD);
+        return sandboxes.inBackground(owner, () -> sandboxes.openLarge(owner, prepared), id -> id);
     }
 
     /// Deletes sandboxes of the caller with all their tries and continuations. Pages that show them are closed.
@@ -238,13 +242,7 @@ public class Workbench {
         if (tries(id).size() < 2) {
             throw notYours();
         }
-        return CompletableFuture.supplyAsync(
-                () -> attempts.find(id)
-                        .map(live -> TryMeter.summarize(
-                                around.replay(),
-                                live.beginning(),
-                                around.lines().written(id))),
-                Thread::startVirtualThread);
+        return replays.summarize(current.require().id(), id);
     }
 
     /// Comes back to an attempt, or looks at one.
@@ -314,18 +312,9 @@ public class Workbench {
         return restrictions().ofPractice(opening.task()).filter(_ -> purpose(opening) == Purpose.PRACTICE);
     }
 
-    /// Returns the caller, who is about to create an attempt.
-    private PersonId newOwner() {
-        Person caller = current.require();
-        if (caller.isGuest() && around.attempts().of(caller.id()).size() >= MAX_GUEST_ATTEMPTS) {
-            throw new GuestLimitException(MAX_GUEST_ATTEMPTS, "attempts");
-        }
-        return caller.id();
-    }
-
     PersonId newSandboxOwner() {
         RestrictedException.throwIf(restrictions().sandbox());
-        return newOwner();
+        return AttemptQuota.require(current.require(), true, around);
     }
 
     private Opening mayBeSeen(AttemptId id) {

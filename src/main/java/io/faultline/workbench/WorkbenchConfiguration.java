@@ -28,7 +28,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -124,19 +123,6 @@ class WorkbenchConfiguration {
                 new ScriptScheduler(
                         attemptWorkers.pool(), Math.max(1, Runtime.getRuntime().availableProcessors() / 2)),
                 ScriptMemoryPool.forHeap());
-    }
-
-    @Bean
-    Errands errands(Surroundings benchSurroundings) {
-        var thread = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-                .daemon()
-                .name("errand")
-                .priority(Thread.MIN_PRIORITY)
-                .factory());
-        return new Errands(
-                (nanos, work) -> thread.schedule(work, nanos, TimeUnit.NANOSECONDS),
-                benchSurroundings.overload(),
-                benchSurroundings.wall());
     }
 
     @Bean

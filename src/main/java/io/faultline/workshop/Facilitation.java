@@ -15,6 +15,7 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.format.ScenarioText;
+import io.faultline.coordination.gate.WorkFutures;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.environment.Tiers;
 import io.faultline.environment.analysis.SingleFailure;
@@ -251,7 +252,9 @@ public class Facilitation {
         requireOwner(store.workshops().find(id).orElseThrow(WorkshopStore::noAccess));
         var asFacilitator = new DelegatingSecurityContextExecutor(Runnable::run, contexts.getContext());
         asFacilitator.setSecurityContextHolderStrategy(contexts);
-        return workbench.openLarge(prepared).thenApplyAsync(sandbox -> attach(id, revision, sandbox), asFacilitator);
+        var opened = workbench.openLarge(prepared);
+        return WorkFutures.cancelling(
+                opened, opened.thenApplyAsync(sandbox -> attach(id, revision, sandbox), asFacilitator));
     }
 
     /// Opening can take a minute, in which another window may delete the inventory.

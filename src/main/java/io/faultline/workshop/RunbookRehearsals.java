@@ -2,6 +2,7 @@ package io.faultline.workshop;
 
 import io.faultline.account.access.ForAnyone;
 import io.faultline.account.access.ForSignedIn;
+import io.faultline.coordination.gate.WorkFutures;
 import io.faultline.proof.rehearse.ProcedureRecording;
 import io.faultline.proof.runbook.Runbook;
 import io.faultline.proof.runbook.RunbookProcedure;
@@ -63,18 +64,16 @@ public class RunbookRehearsals {
             throw ProblemException.of(
                     Problem.at("the runbook", 0, "", "The runbook has more than 10,000,000 characters."));
         }
-        return facilitation
-                .openSandbox(
-                        id,
-                        revision,
-                        new Prepared(
-                                "Rehearsal: " + procedure.title(), runbook.blueprint(), lines, recording.start(), true))
-                .thenApply(sandbox -> {
-                    sql.sql("update workshop_sandbox set runbook = ?, procedure_key = ? where attempt_id = ?")
-                            .params(json, key(runbook, procedure), sandbox.value())
-                            .update();
-                    return sandbox;
-                });
+        var opened = facilitation.openSandbox(
+                id,
+                revision,
+                new Prepared("Rehearsal: " + procedure.title(), runbook.blueprint(), lines, recording.start(), true));
+        return WorkFutures.cancelling(opened, opened.thenApply(sandbox -> {
+            sql.sql("update workshop_sandbox set runbook = ?, procedure_key = ? where attempt_id = ?")
+                    .params(json, key(runbook, procedure), sandbox.value())
+                    .update();
+            return sandbox;
+        }));
     }
 
     /// Returns the runbook of a sandbox or of any of its tries, without its blueprint; empty if it is no rehearsal.

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.blueprint.Blueprints;
 import io.faultline.blueprint.ScriptFile.TimedCommand;
+import io.faultline.coordination.gate.TestGates;
+import io.faultline.coordination.gate.WorkGate;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.kernel.SimTime;
@@ -17,11 +19,11 @@ import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Task;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -149,14 +151,15 @@ class SolutionRecordingsTest {
 
     @Test
     void anAnalysisEndsAtItsTimeLimit() {
-        var now = new AtomicReference<>(Instant.EPOCH);
-        CompletableFuture<String> slow = new ExerciseWorker(now::get).submit(checkpoint -> {
-            now.set(Instant.EPOCH.plus(ExerciseWorker.TIME_LIMIT).plusSeconds(1));
-            checkpoint.run();
-            return "finished";
-        });
+        var nanos = new AtomicLong();
+        WorkGate gate =
+                TestGates.timedBy(() -> nanos.addAndGet(Duration.ofMinutes(4).toNanos()));
+        var table = room.get(SolutionRecordingTable.class);
+        var labs = room.get(AuthoredLabTables.class);
+        var access = room.get(DraftAccess.class);
+        var slow = new RecordedExercises(table, labs, access, workbench, room.get(LabDrafts.class), gate);
 
-        assertThatThrownBy(slow::join)
+        assertThatThrownBy(slow.propose(recordResume())::join)
                 .hasCauseInstanceOf(AuthoringException.class)
                 .hasMessageContaining("3 minutes");
     }

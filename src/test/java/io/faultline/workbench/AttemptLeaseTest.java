@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.faultline.advisor.drools.Listener;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.Deployment;
+import io.faultline.coordination.gate.TestGates;
 import io.faultline.testing.FaultyTcpProxy;
 import io.faultline.testing.PostgresServer;
 import io.faultline.workbench.model.AttemptId;
@@ -332,7 +333,8 @@ class AttemptLeaseTest {
         first.attempt(id).subscribe(true, new Screen(), () -> closed.add("page"));
         var owner = first.attempt(id).opening().owner();
 
-        assertThat(new Sandboxes(second.attempts, second.around).delete(owner, Set.of(id)))
+        assertThat(new Sandboxes(second.attempts, second.around, TestGates.timedBy(second.around.wall()::nanos))
+                        .delete(owner, Set.of(id)))
                 .containsExactly(id);
         keeper(first).renew();
         first.pass(MOMENT);

@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.account.access.Oversight;
+import io.faultline.coordination.gate.WorkGate;
 import io.faultline.course.exams.ExamPolicy;
 import io.faultline.lab.Lab;
 import io.faultline.lab.reader.LabLibrary;
@@ -80,7 +81,14 @@ public final class BenchRoom {
         regrader = new Regrader(around);
         eviction = new AttemptEviction(attempts);
         collector = new Collector(attempts);
-        workbench = new Workbench(attempts, around, accounts.current, oversight, givens, accounts.accounts);
+        workbench = new Workbench(
+                attempts,
+                around,
+                accounts.current,
+                oversight,
+                givens,
+                accounts.accounts,
+                accounts.wiring().get(WorkGate.class));
         environments = new SavedEnvironments(
                 accounts.database.sql(), transactions, accounts.current, workbench, accounts.clock);
         drafts = new Drafts(accounts.database.sql(), accounts.current, attempts, around);

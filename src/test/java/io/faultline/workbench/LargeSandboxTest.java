@@ -3,8 +3,12 @@ package io.faultline.workbench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.account.person.Person;
 import io.faultline.account.person.PersonId;
+import io.faultline.account.person.Role;
+import io.faultline.blueprint.Blueprint;
 import io.faultline.blueprint.Blueprints;
+import io.faultline.coordination.gate.TestGates;
 import io.faultline.course.store.GuestTables;
 import io.faultline.environment.LargeEnvironments;
 import io.faultline.fabric.state.FabricState;
@@ -17,10 +21,15 @@ import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
+import io.faultline.workbench.replay.Tasks;
 import io.faultline.workbench.store.AttemptDeletion;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -125,6 +134,37 @@ class LargeSandboxTest {
         assertThat(AttemptDeletion.DETAIL_TABLES).isEqualTo(GuestTables.ATTEMPT_DETAILS);
     }
 
+    @Test
+    void aSandboxWhosePageClosesAtTheLastMomentIsDeleted() {
+        List<Runnable> work = new ArrayList<>();
+        var sandboxes = new Sandboxes(BENCH.attempts, BENCH.around, TestGates.executing(work::add));
+        var stored = new CompletableFuture<AttemptId>();
+        var opened = sandboxes.inBackground(
+                owner, () -> stored.complete(sandboxes.openLarge(owner, SMALL)), _ -> stored.join());
+        var _ = stored.thenRun(() -> opened.cancel(false));
+        work.getFirst().run();
+
+        assertThat(stored).isCompleted();
+        assertThat(BENCH.around.attempts().of(owner)).isEmpty();
+    }
+
+    @Test
+    void aLearnerHasADailyLimitOfSandboxesButNotOfLabs() {
+        var learner = new Person(owner, "Ada", Role.LEARNER);
+        var beginning = Tasks.own("Own", SMALL.blueprint(), Blueprint.read("own.yaml", SMALL.blueprint()));
+        Instant now = BENCH.around.wall().instant();
+        BENCH.around.attempts().add(owner, beginning, Optional.empty(), now.minus(Duration.ofHours(25)));
+        for (int count = 0; count < AttemptQuota.SANDBOXES_PER_DAY; count++) {
+            BENCH.around
+                    .attempts()
+                    .add(AttemptQuota.require(learner, true, BENCH.around), beginning, Optional.empty(), now);
+        }
+
+        assertThatThrownBy(() -> AttemptQuota.require(learner, true, BENCH.around))
+                .hasMessageContaining("200 sandboxes in the last 24 hours");
+        assertThat(AttemptQuota.require(learner, false, BENCH.around)).isEqualTo(owner);
+    }
+
     private static Prepared prepared(String blueprint) {
         return new Prepared("Prod", blueprint, List.of(), SimTime.ZERO);
     }
@@ -134,6 +174,6 @@ class LargeSandboxTest {
     }
 
     private static Sandboxes sandboxes() {
-        return new Sandboxes(BENCH.attempts, BENCH.around);
+        return new Sandboxes(BENCH.attempts, BENCH.around, TestGates.timedBy(BENCH.around.wall()::nanos));
     }
 }

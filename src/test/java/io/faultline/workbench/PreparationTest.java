@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.coordination.gate.TestGates;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
@@ -26,7 +27,8 @@ class PreparationTest {
     @Test
     void itStandsWhereItWasToldToAndGoesOnFromThere() {
         try (TestBench bench = TestBench.inMemory()) {
-            AttemptId id = new Sandboxes(bench.attempts, bench.around).open(bench.person("Ann"), HALF);
+            AttemptId id = new Sandboxes(bench.attempts, bench.around, TestGates.timedBy(bench.around.wall()::nanos))
+                    .open(bench.person("Ann"), HALF);
             bench.restart();
             BenchView view = view(bench, id);
             assertThat(view.now()).isEqualTo(HALF.until());

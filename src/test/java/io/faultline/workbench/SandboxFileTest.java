@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.blueprint.Script;
+import io.faultline.coordination.gate.TestGates;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.model.AttemptId;
@@ -115,12 +116,12 @@ class SandboxFileTest {
     }
 
     private static ImportedSandbox importFile(String file) {
-        return new Sandboxes(BENCH.attempts, BENCH.around)
+        return new Sandboxes(BENCH.attempts, BENCH.around, TestGates.timedBy(BENCH.around.wall()::nanos))
                 .open(BENCH.person(UUID.randomUUID().toString()), "own.yaml", file);
     }
 
     private static String save(AttemptId id) {
-        return new Sandboxes(BENCH.attempts, BENCH.around)
+        return new Sandboxes(BENCH.attempts, BENCH.around, TestGates.timedBy(BENCH.around.wall()::nanos))
                 .history(BENCH.around.attempts().find(id).orElseThrow())
                 .toScriptFile();
     }

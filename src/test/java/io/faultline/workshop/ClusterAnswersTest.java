@@ -11,6 +11,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.format.ScenarioText;
+import io.faultline.coordination.gate.TestGates;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.environment.ListedVm;
 import io.faultline.environment.TestInventories;
@@ -18,7 +19,6 @@ import io.faultline.environment.TierMatcher;
 import io.faultline.environment.Tiers;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryVm;
-import io.faultline.workbench.Errands;
 import io.faultline.workshop.analysis.AnalysisQueue;
 import io.faultline.workshop.analysis.DesignCalculator;
 import java.util.List;
@@ -166,7 +166,7 @@ class ClusterAnswersTest {
 
     @Test
     void onlyTheVerdictsThatAnImportChangesAreListed() {
-        var calculator = new DesignCalculator(Advisor.shipped(), new AnalysisQueue((Errands.Steps _) -> {}));
+        var calculator = new DesignCalculator(Advisor.shipped(), new AnalysisQueue(TestGates.stepping(_ -> {})));
         var same = new InventoryReplacement(inputs(), sites("Prod", SQL1, SQL2, WEB, REMOTE));
         var grown = new InventoryReplacement(
                 inputs(), sites("Prod", SQL1, TestInventories.vm("sql2", "p2", 56), WEB, REMOTE));

@@ -6,7 +6,7 @@ import io.faultline.account.AccountRoom;
 import io.faultline.account.Database;
 import io.faultline.advisor.Advisor;
 import io.faultline.assessment.PlanningProgress;
-import io.faultline.workbench.Errands;
+import io.faultline.coordination.gate.TestGates;
 import io.faultline.workshop.analysis.AnalysisQueue;
 import io.faultline.workshop.analysis.DesignCalculator;
 import io.faultline.workshop.analysis.DesignChoices;
@@ -41,7 +41,8 @@ class ReleasedPositionsTest {
             BrowserToken browser = BrowserToken.create();
             participants.add(ID, "New", browser);
             Workshop workshop = services.workshops.find(ID, browser).orElseThrow();
-            DesignChoices choices = new DesignCalculator(Advisor.shipped(), new AnalysisQueue((Errands.Steps _) -> {}))
+            DesignChoices choices = new DesignCalculator(
+                            Advisor.shipped(), new AnalysisQueue(TestGates.stepping(_ -> {})))
                     .designs(services.workshops.inputs(ID, browser), PlanningProgress.NONE)
                     .choices();
             String decided = choices.currentLabel(

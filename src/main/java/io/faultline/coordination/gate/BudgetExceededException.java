@@ -1,6 +1,8 @@
 package io.faultline.coordination.gate;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Future;
 
 /// Work has used up its time or memory and has no result. Repeating it would not help. The message is for the user.
 public final class BudgetExceededException extends RuntimeException {
@@ -23,5 +25,12 @@ public final class BudgetExceededException extends RuntimeException {
     @Override
     public String getMessage() {
         return String.valueOf(super.getMessage());
+    }
+
+    /// Returns the message if work has ended with this exception.
+    public static Optional<String> messageOf(Future<?> work) {
+        return work.state() == Future.State.FAILED && work.exceptionNow() instanceof BudgetExceededException exceeded
+                ? Optional.of(exceeded.getMessage())
+                : Optional.empty();
     }
 }

@@ -1,22 +1,33 @@
 package io.faultline.coordination.gate;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs all stepped work on one thread, which exists while there is any. The kinds take turns, and so does the work
-/// of each kind, so that many failure sweeps do not crowd out one runbook. Thread-safe.
+/// Runs all stepped work on one thread, which exists while there is any. Thread-safe.
+///
+/// The kinds get equal shares of time, not equal numbers of steps: a runbook has millions of tiny steps, and would
+/// never end beside a simulation whose steps take a second. Work of one kind takes turns.
 final class StepRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(StepRunner.class);
+    private static final long SLICE_NANOS = 20_000_000L;
+
+    private static final class Share {
+        private final Deque<WorkSteps> turns = new ArrayDeque<>();
+        private long usedNanos;
+    }
+
+    private record Turn(Share share, WorkSteps steps) {}
 
     private final WorkGate gate;
-    private final SequencedMap<WorkKind, Deque<WorkSteps>> turns = new LinkedHashMap<>();
+    private final Map<WorkKind, Share> shares = new LinkedHashMap<>();
+    private long leastUsedNanos;
     private boolean running;
 
     StepRunner(WorkGate gate) {
@@ -24,7 +35,10 @@ final class StepRunner {
     }
 
     synchronized void add(WorkKind kind, WorkSteps steps) {
-        turns.computeIfAbsent(kind, _ -> new ArrayDeque<>()).addLast(steps);
+        Share share = shares.computeIfAbsent(kind, _ -> new Share());
+        // A kind cannot save up time while it is idle.
+        share.usedNanos = Math.max(share.usedNanos, leastUsedNanos);
+        share.turns.addLast(steps);
         if (!running) {
             Thread.ofPlatform().daemon().name("work-steps").start(this::run);
             running = true;
@@ -32,29 +46,45 @@ final class StepRunner {
     }
 
     private void run() {
-        for (var turn = nextTurn(); turn != null; turn = nextTurn()) {
+        for (Turn turn = nextTurn(); turn != null; turn = nextTurn()) {
             long began = gate.clock().nanos();
-            try {
-                if (turn.getValue().next()) {
-                    add(turn.getKey(), turn.getValue());
-                }
-            } catch (RuntimeException | Error failure) {
-                LOG.error("Background work failed", failure);
-            }
-            gate.yieldToLabs(gate.clock().nanos() - began, () -> false);
+            boolean more = runSlice(turn.steps, began);
+            long worked = gate.clock().nanos() - began;
+            endTurn(turn, worked, more);
+            gate.yieldToLabs(worked, () -> false);
         }
     }
 
-    private synchronized Map.@Nullable Entry<WorkKind, WorkSteps> nextTurn() {
-        var first = turns.pollFirstEntry();
-        if (first == null) {
+    private boolean runSlice(WorkSteps steps, long began) {
+        try {
+            while (steps.next()) {
+                if (gate.clock().nanos() - began >= SLICE_NANOS) {
+                    return true;
+                }
+            }
+        } catch (RuntimeException | Error failure) {
+            LOG.error("Background work failed", failure);
+        }
+        return false;
+    }
+
+    private synchronized @Nullable Turn nextTurn() {
+        Share next = shares.values().stream()
+                .filter(share -> !share.turns.isEmpty())
+                .min(Comparator.comparingLong(share -> share.usedNanos))
+                .orElse(null);
+        if (next == null) {
             running = false;
             return null;
         }
-        WorkSteps steps = first.getValue().removeFirst();
-        if (!first.getValue().isEmpty()) {
-            turns.putLast(first.getKey(), first.getValue());
+        leastUsedNanos = next.usedNanos;
+        return new Turn(next, next.turns.removeFirst());
+    }
+
+    private synchronized void endTurn(Turn turn, long workedNanos, boolean more) {
+        turn.share.usedNanos += workedNanos;
+        if (more) {
+            turn.share.turns.addLast(turn.steps);
         }
-        return Map.entry(first.getKey(), steps);
     }
 }

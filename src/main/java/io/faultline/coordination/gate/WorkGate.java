@@ -1,13 +1,13 @@
 package io.faultline.coordination.gate;
 
 import io.faultline.coordination.gate.ServerBusyException.Reason;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -24,6 +24,10 @@ public final class WorkGate implements MeterBinder {
 
     private static final ScopedValue<WorkPermit> CURRENT = ScopedValue.newInstance();
 
+    /// Virtual threads are not preempted, so long work on them would hold up the updates of every page.
+    static final Executor THREADS =
+            task -> Thread.ofPlatform().daemon().name("work").start(task);
+
     /// Leaves yielding work a tenth of the time, so that it still ends on a server that is always a little late.
     private static final int PAUSE_FACTOR = 9;
 
@@ -31,17 +35,19 @@ public final class WorkGate implements MeterBinder {
 
     private final Map<WorkKind, WorkQueue> queues = new EnumMap<>(WorkKind.class);
     private final WorkClock clock;
+    private final Executor threads;
     private final BiConsumer<WorkKind, WorkSteps> stepRunner;
     private volatile LoadSignal load = LoadSignal.IDLE;
 
     public WorkGate() {
-        this(System::nanoTime, null);
+        this(System::nanoTime, null, THREADS);
     }
 
     /// Creates a gate that a test controls.
     ///
     /// @param runner receives stepped work that has a slot; null for the gate's own thread
-    public WorkGate(WorkClock clock, @Nullable Consumer<WorkSteps> runner) {
+    public WorkGate(WorkClock clock, @Nullable Consumer<WorkSteps> runner, Executor threads) {
+        this.threads = threads;
         this.clock = clock;
         for (WorkKind kind : WorkKind.values()) {
             queues.put(kind, new WorkQueue(kind.limits()));
@@ -111,11 +117,10 @@ public final class WorkGate implements MeterBinder {
         } catch (ServerBusyException busy) {
             return CompletableFuture.failedFuture(busy);
         }
-        // Virtual threads are not preempted, so long work on them would hold up the updates of every page.
-        var thread = Thread.ofPlatform().daemon().name("work-" + request.kind().tag());
+
         var result = new CompletableFuture<T>();
         var _ = result.whenComplete((_, _) -> permit.cancel());
-        thread.start(() -> {
+        threads.execute(() -> {
             try {
                 result.complete(run(permit, _ -> {}, work));
             } catch (RuntimeException | Error failure) {
@@ -149,9 +154,7 @@ public final class WorkGate implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         queues.forEach((kind, queue) -> queue.meters().bindTo(registry, kind, queue));
-        Gauge.builder("faultline.overloaded", () -> isOverloaded() ? 1 : 0)
-                .description("Whether the server refuses new work")
-                .register(registry);
+        WorkMeters.bindTotals(registry, this);
     }
 
     private WorkPermit enqueue(WorkRequest request) {

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,22 @@ import java.util.concurrent.atomic.LongAdder;
 
 /// Counts the waits, refusals and exceeded budgets of one kind of work. Thread-safe.
 final class WorkMeters {
+
+    /// The kinds that each tag of `faultline.queue.length` counts.
+    private static final Map<String, List<WorkKind>> QUEUES = Map.of(
+            "advisor_assessments",
+            List.of(WorkKind.ASSESSMENT),
+            "advisor_simulations",
+            List.of(WorkKind.DESIGN_SIMULATION),
+            "failure_sweeps",
+            List.of(WorkKind.FAILURE_SWEEP),
+            "background_jobs",
+            List.of(
+                    WorkKind.DESIGN_SIMULATION,
+                    WorkKind.FAILURE_SWEEP,
+                    WorkKind.FAILURE_SEARCH,
+                    WorkKind.RUNBOOK,
+                    WorkKind.REHEARSAL_CHECK));
 
     private final Map<Reason, LongAdder> refusals = new EnumMap<>(Reason.class);
     private final LongAdder exceeded = new LongAdder();
@@ -66,5 +83,17 @@ final class WorkMeters {
                     .description("Requests that were told that the server is busy")
                     .register(registry);
         }
+    }
+
+    static void bindTotals(MeterRegistry registry, WorkGate gate) {
+        Gauge.builder("faultline.overloaded", () -> gate.isOverloaded() ? 1 : 0)
+                .description("Whether the server refuses new work")
+                .register(registry);
+        QUEUES.forEach((name, kinds) -> Gauge.builder(
+                        "faultline.queue.length",
+                        () -> kinds.stream().mapToInt(gate::countUnfinished).sum())
+                .tag("queue", name)
+                .description("Items that wait in a queue")
+                .register(registry));
     }
 }

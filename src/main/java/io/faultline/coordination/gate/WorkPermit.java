@@ -27,11 +27,13 @@ public final class WorkPermit implements AutoCloseable {
     private volatile boolean cancelled;
     private long sliceStart;
     private long usedNanos;
+    private Duration budget;
 
     WorkPermit(WorkRequest request, WorkQueue queue, WorkGate gate) {
         this.request = request;
         this.queue = queue;
         this.gate = gate;
+        this.budget = queue.limits().budget();
         this.queuedAt = gate.clock().nanos();
     }
 
@@ -39,8 +41,8 @@ public final class WorkPermit implements AutoCloseable {
         return request;
     }
 
-    /// Stops the work if it must end, and pauses new work while labs are late. Call it often, holding no lock that a
-    /// page or an attempt needs.
+    /// Stops the work if it must end, and pauses it while labs are late, except in an exam. Call it often, holding
+    /// no lock that a page or an attempt needs.
     ///
     /// @throws CancellationException if nobody needs the result any more
     /// @throws BudgetExceededException if the work has used up its time
@@ -49,7 +51,7 @@ public final class WorkPermit implements AutoCloseable {
         long worked = gate.clock().nanos() - sliceStart;
         if (worked >= SLICE_NANOS) {
             charge(worked);
-            if (request.priority() == WorkPriority.NEW_WORK) {
+            if (request.priority() != WorkPriority.EXAM) {
                 gate.yieldToLabs(worked, this::isCancelled);
             }
             sliceStart = gate.clock().nanos();
@@ -57,9 +59,23 @@ public final class WorkPermit implements AutoCloseable {
         }
     }
 
+    /// Replaces the budget of the work's kind.
+    public void setBudget(Duration time) {
+        budget = time;
+    }
+
+    /// Stops work whose memory has no other bound, before it exhausts the heap for everybody.
+    ///
+    /// @throws BudgetExceededException if the heap is nearly full even after a garbage collection
+    public void requireFreeHeap() {
+        if (HeapReserve.isUsedUp()) {
+            throw outOfMemory();
+        }
+    }
+
     void charge(long nanos) {
         usedNanos += nanos;
-        Duration budget = queue.limits().budget();
+
         if (usedNanos > budget.toNanos()) {
             queue.meters().countExceededBudget();
             throw BudgetExceededException.time(request.kind(), budget);

@@ -98,7 +98,8 @@ final class WorkQueue {
     private void startNext() {
         List<Entry> started = new ArrayList<>();
         synchronized (this) {
-            while (running.size() < limits.running() && !waiting.isEmpty()) {
+            while (!waiting.isEmpty()
+                    && running.size() < slotsFor(waiting.first().permit.request())) {
                 Entry next = waiting.removeFirst();
                 round = Math.max(round, next.round);
                 running.add(next);
@@ -106,6 +107,11 @@ final class WorkQueue {
             }
         }
         started.forEach(entry -> entry.permit.start());
+    }
+
+    private int slotsFor(WorkRequest request) {
+        return limits.running()
+                + (request.priority() == WorkPriority.EXAM ? request.kind().examSlots() : 0);
     }
 
     /// Returns the position among the waiting requests, from 1, or 0 if the request does not wait.

@@ -86,11 +86,12 @@ public class AdvisorView extends FlowFrame implements BeforeEnterObserver, After
     }
 
     private void openLink(Asking.Answered asked, QueryParameters query, FlowStep defaultStep) {
+        var notices = new Div();
+        banners.addTo(notices);
         var link = new LinkFlowState(
                 services, asked, query.getSingleParameter(Asking.FAILURE).orElse(""));
         open(link);
-        var notices = new Div(link.notices());
-        banners.addTo(notices);
+        notices.addComponentAsFirst(link.notices());
         addComponentAsFirst(notices);
         show(query.getSingleParameter(Asking.STEP), defaultStep);
     }

@@ -11,7 +11,10 @@ import com.vaadin.flow.server.streams.DownloadHandler;
 import com.vaadin.flow.server.streams.DownloadResponse;
 import io.faultline.authoring.AuthoringException;
 import io.faultline.authoring.LabDrafts;
+import io.faultline.coordination.gate.BudgetExceededException;
+import io.faultline.ui.course.Told;
 import io.faultline.ui.shell.Later;
+import io.faultline.ui.work.PageTask;
 import io.faultline.units.Plural;
 import java.io.ByteArrayInputStream;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The small elements that the pages of this package share.
 final class Controls {
@@ -75,6 +79,28 @@ final class Controls {
                 done.accept(request.join());
             }
         });
+    }
+
+    /// Does the same for an analysis, which is repeated while the server is busy and cancelled with its owner.
+    static <T> void analyze(
+            Told owner,
+            Supplier<CompletableFuture<T>> work,
+            Runnable ended,
+            Consumer<T> done,
+            Consumer<String> refused) {
+        Supplier<CompletableFuture<T>> request = () -> {
+            try {
+                return work.get();
+            } catch (AuthoringException refusal) {
+                return CompletableFuture.failedFuture(refusal);
+            }
+        };
+        new PageTask(owner)
+                .start(
+                        request,
+                        busy -> owner.note(busy, ""),
+                        result -> BudgetExceededException.messageOf(result)
+                                .ifPresentOrElse(refused, () -> await(owner, result, ended, done, refused)));
     }
 
     static String describeSkipped(List<String> skipped) {

@@ -15,6 +15,7 @@ import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Told;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -121,21 +122,20 @@ final class ExerciseActions extends Div {
     /// Generates the lab, runs `inBackground` with it, and then tries `open` until it is ready.
     private void generate(
             ExerciseSelection selection, String note, Consumer<String> inBackground, Predicate<String> open) {
-        reportRefusal(() -> {
+        Supplier<CompletableFuture<String>> work = () -> {
             var request = services.saveLab(recording, selection, inBackground);
             setBusy(true);
             told.note("Testing the exercise with correct and wrong solutions…", note);
-            progress.scrollIntoView();
-            Controls.await(
-                    this,
-                    request,
-                    () -> setBusy(!request.isCompletedExceptionally()),
-                    lab -> {
-                        waiting = () -> open.test(lab);
-                        reportRefusal(this::refresh);
-                    },
-                    this::refuse);
-        });
+            // A note promises that the work outlasts the page, and cancelling a copy leaves it running.
+            return note.isEmpty() ? request : request.copy();
+        };
+        Consumer<String> done = lab -> {
+            setBusy(true);
+            waiting = () -> open.test(lab);
+            reportRefusal(this::refresh);
+        };
+        reportRefusal(() -> Controls.analyze(told, work, () -> setBusy(false), done, this::refuse));
+        progress.scrollIntoView();
     }
 
     private static boolean openFiles(String lab) {

@@ -7,6 +7,7 @@ import io.faultline.authoring.PublicationRequests;
 import io.faultline.authoring.RecordedExercises;
 import io.faultline.authoring.SolutionRecording;
 import io.faultline.authoring.SolutionRecordings;
+import io.faultline.coordination.gate.WorkFutures;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.rehearsal.exercise.ExerciseSelection;
 import java.util.List;
@@ -27,19 +28,19 @@ record ExerciseServices(
         PublicationRequests requests,
         SecurityContextHolderStrategy contexts) {
 
-    /// Generates and saves the lab, and passes its ID on. This continues as the caller if the page is closed.
+    /// Generates and saves the lab, and passes its ID on. This continues as the caller unless it is cancelled.
     CompletableFuture<String> saveLab(long recording, ExerciseSelection selection, Consumer<String> next) {
         var asCaller = new DelegatingSecurityContextExecutor(Thread::startVirtualThread, contexts.getContext());
         asCaller.setSecurityContextHolderStrategy(contexts);
-        return exercises
-                .generate(recording, selection)
-                .thenApplyAsync(
-                        files -> {
-                            String lab = exercises.saveLab(recording, files);
-                            next.accept(lab);
-                            return lab;
-                        },
-                        asCaller);
+        var generated = exercises.generate(recording, selection);
+        var saved = generated.thenApplyAsync(
+                files -> {
+                    String lab = exercises.saveLab(recording, files);
+                    next.accept(lab);
+                    return lab;
+                },
+                asCaller);
+        return WorkFutures.cancelling(generated, saved);
     }
 
     /// Returns whether the recording's lab has been changed in the editor since it was generated.

@@ -78,13 +78,16 @@ class ExerciseView extends Div implements BeforeEnterObserver {
             return;
         }
         var status = new Told();
-        status.note("Comparing the environment before and after your solution…", "");
+
         var main = new Div(status);
         add(Controls.note("Learners see the exercise, and any later change to it, only when you assign it."));
         add(Controls.box("exercise-columns", main, describe(recording)));
-        Controls.await(
-                main,
-                exercises.propose(recording.id()),
+        Controls.analyze(
+                status,
+                () -> {
+                    status.note("Comparing the environment before and after your solution…", "");
+                    return exercises.propose(recording.id());
+                },
                 status::hush,
                 proposal -> main.add(new ExercisePanel(services, recording, proposal)),
                 reason -> {

@@ -1,7 +1,6 @@
 package io.faultline.ui.builder;
 
 import com.vaadin.flow.component.Text;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -10,9 +9,10 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.blueprint.edit.InvalidEditException;
+import io.faultline.coordination.gate.BudgetExceededException;
 import io.faultline.ui.advisor.simulation.ProgressIndicator;
 import io.faultline.ui.lab.pane.CommandCode;
-import io.faultline.ui.shell.Later;
+import io.faultline.ui.work.PageTask;
 import io.faultline.units.Plural;
 import io.faultline.workbench.SandboxReplay;
 import io.faultline.workbench.SandboxReplays;
@@ -20,8 +20,7 @@ import io.faultline.workbench.SavedEnvironments;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.RestrictedException;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,7 +37,8 @@ final class SandboxReplayDialog extends Dialog {
     private final NativeButton cancel = BuilderControls.button("Back to editor", this::close);
     private final NativeButton run = BuilderControls.button("Start and run commands", this::run, "primary");
     private final Div actions;
-    private volatile boolean closed;
+    private final PageTask task = new PageTask(this);
+    private boolean closed;
 
     /// Creates the dialog.
     ///
@@ -74,7 +74,10 @@ final class SandboxReplayDialog extends Dialog {
         actions = BuilderControls.actions(
                 cancel, BuilderControls.button("Start without commands", () -> finish(emptySandbox)), run);
         getFooter().add(actions);
-        addOpenedChangeListener(change -> closed = !change.isOpened());
+        addOpenedChangeListener(change -> {
+            closed = !change.isOpened();
+            task.cancel();
+        });
         addDetachListener(_ -> closed = true);
         run.focus();
     }
@@ -82,35 +85,32 @@ final class SandboxReplayDialog extends Dialog {
     private void run() {
         run.setEnabled(false);
         cancel.focus();
+        task.start(this::replay, status::setText, result -> {
+            if (result.isCompletedExceptionally()) {
+                showError(result.exceptionNow());
+            } else {
+                showResult(result.resultNow());
+            }
+        });
+    }
+
+    private CompletableFuture<SandboxReplay> replay() {
         status.setText("Running the commands…");
         progress.setVisible(true);
         var bar = progress.restart();
         try {
-            var result = replays.run(environment, (done, total) -> {
-                if (closed) {
-                    throw new CancellationException();
-                }
-                bar.report(done, total);
-            });
-            Later.show(
-                    UI.getCurrent(),
-                    result.<Runnable>handle((replay, failure) -> failure == null
-                            ? () -> showResult(replay)
-                            : () -> showError(Objects.requireNonNullElse(failure.getCause(), failure))),
-                    show -> {
-                        if (!closed) {
-                            show.run();
-                        }
-                    });
+            return replays.run(environment, bar::report);
         } catch (InvalidEditException | RestrictedException refused) {
-            showError(refused);
+            return CompletableFuture.failedFuture(refused);
         }
     }
 
     private void showError(Throwable error) {
         progress.setVisible(false);
         run.setEnabled(true);
-        boolean expected = error instanceof InvalidEditException || error instanceof RestrictedException;
+        boolean expected = error instanceof InvalidEditException
+                || error instanceof RestrictedException
+                || error instanceof BudgetExceededException;
         status.setText("The environment was not started. " + (expected ? error.getMessage() : ""));
         if (!expected) {
             throw new CompletionException(error);

@@ -12,6 +12,7 @@ import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.EquivalentFailures;
 import io.faultline.environment.analysis.FailureResult;
@@ -150,7 +151,9 @@ public final class FailureComparison extends Section {
         boolean prepared = progress.stream().allMatch(SweepProgress::isPrepared);
         boolean finished = progress.stream().allMatch(SweepProgress::isFinished);
         boolean running = isRunning(progress);
-        if (running) {
+        if (follower.isRefused()) {
+            status.setText(ServerBusyException.MESSAGE);
+        } else if (running) {
             status.setText(
                     prepared ? "Simulating: " + done + " of " + total + " failures." : "Preparing the simulation…");
         } else {
@@ -159,7 +162,7 @@ public final class FailureComparison extends Section {
         bar.setVisible(running);
         bar.getElement().setProperty("value", prepared && total > 0 ? (double) done / total : 0);
         action.setText(running ? "Cancel" : "Resume");
-        action.setVisible(!finished || follower.canRetry());
+        action.setVisible(!finished);
     }
 
     private void buildRows() {

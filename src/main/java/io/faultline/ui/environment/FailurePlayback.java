@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
+import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.EquivalentFailures;
 import io.faultline.environment.analysis.FailureResult;
@@ -37,6 +38,7 @@ public final class FailurePlayback extends Section {
     private final InstantSource time;
     private final FailureSweeps sweeps;
     private final SweepFollower follower;
+    private final Paragraph waiting = Pieces.in(new Paragraph(), "explanation");
     private final Div stage = Pieces.div("playback-stage");
     private boolean waited;
 
@@ -122,9 +124,9 @@ public final class FailurePlayback extends Section {
     }
 
     private void showWaiting() {
+        waiting.setText(follower.isRefused() ? ServerBusyException.MESSAGE : "Simulating this failure…");
         if (!waited) {
             waited = true;
-            Paragraph waiting = Pieces.in(new Paragraph("Simulating this failure…"), "explanation");
             waiting.getElement().setAttribute("role", "status");
             stage.removeAll();
             stage.add(waiting);

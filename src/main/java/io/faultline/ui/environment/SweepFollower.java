@@ -1,8 +1,11 @@
 package io.faultline.ui.environment;
 
 import com.vaadin.flow.component.UI;
+import io.faultline.coordination.gate.WorkKind;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.SingleFailure;
+import io.faultline.ui.work.BusyRetry;
+import io.faultline.ui.work.PageWork;
 import io.faultline.workshop.analysis.FailureSweeps;
 import io.faultline.workshop.analysis.FailureSweeps.Subscription;
 import io.faultline.workshop.analysis.SweepProgress;
@@ -10,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /// Follows the sweeps of several subjects for one component. Use it in the page's session.
 public final class SweepFollower {
@@ -22,6 +27,8 @@ public final class SweepFollower {
     private final AtomicBoolean refreshPending = new AtomicBoolean();
     private List<Subscription> subscriptions = List.of();
     private boolean following;
+    private final BusyRetry retry = new BusyRetry();
+    private Runnable resubscribe = () -> {};
 
     /// @param refresh is called in the page's session when more may be known
     public SweepFollower(List<AnalysisSubject> subjects, FailureSweeps sweeps, Runnable refresh) {
@@ -36,10 +43,24 @@ public final class SweepFollower {
     public void start(UI ui, boolean all) {
         stop();
         following = true;
-        subscriptions = subjects.stream()
-                .map(subject -> sweeps.subscribe(subject, all, _ -> push(ui)))
-                .toList();
+        IntFunction<Subscription> subscribe = index ->
+                sweeps.subscribe(PageWork.request(WorkKind.FAILURE_SWEEP), subjects.get(index), all, _ -> push(ui));
+        resubscribe = () -> follow(
+                index -> subscriptions.get(index).canRetry() ? subscribe.apply(index) : subscriptions.get(index));
+        follow(subscribe);
+    }
+
+    private void follow(IntFunction<Subscription> subscription) {
+        subscriptions =
+                IntStream.range(0, subjects.size()).mapToObj(subscription).toList();
+        retryIfRefused();
         refresh.run();
+    }
+
+    private void retryIfRefused() {
+        if (following && subscriptions.stream().anyMatch(Subscription::canRetry)) {
+            retry.schedule(resubscribe);
+        }
     }
 
     /// Combines results that follow each other closely, and keeps the page's work off the simulation's thread.
@@ -61,6 +82,7 @@ public final class SweepFollower {
 
     public void stop() {
         following = false;
+        retry.cancel();
         subscriptions.forEach(Subscription::cancel);
     }
 
@@ -68,12 +90,14 @@ public final class SweepFollower {
         return following;
     }
 
-    public boolean canRetry() {
-        return subscriptions.stream().anyMatch(Subscription::canRetry);
+    /// Returns whether the server was too busy for a sweep, which is then requested again.
+    public boolean isRefused() {
+        return retry.isPending();
     }
 
     public void request(int subject, SingleFailure failure) {
         subscriptions.get(subject).request(failure);
+        retryIfRefused();
     }
 
     /// Returns the progress of each subject, in order.

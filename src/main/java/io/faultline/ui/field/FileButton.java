@@ -29,6 +29,8 @@ public final class FileButton extends Span {
                 return report('upload-refused', { files: files.length, bytes });
               }
               const request = new XMLHttpRequest();
+              const ended = new Promise(resolve => request.addEventListener('loadend', () => setTimeout(resolve)));
+              this.resend = () => ended.then(() => send(files));
               request.open('POST', this.dataset.target);
               request.setRequestHeader('Content-Type', 'application/octet-stream');
               request.setRequestHeader('X-Filename', input.multiple ? 'batch' : encodeURIComponent(files[0].name));
@@ -158,6 +160,11 @@ public final class FileButton extends Span {
         var progress = new Element("progress").setAttribute("aria-label", "Upload progress");
         getElement().appendChild(progress.setAttribute("hidden", true));
         return this;
+    }
+
+    /// Makes the browser send the last selected files again.
+    public void resend() {
+        getElement().executeJs("this.resend?.()");
     }
 
     /// Shows the button as the primary action.

@@ -10,6 +10,12 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.server.streams.DownloadHandler;
+import io.faultline.coordination.gate.BudgetExceededException;
+import io.faultline.coordination.gate.MemoryReservation;
+import io.faultline.coordination.gate.ServerBusyException;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkPermit;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.reader.ColumnMapping;
 import io.faultline.inventory.reader.ImportResult;
@@ -20,14 +26,15 @@ import io.faultline.inventory.reader.TablePreview;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.ui.field.FileButton;
-import io.faultline.ui.inventory.ImportCapacity.Reservation;
+import io.faultline.ui.work.BusyRetry;
+import io.faultline.ui.work.PageTask;
+import io.faultline.ui.work.PageWork;
 import io.faultline.units.Units;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,38 +49,36 @@ public final class InventoryUploadPane extends Div {
     private static final Logger LOG = LoggerFactory.getLogger(InventoryUploadPane.class);
 
     private final transient Consumer<Inventory> imported;
-    private final transient ImportCapacity capacity;
-    private final transient Executor background;
+    private final transient WorkGate gate;
+    private final transient PageTask reading = new PageTask(this);
+    private final transient BusyRetry resending = new BusyRetry();
+    private final FileButton upload = uploadButton();
     private final Paragraph status = new Paragraph();
     private final Div errors = new Div();
     private final Div mappingStep = new Div();
 
-    /// The memory of the files that wait for their mapping.
-    private transient @Nullable Reservation waiting;
+    /// The memory of the files that wait to be read or mapped.
+    private transient @Nullable MemoryReservation waiting;
 
     /// @param imported runs with the session locked
     public InventoryUploadPane(Consumer<Inventory> imported) {
-        this(
-                imported,
-                ImportCapacity.SERVER,
-                task -> Thread.ofPlatform().daemon().name("inventory-import").start(task));
+        this(imported, PageWork.gate());
     }
 
-    InventoryUploadPane(Consumer<Inventory> imported, ImportCapacity capacity, Executor background) {
+    InventoryUploadPane(Consumer<Inventory> imported, WorkGate gate) {
         this.imported = imported;
-        this.capacity = capacity;
-        this.background = background;
+        this.gate = gate;
         addClassName("inventory-upload");
         status.getElement().setAttribute("role", "status");
         errors.getElement().setAttribute("role", "alert");
-        add(uploadButton(), status, errors, mappingStep, sources());
+        add(upload, status, errors, mappingStep, sources());
         addDetachListener(_ -> reset());
     }
 
     private FileButton uploadButton() {
         Runnable failed = () -> {
             // The server may have ended the request itself, and said why.
-            if (errors.getComponentCount() == 0) {
+            if (errors.getComponentCount() == 0 && !resending.isPending()) {
                 showUploadFailure();
             }
         };
@@ -114,27 +119,26 @@ public final class InventoryUploadPane extends Div {
         return sources;
     }
 
-    /// Reads an [UploadBatch] on the calling thread.
+    /// Receives an [UploadBatch] on the calling thread, and reads it in the background.
     void receive(UI ui, InputStream body) {
         access(ui, () -> {
             reset();
             status.setText("Uploading…");
         });
-        Reservation reservation = null;
+        MemoryReservation reservation = null;
         try {
             UploadBatch batch = UploadBatch.open(body);
-            reservation = capacity.reserve(batch.bytes());
+            reservation = gate.reserveMemory(WorkKind.INVENTORY_IMPORT, batch.bytes());
             List<InventoryFile> files = batch.files();
-            access(ui, () -> status.setText("Reading the inventory…"));
-            InventoryReader reader = capacity.read(() -> InventoryReader.open(files));
-            if (reader.tablesToMap().isEmpty()) {
-                ImportResult result = reader.result();
-                access(ui, () -> finishOrAsk(result));
-            } else {
-                Reservation kept = reservation;
-                access(ui, () -> askForMapping(ui, reader, kept), kept::release);
-                reservation = null;
-            }
+            MemoryReservation kept = reservation;
+            access(ui, () -> open(files, kept), kept::release);
+            reservation = null;
+        } catch (ServerBusyException busy) {
+            access(ui, () -> {
+                reset();
+                status.setText(ServerBusyException.MESSAGE);
+                resending.schedule(upload::resend);
+            });
         } catch (IOException interrupted) {
             access(ui, this::showUploadFailure);
         } catch (RuntimeException | OutOfMemoryError failure) {
@@ -146,34 +150,61 @@ public final class InventoryUploadPane extends Div {
         }
     }
 
-    private void askForMapping(UI ui, InventoryReader reader, Reservation reservation) {
+    private void open(List<InventoryFile> files, MemoryReservation reservation) {
         reset();
         waiting = reservation;
+        read(
+                permit -> {
+                    InventoryReader reader = InventoryReader.open(files);
+                    permit.checkpoint();
+                    if (!reader.tablesToMap().isEmpty()) {
+                        return () -> askForMapping(reader);
+                    }
+                    ImportResult result = reader.result();
+                    return () -> {
+                        reset();
+                        finishOrAsk(result);
+                    };
+                },
+                this::reset);
+    }
+
+    private void askForMapping(InventoryReader reader) {
+        status.setText("");
         mappingStep.add(new ColumnMappingForm(
                 reader.tablesToMap(),
-                (table, mapping) -> applyMapping(ui, reader, table, mapping),
+                (table, mapping) -> applyMapping(reader, table, mapping),
                 errors::removeAll,
                 this::reset));
     }
 
-    private void applyMapping(UI ui, InventoryReader reader, TablePreview table, ColumnMapping mapping) {
-        Reservation current = waiting;
+    private void applyMapping(InventoryReader reader, TablePreview table, ColumnMapping mapping) {
         errors.removeAll();
-        status.setText("Reading the inventory…");
         mappingStep.setEnabled(false);
-        background.execute(() -> {
-            try {
-                ImportResult result = capacity.read(() -> reader.result(table, mapping));
-                access(ui, () -> {
-                    // Another upload may have replaced this one.
-                    if (Objects.equals(waiting, current)) {
-                        finishOrAsk(result);
+        read(
+                _ -> {
+                    ImportResult result = reader.result(table, mapping);
+                    return () -> finishOrAsk(result);
+                },
+                () -> {});
+    }
+
+    /// Runs work that returns the change to the page.
+    private void read(Function<WorkPermit, Runnable> work, Runnable beforeError) {
+        reading.start(
+                () -> {
+                    status.setText("Reading the inventory…");
+                    return gate.submit(PageWork.request(WorkKind.INVENTORY_IMPORT), work);
+                },
+                status::setText,
+                result -> {
+                    if (result.isCompletedExceptionally()) {
+                        beforeError.run();
+                        fail(UI.getCurrent(), result.exceptionNow());
+                    } else {
+                        result.resultNow().run();
                     }
                 });
-            } catch (RuntimeException | OutOfMemoryError failure) {
-                fail(ui, failure);
-            }
-        });
     }
 
     private void finishOrAsk(ImportResult result) {
@@ -197,6 +228,8 @@ public final class InventoryUploadPane extends Div {
     }
 
     private void reset() {
+        reading.cancel();
+        resending.cancel();
         status.setText("");
         errors.removeAll();
         mappingStep.removeAll();
@@ -217,7 +250,7 @@ public final class InventoryUploadPane extends Div {
                 "An inventory could not be read: {} at {}",
                 failure.getClass().getName(),
                 Stream.of(failure.getStackTrace()).limit(8).toList());
-        String reason = failure instanceof OutOfMemoryError
+        String reason = failure instanceof OutOfMemoryError || failure instanceof BudgetExceededException
                 ? "The server has too little memory for these files. Export fewer clusters."
                 : "An internal error occurred. Save the files in another format, such as CSV, and try again.";
         access(ui, () -> showError(List.of(reason)));

@@ -29,7 +29,6 @@ import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.PageGuard;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Drafts;
-import io.faultline.workbench.Errands;
 import io.faultline.workbench.SavedEnvironments;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
@@ -54,7 +53,7 @@ public class BenchScreen extends Div
     private final Workbench workbench;
     private final SavedEnvironments environments;
     private final Advisors advisors;
-    private final Errands errands;
+
     private final Drafts drafts;
     private final RunbookRehearsals rehearsals;
     private final WorkshopSandboxes workshopSandboxes;
@@ -73,7 +72,6 @@ public class BenchScreen extends Div
             Workbench workbench,
             SavedEnvironments environments,
             Advisors advisors,
-            Errands errands,
             Drafts drafts,
             RunbookRehearsals rehearsals,
             WorkshopSandboxes workshopSandboxes,
@@ -87,7 +85,7 @@ public class BenchScreen extends Div
         this.drafts = drafts;
         this.environments = environments;
         this.advisors = advisors;
-        this.errands = errands;
+
         addClassName("bench-screen");
         head.addClassName("grow");
     }
@@ -181,7 +179,7 @@ public class BenchScreen extends Div
                 .flatMap(runbook -> workshopSandboxes
                         .findWorkshop(attempt.id())
                         .map(workshop -> new RunbookPane(
-                                new RehearsalSession(runbook, attempt, workbench.sandboxHistory(attempt.id()), errands),
+                                new RehearsalSession(runbook, attempt, workbench.sandboxHistory(attempt.id())),
                                 workshop,
                                 bench,
                                 retries,
@@ -221,7 +219,7 @@ public class BenchScreen extends Div
             act.add(compare);
         }
         if (bench instanceof BenchPage withFabric) {
-            act.add(new ReviewButton(withFabric, advisors, errands, workbench));
+            act.add(new ReviewButton(withFabric, advisors, workbench));
         }
         act.add(bench.act());
         add(bench);

@@ -7,7 +7,6 @@ import io.faultline.ui.advisor.FabricReview;
 import io.faultline.ui.advisor.simulation.Breaking;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.words.Moments;
-import io.faultline.workbench.Errands;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
 import io.faultline.workbench.model.RestrictedException;
@@ -20,13 +19,12 @@ final class ReviewButton extends NativeButton {
     private static final Duration DECISION = Duration.ofMinutes(15);
 
     private final Advisors advisors;
-    private final Errands errands;
 
-    ReviewButton(BenchPage bench, Advisors advisors, Errands errands, Workbench workbench) {
+    ReviewButton(BenchPage bench, Advisors advisors, Workbench workbench) {
         super("Check configuration");
         this.bench = bench;
         this.advisors = advisors;
-        this.errands = errands;
+
         addClassNames("btn", "review-fabric");
         addClickListener(_ -> {
             RestrictedException.throwIf(workbench.restrictions().advisor());
@@ -48,8 +46,7 @@ final class ReviewButton extends NativeButton {
                         Moments.timeOfDay(view.now(), attempt.startsAt()),
                         new Breaking(
                                 "Single and double failures",
-                                () -> Breaker.of(attempt.snapshot().join(), ASKED, DECISION),
-                                errands))
+                                () -> Breaker.of(attempt.snapshot().join(), ASKED, DECISION)))
                 .open();
     }
 }

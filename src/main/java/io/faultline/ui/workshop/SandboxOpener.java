@@ -4,15 +4,15 @@ import com.vaadin.flow.component.UI;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.kernel.SimTime;
+import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
-import io.faultline.ui.shell.Later;
+import io.faultline.ui.work.PageTask;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.workbench.Prepared;
 import io.faultline.workbench.model.AttemptId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /// Takes the facilitator to a new sandbox, or says why it was not opened.
@@ -22,22 +22,24 @@ public final class SandboxOpener {
 
     public static void open(ActionStatus status, Supplier<CompletableFuture<AttemptId>> sandbox) {
         UI ui = UI.getCurrent();
-        status.show("Opening the sandbox…");
+
         status.getElement().executeJs("this.scrollIntoView({block: 'nearest'})");
-        try {
-            var opened = sandbox.get().<Runnable>handle((id, thrown) -> {
-                if (thrown == null) {
-                    return () -> ui.navigate("bench/" + id);
-                }
-                if (thrown.getCause() instanceof ProblemException refused) {
-                    return () -> refuse(status, refused);
-                }
-                throw new CompletionException(thrown);
-            });
-            Later.show(ui, opened, Runnable::run);
-        } catch (ProblemException refused) {
-            refuse(status, refused);
-        }
+        Supplier<CompletableFuture<AttemptId>> work = () -> {
+            status.show("Opening the sandbox…");
+            try {
+                return sandbox.get();
+            } catch (ProblemException refused) {
+                return CompletableFuture.failedFuture(refused);
+            }
+        };
+        new PageTask(status).start(work, status::show, opened -> {
+            List<String> problems = PageTask.problemsOf(opened, Problem::message);
+            if (problems.isEmpty()) {
+                ui.navigate("bench/" + opened.join());
+            } else {
+                status.fail("The sandbox was not opened. " + problems.getFirst());
+            }
+        });
     }
 
     /// Opens a subject of the calculated designs, at the start of a failure if there is one.
@@ -52,10 +54,5 @@ public final class SandboxOpener {
         WorkshopContext context = state.context().orElseThrow();
         int revision = state.designs().orElseThrow().inputs().revision();
         open(status, () -> context.facilitation().openSandbox(context.id(), revision, prepared));
-    }
-
-    private static void refuse(ActionStatus status, ProblemException refused) {
-        status.fail(
-                "The sandbox was not opened. " + refused.problems().getFirst().message());
     }
 }

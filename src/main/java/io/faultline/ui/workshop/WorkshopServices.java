@@ -4,7 +4,6 @@ import com.vaadin.flow.spring.annotation.SpringComponent;
 import io.faultline.ui.advisor.simulation.RunPlayer;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.ui.shell.signin.GuestEntry;
-import io.faultline.workbench.Errands;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
 import io.faultline.workshop.Facilitation;
@@ -30,7 +29,7 @@ public record WorkshopServices(
         Advisors advisors,
         AnalysisQueue analyses,
         FailureSweeps sweeps,
-        Errands backgroundTasks,
+
         Workbench workbench,
         Visitor visitor,
         GuestEntry guests,

@@ -154,6 +154,16 @@ public final class AttemptTables {
                 .update();
     }
 
+    /// Counts the sandboxes that somebody has opened after a time, without their retries.
+    public int countSandboxesSince(PersonId owner, Instant time) {
+        return sql.sql("""
+                        select count(*) from attempt
+                        where owner_id = ? and lab_id is null and not replaced and opened_at > ?""")
+                .params(owner.value(), time.atOffset(ZoneOffset.UTC))
+                .query(Integer.class)
+                .single();
+    }
+
     /// How many attempts somebody has had at a lab, not counting retries.
     public int count(PersonId owner, String lab) {
         return sql.sql("""

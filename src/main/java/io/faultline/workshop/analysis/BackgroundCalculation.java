@@ -1,10 +1,12 @@
 package io.faultline.workshop.analysis;
 
 import io.faultline.assessment.PlanningProgress;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkRequest;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -18,10 +20,10 @@ public final class BackgroundCalculation {
     ///
     /// @param listener is called from another thread
     public static <T> CompletableFuture<T> start(
-            Function<PlanningProgress, T> work, PlanningProgress listener, Executor executor) {
-        var result = new CompletableFuture<T>();
+            Function<PlanningProgress, T> work, PlanningProgress listener, WorkGate gate, WorkRequest request) {
+        var cancelled = new AtomicBoolean();
         Runnable stopIfCancelled = () -> {
-            if (result.isCancelled()) {
+            if (cancelled.get()) {
                 throw new CancellationException();
             }
         };
@@ -29,13 +31,14 @@ public final class BackgroundCalculation {
                 (done, total) -> {
                     stopIfCancelled.run();
                     listener.report(done, total);
-                    letOthersRun();
                 },
                 position -> {
                     stopIfCancelled.run();
                     QueueProgress.reportPosition(listener, position);
                 });
-        return result.completeAsync(() -> work.apply(progress), executor);
+        CompletableFuture<T> running = gate.submit(request, _ -> work.apply(progress));
+        var _ = running.whenComplete((_, _) -> cancelled.set(true));
+        return running;
     }
 
     /// Returns a listener for one of several equal parts of a calculation.
@@ -54,10 +57,5 @@ public final class BackgroundCalculation {
                     whole.report(IntStream.range(0, parts).map(percents::get).sum(), 100 * parts);
                 })
                 .toList();
-    }
-
-    @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted, and page updates share their carriers
-    private static void letOthersRun() {
-        Thread.yield();
     }
 }

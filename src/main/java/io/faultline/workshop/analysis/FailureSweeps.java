@@ -1,5 +1,10 @@
 package io.faultline.workshop.analysis;
 
+import io.faultline.coordination.gate.ServerBusyException;
+import io.faultline.coordination.gate.SteppedWork;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkRequest;
 import io.faultline.environment.Environment;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
@@ -9,74 +14,64 @@ import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
-import io.faultline.workbench.Errands;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
-/// Runs one failure sweep per subject, however many pages show it. All sweeps take turns in one background job; a
+/// Runs one failure sweep per subject, however many pages show it. All sweeps take turns in the [WorkGate]; a
 /// failure that a group is waiting to watch goes first. A sweep that nobody waits for is paused. Thread-safe.
 @Component
-public final class FailureSweeps implements MeterBinder {
+public final class FailureSweeps {
 
     public static final int MOST_KEPT = 32;
-    static final int MOST_UNFINISHED = 64;
 
     private static final int MOST_KEPT_VMS = 60_000;
     private static final int MOST_PLAYBACKS = 256;
     private static final Logger LOG = LoggerFactory.getLogger(FailureSweeps.class);
 
-    private final Consumer<Errands.Steps> worker;
+    private final WorkGate gate;
 
     /// The least recently used first.
     private final SequencedMap<AnalysisSubject, SweepJob> jobs = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Set<Subscription> subscriptions = new LinkedHashSet<>();
     private final SequencedMap<Instant, Instant> playbackStarts = new LinkedHashMap<>();
-    private boolean working;
+    private final Map<SweepJob, SteppedWork> active = new HashMap<>();
     private int turn;
 
-    @Autowired
-    FailureSweeps(Errands errands) {
-        this((Errands.Steps steps) -> errands.begin(steps));
-    }
-
-    /// @param worker runs steps in the background until they return false; may throw [RejectedExecutionException]
-    public FailureSweeps(Consumer<Errands.Steps> worker) {
-        this.worker = worker;
+    public FailureSweeps(WorkGate gate) {
+        this.gate = gate;
     }
 
     /// Returns the results in the order of [FailureSweep#failures()]. Cancelling the future withdraws the request.
     ///
-    /// It fails with a [ProblemException] if the subject cannot be simulated, the server is busy or the inventory
-    /// is
-    /// deleted. That message is for the page, and may quote the inventory, so it must not be logged.
+    /// It fails with a [ServerBusyException], or with a [ProblemException] if there can be no results.
+    /// That message is for the page, and may quote the inventory, so it must not be logged.
     public CompletableFuture<List<FailureResult>> results(AnalysisSubject subject) {
-        return results(subject, _ -> {});
+        return results(WorkGate.nestedRequest(WorkKind.FAILURE_SWEEP), subject, _ -> {});
     }
 
     /// @param listener receives the progress so far, and then that after each result
-    CompletableFuture<List<FailureResult>> results(AnalysisSubject subject, Consumer<SweepProgress> listener) {
+    CompletableFuture<List<FailureResult>> results(
+            WorkRequest request, AnalysisSubject subject, Consumer<SweepProgress> listener) {
         var future = new CompletableFuture<List<FailureResult>>();
         Consumer<SweepProgress> update = listener.andThen(progress -> complete(future, progress));
-        Subscription subscription = subscribe(subject, true, update);
+        Subscription subscription = subscribe(request, subject, true, update);
+        subscription.busy.ifPresent(future::completeExceptionally);
         var _ = future.whenComplete((_, _) -> subscription.cancel());
         update.accept(subscription.progress());
         return future;
@@ -129,20 +124,12 @@ public final class FailureSweeps implements MeterBinder {
     ///
     /// @param all      whether to simulate every failure, or only those that are requested
     /// @param listener is called from another thread after each result
-    public Subscription subscribe(AnalysisSubject subject, boolean all, Consumer<SweepProgress> listener) {
-        Subscription subscription;
-        synchronized (this) {
-            SweepJob job = jobs.computeIfAbsent(subject, SweepJob::new);
-            subscription = new Subscription(job, all, listener);
-            List<SweepJob> unfinished = jobsOf(Subscription::isWaiting);
-            if (subscription.isWaiting() && unfinished.size() >= MOST_UNFINISHED && !unfinished.contains(job)) {
-                subscription.refuse(Subscription.BUSY);
-            } else {
-                subscriptions.add(subscription);
-            }
-            evict();
-        }
-        work();
+    public synchronized Subscription subscribe(
+            WorkRequest request, AnalysisSubject subject, boolean all, Consumer<SweepProgress> listener) {
+        var subscription = new Subscription(request, jobs.computeIfAbsent(subject, SweepJob::new), all, listener);
+        subscriptions.add(subscription);
+        start(subscription);
+        evict();
         return subscription;
     }
 
@@ -154,18 +141,6 @@ public final class FailureSweeps implements MeterBinder {
             playbackStarts.pollFirstEntry();
         }
         return start;
-    }
-
-    @Override
-    public void bindTo(MeterRegistry registry) {
-        Gauge.builder("faultline.queue.length", this::countUnfinished)
-                .tag("queue", "failure_sweeps")
-                .description("Items that wait in a queue")
-                .register(registry);
-    }
-
-    private synchronized int countUnfinished() {
-        return jobsOf(Subscription::isWaiting).size();
     }
 
     private List<SweepJob> jobsOf(Predicate<Subscription> selected) {
@@ -189,36 +164,40 @@ public final class FailureSweeps implements MeterBinder {
         }
     }
 
-    private void work() {
-        synchronized (this) {
-            if (working || subscriptions.stream().noneMatch(Subscription::isWaiting)) {
-                return;
+    private void start(Subscription subscription) {
+        SweepJob job = subscription.job;
+        if (subscriptions.contains(subscription) && subscription.isWaiting() && !active.containsKey(job)) {
+            try {
+                active.put(
+                        job,
+                        gate.submitSteps(subscription.workRequest, () -> step(job), failure -> fail(job, failure)));
+            } catch (ServerBusyException refused) {
+                subscription.busy = Optional.of(refused);
+                subscriptions.remove(subscription);
             }
-            working = true;
-        }
-        try {
-            worker.accept(this::step);
-        } catch (RejectedExecutionException busy) {
-            List<Subscription> refused;
-            synchronized (this) {
-                working = false;
-                refused = subscriptions.stream().filter(Subscription::isWaiting).toList();
-                refused.forEach(one -> one.refuse(Subscription.BUSY));
-            }
-            tell(refused);
         }
     }
 
-    private boolean step() {
+    /// Gives up the slot of a sweep that nobody waits for.
+    private synchronized void pauseIfUnwanted(SweepJob job) {
+        if (subscribersOf(job).stream().noneMatch(Subscription::isWaiting)) {
+            Optional.ofNullable(active.remove(job)).ifPresent(SteppedWork::cancel);
+        }
+    }
+
+    private void fail(SweepJob job, Throwable failure) {
+        job.abandon(SimulationFailures.explain(failure));
+        pauseIfUnwanted(job);
+        tell(subscribersOf(job));
+    }
+
+    /// Advances a sweep, or in its turn one that a group is waiting to watch.
+    private boolean step(SweepJob own) {
         SweepJob job;
         Optional<SingleFailure> preferred;
         synchronized (this) {
             List<SweepJob> urgent = jobsOf(one -> one.isWaiting() && !one.all);
-            List<SweepJob> waiting = urgent.isEmpty() ? jobsOf(Subscription::isWaiting) : urgent;
-            if (waiting.isEmpty()) {
-                working = false;
-                return false;
-            }
+            List<SweepJob> waiting = urgent.isEmpty() ? List.of(own) : urgent;
             turn = (turn + 1) % waiting.size();
             job = waiting.get(turn);
             preferred = subscriptions.stream()
@@ -228,6 +207,7 @@ public final class FailureSweeps implements MeterBinder {
         }
         SweepProgress before = job.progress();
         job.advance(preferred);
+        pauseIfUnwanted(job);
         if (!job.progress().equals(before)) {
             tell(subscribersOf(job));
         }
@@ -251,15 +231,17 @@ public final class FailureSweeps implements MeterBinder {
 
     /// One page's interest in a sweep.
     public final class Subscription {
-        private static final String BUSY = "The server is busy with other simulations. Try again in a minute.";
+        private final WorkRequest workRequest;
 
         private final SweepJob job;
         private final boolean all;
         private final Consumer<SweepProgress> listener;
         private Optional<SingleFailure> requested = Optional.empty();
         private volatile Optional<String> refusal = Optional.empty();
+        private volatile Optional<ServerBusyException> busy = Optional.empty();
 
-        private Subscription(SweepJob job, boolean all, Consumer<SweepProgress> listener) {
+        private Subscription(WorkRequest workRequest, SweepJob job, boolean all, Consumer<SweepProgress> listener) {
+            this.workRequest = workRequest;
             this.job = job;
             this.all = all;
             this.listener = listener;
@@ -272,20 +254,21 @@ public final class FailureSweeps implements MeterBinder {
 
         /// Returns whether the server was too busy, so that a new subscription may succeed.
         public boolean canRetry() {
-            return refusal.equals(Optional.of(BUSY));
+            return busy.isPresent();
         }
 
         /// Asks for one of the sweep's failures ahead of the others.
         public void request(SingleFailure failure) {
             synchronized (FailureSweeps.this) {
                 requested = Optional.of(failure);
+                start(this);
             }
-            work();
         }
 
         public void cancel() {
             synchronized (FailureSweeps.this) {
                 subscriptions.remove(this);
+                pauseIfUnwanted(job);
                 evict();
             }
         }
@@ -293,6 +276,7 @@ public final class FailureSweeps implements MeterBinder {
         private void refuse(String reason) {
             refusal = Optional.of(reason);
             subscriptions.remove(this);
+            pauseIfUnwanted(job);
         }
 
         private Optional<SingleFailure> openRequest() {

@@ -2,6 +2,9 @@ package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.UnitPrices;
 import io.faultline.assessment.PlanningProgress;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkOwner;
+import io.faultline.coordination.gate.WorkRequest;
 import io.faultline.environment.Environment;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.MigrationMatrix;
@@ -35,16 +38,19 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
     ///
     /// @param problems receives the reason for each sweep that fails, whose results are then missing
     public CompletableFuture<Optional<EnvironmentFindings>> findings(
-            DesignCalculator calculator, Consumer<String> problems, PlanningProgress progress) {
+            WorkOwner owner, DesignCalculator calculator, Consumer<String> problems, PlanningProgress progress) {
         if (designs.inputs().environment().isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         List<PlanningProgress> parts = BackgroundCalculation.concurrentParts(
                 progress, designs.inputs().clusters().size() > 1 ? 3 : 2);
-        var current = sweep(0, parts.get(0));
-        var chosen = sweep(index + 1, parts.get(1));
+        var current = sweep(owner, 0, parts.get(0));
+        var chosen = sweep(owner, index + 1, parts.get(1));
         var overview = BackgroundCalculation.start(
-                own -> calculator.overview(designs.inputs(), own), parts.getLast(), Thread::startVirtualThread);
+                own -> calculator.overview(designs.inputs(), own),
+                parts.getLast(),
+                calculator.analyses().gate(),
+                WorkRequest.of(WorkKind.CALCULATION, owner));
         var findings = orNone(current, problems)
                 .thenCombine(orNone(chosen, problems), this::findingsOf)
                 .thenCombine(overview, (found, clusters) -> Optional.of(found.withClusters(clusters.table())));
@@ -62,8 +68,9 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
         return designs.current().map(findings::withCurrent).orElse(findings);
     }
 
-    private CompletableFuture<List<FailureResult>> sweep(int subject, PlanningProgress progress) {
+    private CompletableFuture<List<FailureResult>> sweep(WorkOwner owner, int subject, PlanningProgress progress) {
         return sweeps.results(
+                WorkRequest.of(WorkKind.FAILURE_SWEEP, owner),
                 designs.subjects().get(subject),
                 now -> progress.report(now.results().size(), now.failures().size()));
     }

@@ -8,6 +8,7 @@ import io.faultline.assessment.Assessor;
 import io.faultline.assessment.PlanningProgress;
 import io.faultline.assessment.Threshold;
 import io.faultline.assessment.ThresholdSearch;
+import io.faultline.coordination.gate.WorkGate;
 import io.faultline.environment.Environment;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.SizingFigure;
@@ -18,8 +19,6 @@ import io.faultline.source.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,20 +42,15 @@ public final class ScenarioAnalysis {
 
     private final Advisor advisor;
     private final Scenario scenario;
-    private final AssessmentQueue queue;
-    private final List<PlanningProgress> listeners = new CopyOnWriteArrayList<>();
-    private volatile @Nullable Assessment assessment;
-    private @Nullable CurrentState currentState;
+    private final SharedCalculation<Assessment> assessment;
+    private final SharedCalculation<CurrentState> currentState;
     private volatile Progress progress = new Progress(List.of(), List.of(), 0, 0);
     private @Nullable ThresholdSearch search;
     private @Nullable Proof proof;
 
-    public ScenarioAnalysis(Advisor advisor, Scenario scenario) {
-        this(advisor, scenario, new AssessmentQueue());
-    }
-
-    ScenarioAnalysis(Advisor advisor, Scenario scenario, AssessmentQueue queue) {
-        this.queue = queue;
+    public ScenarioAnalysis(Advisor advisor, Scenario scenario, WorkGate gate) {
+        this.assessment = new SharedCalculation<>(gate);
+        this.currentState = new SharedCalculation<>(gate);
         this.advisor = advisor;
         this.scenario = scenario;
     }
@@ -69,55 +63,15 @@ public final class ScenarioAnalysis {
     /// Does the same with progress. A listener withdraws by throwing a [CancellationException], and the calculation
     /// ends with that exception when none is left. The next call starts it again.
     Assessment assessment(PlanningProgress listener) {
-        // Pages read a finished assessment without the lock, which may be held during a wait in the queue.
-        Assessment known = assessment;
-        if (known != null) {
-            return known;
-        }
-        listeners.add(listener);
-        try {
-            return calculate();
-        } finally {
-            listeners.remove(listener);
-        }
-    }
-
-    private synchronized Assessment calculate() {
-        Assessment known = assessment;
-        if (known == null) {
-            var all = new QueueProgress(
-                    (done, total) -> report(listener -> listener.report(done, total)),
-                    position -> report(listener -> QueueProgress.reportPosition(listener, position)));
-            known = queue.run(all, () -> new Assessor(advisor).assess(scenario, all));
-            assessment = known;
-        }
-        return known;
-    }
-
-    private void report(Consumer<PlanningProgress> message) {
-        for (PlanningProgress listener : List.copyOf(listeners)) {
-            try {
-                message.accept(listener);
-            } catch (CancellationException withdrawn) {
-                listeners.remove(listener);
-            }
-        }
-        if (listeners.isEmpty()) {
-            throw new CancellationException();
-        }
+        return assessment.get(_ -> true, listener, all -> new Assessor(advisor).assess(scenario, all));
     }
 
     /// Judges the environment that the scenario comes from, once for all pages.
-    synchronized CurrentState currentState(Environment environment, PlanningProgress listener) {
-        CurrentState known = currentState;
-        if (known == null || !known.subject().environment().equals(environment)) {
-            known = queue.run(listener, () -> {
-                AnalysisSubject subject = AnalysisSubject.current(environment, advisor);
-                return new CurrentState(subject, SizingFigures.of(subject, advisor));
-            });
-            currentState = known;
-        }
-        return known;
+    CurrentState currentState(Environment environment, PlanningProgress listener) {
+        return currentState.get(known -> known.subject().environment().equals(environment), listener, _ -> {
+            AnalysisSubject subject = AnalysisSubject.current(environment, advisor);
+            return new CurrentState(subject, SizingFigures.of(subject, advisor));
+        });
     }
 
     public Progress progress() {
@@ -150,6 +104,8 @@ public final class ScenarioAnalysis {
             }
         } catch (ProblemException impossible) {
             finish(DesignProof.failed(design, impossible.problems().getFirst().message()), now);
+        } catch (OutOfMemoryError exhausted) {
+            finish(DesignProof.failed(design, "The simulation needs more memory than the server has free."), now);
         } catch (RuntimeException | Error bug) {
             LOG.error("The simulation of a design failed", bug);
             finish(DesignProof.failed(design, "The simulation stopped with an internal error."), now);

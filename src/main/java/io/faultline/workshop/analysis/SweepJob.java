@@ -59,6 +59,15 @@ final class SweepJob {
         }
     }
 
+    /// Ends an unfinished sweep without results, so that a part of them is not taken for all.
+    void abandon(String reason) {
+        if (!progress.isFinished()) {
+            progress = new SweepProgress(progress.failures(), Map.of(), Optional.of(reason));
+            sweep = null;
+            begun.clear();
+        }
+    }
+
     private SingleFailure firstOpen() {
         return progress.failures().stream()
                 .filter(failure -> progress.result(failure).isEmpty())

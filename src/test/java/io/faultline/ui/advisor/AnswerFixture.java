@@ -7,9 +7,11 @@ import com.vaadin.flow.server.VaadinSession;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.PlanningProgress;
+import io.faultline.coordination.gate.TestGates;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.record.RecordPage;
-import io.faultline.workbench.Errands;
 import io.faultline.workshop.analysis.AnalysisQueue;
 import io.faultline.workshop.analysis.ScenarioAnalysis;
 import io.faultline.workshop.link.Asking;
@@ -26,8 +28,8 @@ import java.util.Optional;
 public final class AnswerFixture {
     public static final LocalDate TODAY = LocalDate.of(2027, 1, 15);
 
-    private final Deque<Errands.Steps> work = new ArrayDeque<>();
-    private final AnalysisQueue queue = new AnalysisQueue(work::add);
+    private final Deque<WorkSteps> work = new ArrayDeque<>();
+    private final AnalysisQueue queue = new AnalysisQueue(TestGates.stepping(work::add));
     private final List<Scenario> asked = new ArrayList<>();
 
     /// Takes a scenario file without its `format` line.
@@ -41,7 +43,7 @@ public final class AnswerFixture {
 
     /// Returns the recommended design of a scenario, not yet simulated.
     public static DesignSelection calculated(Scenario scenario) {
-        return new DesignSelection(new ScenarioAnalysis(Advisor.shipped(), scenario), 0);
+        return new DesignSelection(new ScenarioAnalysis(Advisor.shipped(), scenario, new WorkGate()), 0);
     }
 
     public static void press(Component within, String label) {
@@ -80,7 +82,7 @@ public final class AnswerFixture {
 
     /// Runs the oldest simulation until it ends, and returns its number of steps.
     public int runOldest() {
-        Errands.Steps steps = work.removeFirst();
+        WorkSteps steps = work.removeFirst();
         int count = 1;
         while (steps.next()) {
             count++;

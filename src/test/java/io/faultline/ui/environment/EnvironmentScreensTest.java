@@ -11,12 +11,15 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.coordination.gate.TestGates;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.environment.Environment;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.testing.Screens;
-import io.faultline.workbench.Errands;
 import io.faultline.workshop.analysis.FailureSweeps;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,7 +29,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
@@ -37,8 +39,8 @@ class EnvironmentScreensTest extends BrowserlessTest {
     private static final AnalysisSubject CURRENT = AnalysisSubject.current(ENVIRONMENT);
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
-    private final Deque<Errands.Steps> work = new ArrayDeque<>();
-    private final FailureSweeps sweeps = new FailureSweeps(work::add);
+    private final Deque<WorkSteps> work = new ArrayDeque<>();
+    private final FailureSweeps sweeps = new FailureSweeps(TestGates.stepping(work::add));
 
     @Test
     void equalSubjectsShareOneSweepUntilItIsForgotten() {
@@ -69,9 +71,7 @@ class EnvironmentScreensTest extends BrowserlessTest {
         }
 
         assertThat(sweeps.results(CURRENT)).isNotDone();
-        var busy = new FailureSweeps(_ -> {
-            throw new RejectedExecutionException();
-        });
+        var busy = new FailureSweeps(TestGates.overload(new WorkGate()));
         assertThat(busy.results(CURRENT).exceptionNow()).hasMessageContaining("busy");
     }
 
@@ -139,7 +139,8 @@ class EnvironmentScreensTest extends BrowserlessTest {
     @Test
     void aRequestedFailureIsSimulatedWithoutTheOthers() {
         var failure = new SingleFailure(SingleFailure.Kind.HOST, "esx4");
-        FailureSweeps.Subscription subscription = sweeps.subscribe(CURRENT, false, _ -> {});
+        FailureSweeps.Subscription subscription =
+                sweeps.subscribe(TestGates.request(WorkKind.FAILURE_SWEEP, "Ada"), CURRENT, false, _ -> {});
         simulate();
         subscription.request(failure);
         simulate();

@@ -9,12 +9,18 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.server.VaadinService;
 import com.vaadin.flow.server.VaadinSession;
+import io.faultline.coordination.gate.ServerBusyException;
+import io.faultline.coordination.gate.TestGates;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkLimits;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.inventory.reader.InventoryLimits;
 import io.faultline.inventory.reader.SampleFiles;
+import io.faultline.ui.work.BusyRetry;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,12 +34,13 @@ class InventoryUploadPaneTest extends BrowserlessTest {
     private static final String UNKNOWN_COLUMNS = "Asset,RAM\n<b>A</b>,2048\nB,4096\n";
 
     private final List<Inventory> imported = new ArrayList<>();
-    private final ImportCapacity capacity = new ImportCapacity(4_096, 1, Duration.ZERO);
+    private final WorkGate gate = TestGates.executing(Runnable::run)
+            .withLimits(WorkKind.INVENTORY_IMPORT, WorkLimits.of(1, 0, 3).withMemory(4_096));
     private InventoryUploadPane pane;
 
     @BeforeEach
     void show() {
-        pane = new InventoryUploadPane(imported::add, capacity, Runnable::run);
+        pane = new InventoryUploadPane(imported::add, gate);
         UI.getCurrent().add(pane);
     }
 
@@ -100,16 +107,38 @@ class InventoryUploadPaneTest extends BrowserlessTest {
         assertThat(text()).contains("larger than 200 MB").doesNotContain("No VMs");
         receive("[{\"name\":\"a\",\"size\":100}]\nName");
         assertThat(text()).contains("The upload failed.");
-        upload("x".repeat(5_000));
-        assertThat(text()).contains("busy with other imports");
-        String whileAnotherReads = capacity.read(() -> {
-            upload(SampleFiles.V_INFO);
-            return text();
-        });
-
-        assertThat(whileAnotherReads).contains("busy with other imports");
         assertThat(imported).isEmpty();
         assertMemoryIsReleased();
+    }
+
+    @Test
+    void aRefusedReadKeepsTheUploadAndIsRepeated() {
+        try (var _ = gate.enter(TestGates.request(WorkKind.INVENTORY_IMPORT, "Grace"))) {
+            upload(SampleFiles.V_INFO);
+        }
+        assertThat(text()).contains(ServerBusyException.MESSAGE);
+        assertThat(imported).isEmpty();
+
+        BusyRetry.runPending(UI.getCurrent());
+        runPendingChanges();
+        assertThat(imported).hasSize(1);
+        assertMemoryIsReleased();
+    }
+
+    @Test
+    void theBrowserRepeatsAnUploadThatFoundNoMemory() {
+        gate.reserveMemory(WorkKind.INVENTORY_IMPORT, 4_096);
+        upload(SampleFiles.V_INFO);
+        assertThat(text()).contains(ServerBusyException.MESSAGE);
+
+        BusyRetry.runPending(UI.getCurrent());
+        runPendingChanges();
+        UI.getCurrent().getInternals().getStateTree().runExecutionsBeforeClientResponse();
+        assertThat(UI.getCurrent().getInternals().containsPendingJavascript("this.resend?.()"))
+                .isTrue();
+        assertThat(WorkKind.INVENTORY_IMPORT.limits().memoryBytes())
+                .as("the largest upload fits in the end")
+                .isGreaterThanOrEqualTo(InventoryLimits.TOTAL_BYTES);
     }
 
     private void upload(String... files) {
@@ -144,6 +173,6 @@ class InventoryUploadPaneTest extends BrowserlessTest {
     }
 
     private void assertMemoryIsReleased() {
-        capacity.reserve(4_096).release();
+        gate.reserveMemory(WorkKind.INVENTORY_IMPORT, 4_096).release();
     }
 }

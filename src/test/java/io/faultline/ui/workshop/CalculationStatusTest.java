@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.server.VaadinService;
+import com.vaadin.flow.server.VaadinSession;
+import io.faultline.coordination.gate.LoadSignal;
+import io.faultline.coordination.gate.ServerBusyException;
+import io.faultline.coordination.gate.TestGates;
+import io.faultline.coordination.gate.WorkGate;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
-import io.faultline.workshop.analysis.QueueFullException;
+import io.faultline.ui.work.BusyRetry;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,24 +24,37 @@ import org.junit.jupiter.api.Test;
 class CalculationStatusTest extends BrowserlessTest {
 
     @Test
-    void aFullQueueIsExplainedAndOffersARestart() {
-        var status = new CalculationStatus("assessment", Runnable::run);
+    void refusedWorkIsRepeatedUntilItIsCancelled() {
+        Deque<Runnable> work = new ArrayDeque<>();
+        WorkGate gate = TestGates.overload(TestGates.executing(work::add));
+        var status = new CalculationStatus("assessment", () -> gate);
         UI.getCurrent().add(status);
-        status.startAndWaitBriefly(
-                _ -> {
-                    throw new QueueFullException();
-                },
-                _ -> status.add("Result"));
+        status.start(_ -> "Result", status::add);
+        retry();
+        assertThat(Screens.text(status)).contains(ServerBusyException.MESSAGE).doesNotContain("Result");
 
-        assertThat(Screens.text(status))
-                .contains("queue is full", "Restart assessment")
-                .doesNotContain("Result");
+        AnswerFixture.press(status, "Cancel assessment");
+        gate.setLoadSignal(LoadSignal.IDLE);
+        retry();
+        assertThat(work).isEmpty();
+
+        TestGates.overload(gate);
+        AnswerFixture.press(status, "Restart assessment");
+        gate.setLoadSignal(LoadSignal.IDLE);
+        retry();
+        assertThat(work).hasSize(1);
+        assertThat(Screens.text(status)).contains("is running");
+    }
+
+    private static void retry() {
+        BusyRetry.runPending(UI.getCurrent());
+        VaadinService.getCurrent().runPendingAccessTasks(VaadinSession.getCurrent());
     }
 
     @Test
     void cancelStopsTheWorkAndRestartRepeatsIt() {
         Deque<Runnable> work = new ArrayDeque<>();
-        var status = new CalculationStatus("assessment", work::add);
+        var status = new CalculationStatus("assessment", () -> TestGates.executing(work::add));
         var steps = new AtomicInteger();
         UI.getCurrent().add(status);
         status.start(

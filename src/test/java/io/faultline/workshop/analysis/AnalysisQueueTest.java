@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.PlanningProgress;
+import io.faultline.coordination.gate.TestGates;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkLimits;
+import io.faultline.coordination.gate.WorkRequest;
 import io.faultline.ui.advisor.AnswerFixture;
-import io.faultline.workbench.Errands;
 import io.faultline.workshop.analysis.AnalysisQueue.Status;
 import io.faultline.workshop.analysis.AnalysisQueue.Subscription;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -23,12 +26,13 @@ class AnalysisQueueTest {
     @Test
     void fiftyPagesOfOneScenarioShareOneSimulation() {
         AnswerFixture alone = new AnswerFixture();
-        alone.open(scenario(0)).subscribe("visitor", () -> {});
+        alone.open(scenario(0)).subscribe(request("visitor"), () -> {});
         int stepsForOnePage = alone.runOldest();
 
         Set<Integer> notified = new HashSet<>();
         List<Subscription> pages = IntStream.range(0, 50)
-                .mapToObj(page -> fixture.open(scenario(0)).subscribe("visitor " + page, () -> notified.add(page)))
+                .mapToObj(page ->
+                        fixture.open(scenario(0)).subscribe(request("visitor " + page), () -> notified.add(page)))
                 .toList();
 
         assertThat(pages).extracting(Subscription::status).containsOnly(Status.RUNNING);
@@ -44,7 +48,7 @@ class AnalysisQueueTest {
     void aPageThatThrowsDoesNotKeepItsSlot() {
         ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(AnalysisQueue.class))
                 .setLevel(ch.qos.logback.classic.Level.OFF);
-        Subscription page = fixture.open(scenario(0)).subscribe("visitor", () -> {
+        Subscription page = fixture.open(scenario(0)).subscribe(request("visitor"), () -> {
             throw new AssertionError("planted");
         });
         fixture.runOldest();
@@ -66,14 +70,14 @@ class AnalysisQueueTest {
                 .extracting(Subscription::status)
                 .containsExactly(Status.RUNNING, Status.WAITING);
         assertThat(second.position()).isZero();
-        assertThat(fixture.running()).isEqualTo(AnalysisQueue.MOST_RUNNING);
+        assertThat(fixture.running()).isEqualTo(3);
     }
 
     @Test
     void aVisitorHasALimitThatDoesNotAffectOthers() {
-        IntStream.range(0, AnalysisQueue.MOST_PER_VISITOR).forEach(number -> subscribe(number, "Ada"));
+        IntStream.range(0, 3).forEach(number -> subscribe(number, "Ada"));
 
-        assertThat(subscribe(10, "Ada").status()).isEqualTo(Status.VISITOR_LIMIT);
+        assertThat(subscribe(10, "Ada").status()).isEqualTo(Status.SERVER_BUSY);
         assertThat(subscribe(0, "Ada").status()).as("joining costs nothing").isEqualTo(Status.RUNNING);
         assertThat(subscribe(11, "Grace").status()).isIn(Status.WAITING, Status.RUNNING);
         fixture.runOldest();
@@ -103,26 +107,29 @@ class AnalysisQueueTest {
     }
 
     @Test
-    void aWorkerThatRefusesIsReportedAsBusy() {
-        AnalysisQueue queue = new AnalysisQueue((Errands.Steps _) -> {
-            throw new RejectedExecutionException();
-        });
+    void aGateThatRefusesIsReportedAsBusy() {
+        AnalysisQueue queue =
+                new AnalysisQueue(new WorkGate().withLimits(WorkKind.DESIGN_SIMULATION, WorkLimits.of(0, 0, 3)));
         assertThat(queue.open(Advisor.shipped(), scenario(0), PlanningProgress.NONE)
-                        .subscribe("Ada", () -> {})
+                        .subscribe(request("Ada"), () -> {})
                         .status())
                 .isEqualTo(Status.SERVER_BUSY);
     }
 
     private void occupyAllSlots() {
-        IntStream.range(0, AnalysisQueue.MOST_RUNNING).forEach(number -> subscribe(number, "visitor " + number));
+        IntStream.range(0, 3).forEach(number -> subscribe(number, "visitor " + number));
     }
 
     private Subscription subscribe(int number, String visitor) {
-        return fixture.open(scenario(number)).subscribe(visitor, () -> {});
+        return fixture.open(scenario(number)).subscribe(request(visitor), () -> {});
     }
 
     private static Scenario scenario(int number) {
         return AnswerFixture.scenario("needs: { storageMoveWithoutDowntime: yes }\nhave: { secondVolume: yes, vmCount: "
                 + (number + 1) + " }");
+    }
+
+    private static WorkRequest request(String visitor) {
+        return TestGates.request(WorkKind.DESIGN_SIMULATION, visitor);
     }
 }

@@ -7,8 +7,12 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
+import io.faultline.coordination.gate.TestGates;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkOwner;
+import io.faultline.coordination.gate.WorkRequest;
+import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.proof.runbook.RunbookRun;
-import io.faultline.workbench.Errands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,14 +28,19 @@ class RunbookSimulationsTest {
                 """);
     private static final AssessedDesign DESIGN = assess();
 
-    private final List<Errands.Steps> started = new ArrayList<>();
-    private final RunbookSimulations simulations = new RunbookSimulations(started::add);
+    private final List<WorkSteps> started = new ArrayList<>();
+    private final RunbookSimulations simulations = new RunbookSimulations(TestGates.stepping(started::add));
 
     @Test
     void pagesShareOneRunThatContinuesWhenOneLeaves() {
         var first = subscribe(DESIGN);
         var notified = new AtomicInteger();
-        var second = simulations.subscribe(SCENARIO, DESIGN, ProductLimits.shipped(), notified::incrementAndGet);
+        var second = simulations.subscribe(
+                WorkRequest.of(WorkKind.RUNBOOK, WorkOwner.SERVER),
+                SCENARIO,
+                DESIGN,
+                ProductLimits.shipped(),
+                notified::incrementAndGet);
         first.cancel();
 
         while (started.getFirst().next()) {
@@ -58,18 +67,24 @@ class RunbookSimulationsTest {
     }
 
     @Test
-    void aRunBeyondTheLimitIsRefusedUntilAnotherEnds() {
+    void aRunBeyondTheLimitWaitsUntilAnotherEnds() {
         var pages = Stream.generate(() -> subscribe(assess()))
-                .limit(RunbookSimulations.MAX_RUNNING)
+                .limit(WorkKind.RUNBOOK.limits().running())
                 .toList();
 
-        assertThat(subscribe(DESIGN).state()).isInstanceOf(RunbookSimulations.Refused.class);
+        assertThat(subscribe(DESIGN).state()).isInstanceOf(RunbookSimulations.Waiting.class);
         pages.getFirst().cancel();
+        assertThat(started.getFirst().next()).isFalse();
         assertThat(subscribe(DESIGN).state()).isInstanceOf(RunbookSimulations.Running.class);
     }
 
     private RunbookSimulations.Subscription subscribe(AssessedDesign design) {
-        return simulations.subscribe(SCENARIO, design, ProductLimits.shipped(), () -> {});
+        return simulations.subscribe(
+                WorkRequest.of(WorkKind.RUNBOOK, WorkOwner.SERVER),
+                SCENARIO,
+                design,
+                ProductLimits.shipped(),
+                () -> {});
     }
 
     private static AssessedDesign assess() {

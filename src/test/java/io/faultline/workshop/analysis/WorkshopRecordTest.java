@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.account.AccountRoom;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.UnitPrices;
+import io.faultline.coordination.gate.TestGates;
+import io.faultline.coordination.gate.WorkOwner;
+import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.environment.TestInventories;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.ReportMarkdown;
-import io.faultline.workbench.Errands;
 import io.faultline.workshop.BrowserToken;
 import io.faultline.workshop.TierRule;
 import io.faultline.workshop.WorkshopId;
@@ -30,8 +32,9 @@ class WorkshopRecordTest {
 
     private final AccountRoom accounts = new AccountRoom();
     private final WorkshopServicesFixture services = new WorkshopServicesFixture(accounts);
-    private final Deque<Errands.Steps> steps = new ArrayDeque<>();
-    private final DesignCalculator calculator = new DesignCalculator(Advisor.shipped(), new AnalysisQueue(steps::add));
+    private final Deque<WorkSteps> steps = new ArrayDeque<>();
+    private final DesignCalculator calculator =
+            new DesignCalculator(Advisor.shipped(), new AnalysisQueue(TestGates.stepping(steps::add)));
     private final WorkshopId id;
 
     WorkshopRecordTest() {
@@ -88,9 +91,9 @@ class WorkshopRecordTest {
         while (analysis.progress().proofs().isEmpty()) {
             analysis.step();
         }
-        var draft = new RecordDraft(new FailureSweeps(steps::add), designs, 0);
+        var draft = new RecordDraft(new FailureSweeps(TestGates.stepping(steps::add)), designs, 0);
         var writer = new RecordWriter(services.workshops, services.facilitation, id, draft);
-        var findings = draft.findings(calculator, _ -> {}, (_, _) -> {});
+        var findings = draft.findings(WorkOwner.SERVER, calculator, _ -> {}, (_, _) -> {});
         while (!steps.isEmpty()) {
             if (!steps.element().next()) {
                 steps.remove();

@@ -9,14 +9,18 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.coordination.gate.ServerBusyException;
+import io.faultline.coordination.gate.SteppedWork;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.proof.Breaker;
 import io.faultline.proof.Breaker.Found;
-import io.faultline.source.ProblemException;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.work.BusyRetry;
+import io.faultline.ui.work.PageWork;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.units.Plural;
-import io.faultline.workbench.Errands;
-import java.util.concurrent.RejectedExecutionException;
+import io.faultline.workshop.analysis.SimulationFailures;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,22 +28,22 @@ import org.jspecify.annotations.Nullable;
 /// faults and what would mend most.
 public final class Breaking extends Section {
     private final Supplier<Breaker> subject;
-    private final Errands errands;
+    private final BusyRetry retry = new BusyRetry();
     private final @Nullable RunPlayer player;
     private final Span state = Pieces.span("dim xs", "");
     private final NativeButton go;
     private final Div found = Pieces.div("found");
-    private Errands.@Nullable Errand errand;
+    private @Nullable SteppedWork errand;
 
     /// @param subject is made on another thread
-    public Breaking(String title, Supplier<Breaker> subject, Errands errands) {
-        this(title, subject, errands, null);
+    public Breaking(String title, Supplier<Breaker> subject) {
+        this(title, subject, null);
     }
 
     /// @param player of runs, where what is broken is a design
-    public Breaking(String title, Supplier<Breaker> subject, Errands errands, @Nullable RunPlayer player) {
+    public Breaking(String title, Supplier<Breaker> subject, @Nullable RunPlayer player) {
         this.subject = subject;
-        this.errands = errands;
+
         this.player = player;
         addClassName("breaking");
         state.getElement().setAttribute("role", "status");
@@ -53,7 +57,7 @@ public final class Breaking extends Section {
     }
 
     private void turn() {
-        if (errand == null) {
+        if (errand == null && !retry.isPending()) {
             begin(UI.getCurrent());
         } else {
             stop();
@@ -62,20 +66,27 @@ public final class Breaking extends Section {
     }
 
     private void begin(UI ui) {
+        go.setText("Stop");
         try {
-            errand = errands.begin(new Search(ui));
-            go.setText("Stop");
+            errand = PageWork.gate().submitSteps(PageWork.request(WorkKind.FAILURE_SEARCH), new Search(ui), failure -> {
+                String reason = SimulationFailures.explain(failure);
+                ui.accessLater(() -> refuse(reason), () -> {}).run();
+            });
             state.setText("Starting…");
-        } catch (RejectedExecutionException busy) {
-            state.setText("The simulator is busy. Try again in a minute.");
+        } catch (ServerBusyException busy) {
+            state.setText(ServerBusyException.MESSAGE);
+            retry.schedule(() -> begin(ui));
         }
     }
 
     private void stop() {
-        if (errand != null) {
-            errand.stop();
-            errand = null;
+        if (errand != null || retry.isPending()) {
             go.setText("Test again");
+        }
+        retry.cancel();
+        if (errand != null) {
+            errand.cancel();
+            errand = null;
         }
     }
 
@@ -92,12 +103,13 @@ public final class Breaking extends Section {
 
     private void refuse(String why) {
         stop();
+        state.setText("");
         found.removeAll();
         found.add(new Paragraph("Not simulated: " + why));
     }
 
     /// One blow a step, and now and then a word to the screen.
-    private final class Search implements Errands.Steps {
+    private final class Search implements WorkSteps {
         private static final int EACH = 5;
         private final UI ui;
         private @Nullable Breaker breaker;
@@ -120,10 +132,7 @@ public final class Breaking extends Section {
                     ui.access(() -> show(now, known));
                 }
                 return more;
-            } catch (ProblemException refused) {
-                ui.accessLater(() -> refuse(refused.problems().getFirst().message()), () -> {})
-                        .run();
-                return false;
+
             } catch (UIDetachedException gone) {
                 return false;
             }

@@ -6,18 +6,24 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.function.SerializableRunnable;
 import io.faultline.assessment.PlanningProgress;
+import io.faultline.coordination.gate.BudgetExceededException;
+import io.faultline.coordination.gate.ServerBusyException;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
 import io.faultline.ui.shell.Later;
+import io.faultline.ui.work.BusyRetry;
+import io.faultline.ui.work.PageWork;
 import io.faultline.workshop.analysis.BackgroundCalculation;
-import io.faultline.workshop.analysis.QueueFullException;
 import io.faultline.workshop.analysis.QueueProgress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Shows the progress of background work, with a button to cancel and restart it. It is hidden when there is none.
@@ -27,7 +33,8 @@ public final class CalculationStatus extends Div {
     private static final Duration BRIEF_WAIT = Duration.ofSeconds(1);
 
     private final String subject;
-    private final Executor executor;
+    private final Supplier<WorkGate> gate;
+    private final BusyRetry retry = new BusyRetry();
     private final Span text = new Span();
     private final ProgressIndicator bar;
     private final NativeButton action = new NativeButton("", _ -> cancelOrRestart());
@@ -39,12 +46,12 @@ public final class CalculationStatus extends Div {
 
     /// @param subject a noun in lower case, such as `assessment`
     public CalculationStatus(String subject) {
-        this(subject, Thread::startVirtualThread);
+        this(subject, PageWork::gate);
     }
 
-    public CalculationStatus(String subject, Executor executor) {
+    public CalculationStatus(String subject, Supplier<WorkGate> gate) {
         this.subject = subject;
-        this.executor = executor;
+        this.gate = gate;
         bar = new ProgressIndicator("Progress of the " + subject);
         addClassName("calculation-status");
         text.getElement().setAttribute("role", "status");
@@ -68,13 +75,15 @@ public final class CalculationStatus extends Div {
         action.setText("Cancel " + subject);
         bar.setVisible(true);
         setVisible(true);
-        CompletableFuture<T> result = BackgroundCalculation.start(work, listener(started), executor);
+        CompletableFuture<T> result = BackgroundCalculation.start(
+                work, listener(started), gate.get(), PageWork.advisorRequest(WorkKind.CALCULATION));
         running = result;
         CompletableFuture<Boolean> ended = result.handle((_, _) -> true);
-        if (wait.isPositive()
-                && ended.copy()
-                        .completeOnTimeout(false, wait.toMillis(), TimeUnit.MILLISECONDS)
-                        .join()) {
+        if (ServerBusyException.ended(result)
+                || (wait.isPositive()
+                        && ended.copy()
+                                .completeOnTimeout(false, wait.toMillis(), TimeUnit.MILLISECONDS)
+                                .join())) {
             finish(result, show);
             return;
         }
@@ -92,8 +101,16 @@ public final class CalculationStatus extends Div {
 
     private <T> void finish(CompletableFuture<T> result, Consumer<T> show) {
         stop();
-        if (QueueFullException.ended(result)) {
-            offerRestart(QueueFullException.MESSAGE);
+        if (ServerBusyException.ended(result)) {
+            text.setText(ServerBusyException.MESSAGE);
+            bar.setVisible(false);
+            setVisible(true);
+            retry.schedule(restart);
+            return;
+        }
+        Optional<String> exceeded = BudgetExceededException.messageOf(result);
+        if (exceeded.isPresent()) {
+            offerRestart(exceeded.get() + " Use fewer VMs or workloads, or run faultline advise.");
             return;
         }
         if (result.isCompletedExceptionally()) {
@@ -131,6 +148,7 @@ public final class CalculationStatus extends Div {
 
     public void stop() {
         generation++;
+        retry.cancel();
         if (running != null) {
             running.cancel(false);
             running = null;
@@ -139,7 +157,7 @@ public final class CalculationStatus extends Div {
     }
 
     private void cancelOrRestart() {
-        if (running == null) {
+        if (running == null && !retry.isPending()) {
             restart.run();
         } else {
             stop();

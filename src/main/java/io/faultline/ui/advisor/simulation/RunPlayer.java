@@ -1,6 +1,5 @@
 package io.faultline.ui.advisor.simulation;
 
-import com.vaadin.flow.component.UI;
 import io.faultline.kernel.SimTime;
 import io.faultline.proof.Breaker.Struck;
 import io.faultline.proof.Fabric;
@@ -31,6 +30,7 @@ public record RunPlayer(Workbench workbench, Visitor visitor) {
                 .filter(line -> !line.at().isAfter(at))
                 .map(line -> new Prepared.Line(line.at(), line.text()))
                 .toList();
-        UI.getCurrent().navigate("bench/" + workbench.open(new Prepared(title, fabric.text(), lines, at)));
+        var prepared = new Prepared(title, fabric.text(), lines, at);
+        new RunReplayDialog().start(() -> workbench.open(prepared));
     }
 }

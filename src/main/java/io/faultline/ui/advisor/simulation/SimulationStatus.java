@@ -6,6 +6,10 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.coordination.gate.ServerBusyException;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.ui.work.BusyRetry;
+import io.faultline.ui.work.PageWork;
 import io.faultline.workshop.analysis.AnalysisQueue;
 import io.faultline.workshop.analysis.ScenarioAnalysis;
 import java.util.List;
@@ -16,6 +20,7 @@ public final class SimulationStatus extends Div {
 
     private final AnalysisQueue.Job job;
     private final Runnable progressed;
+    private final BusyRetry retry = new BusyRetry();
     private final Span text = new Span();
     private final NativeButton action = new NativeButton();
     private AnalysisQueue.@Nullable Subscription subscription;
@@ -50,13 +55,16 @@ public final class SimulationStatus extends Div {
 
     private boolean isFollowing() {
         return subscription != null
-                && List.of(AnalysisQueue.Status.WAITING, AnalysisQueue.Status.RUNNING)
+                && List.of(AnalysisQueue.Status.WAITING, AnalysisQueue.Status.RUNNING, AnalysisQueue.Status.SERVER_BUSY)
                         .contains(subscription.status());
     }
 
     private void subscribe(UI ui) {
         unsubscribe();
-        subscription = job.subscribe(ui.getSession().getSession().getId(), () -> push(ui));
+        subscription = job.subscribe(PageWork.advisorRequest(WorkKind.DESIGN_SIMULATION), () -> push(ui));
+        if (subscription.status() == AnalysisQueue.Status.SERVER_BUSY) {
+            retry.schedule(() -> subscribe(ui));
+        }
         show();
     }
 
@@ -65,6 +73,7 @@ public final class SimulationStatus extends Div {
     }
 
     private void unsubscribe() {
+        retry.cancel();
         if (subscription != null) {
             subscription.cancel();
             subscription = null;
@@ -85,11 +94,8 @@ public final class SimulationStatus extends Div {
             case FINISHED -> "Simulation finished.";
             case WAITING -> "Waiting for the simulator: position " + (following.position() + 1) + " in the queue.";
             case RUNNING -> "Simulating " + Math.min(designs, progress.proofs().size() + 1) + " of " + designs + "…";
-            case VISITOR_LIMIT ->
-                "Not simulated: you have " + AnalysisQueue.MOST_PER_VISITOR
-                        + " other scenarios in the queue. Close one or wait for it, then select Simulate.";
-            case FAILED -> "Not simulated: an internal error occurred. Select Simulate to try again.";
-            case SERVER_BUSY -> "Not simulated: the queue is full. Select Simulate in a minute.";
+            case FAILED -> following.failure() + " Select Simulate to continue.";
+            case SERVER_BUSY -> ServerBusyException.MESSAGE;
         };
     }
 }

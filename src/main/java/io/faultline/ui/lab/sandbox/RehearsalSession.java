@@ -1,5 +1,11 @@
 package io.faultline.ui.lab.sandbox;
 
+import io.faultline.coordination.gate.BudgetExceededException;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkPriority;
+import io.faultline.coordination.gate.WorkRequest;
+import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.kernel.SimTime;
 import io.faultline.proof.rehearse.ProcedureRecording.RecordedCommand;
 import io.faultline.proof.rehearse.ProcedureRecording.ScriptId;
@@ -9,15 +15,14 @@ import io.faultline.proof.rehearse.RehearsalVerdict;
 import io.faultline.proof.runbook.Runbook;
 import io.faultline.proof.runbook.RunbookProcedure;
 import io.faultline.proof.runbook.RunbookStep;
+import io.faultline.ui.work.PageWork;
 import io.faultline.workbench.Attempt;
-import io.faultline.workbench.Errands;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.SandboxHistory;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +38,9 @@ public final class RehearsalSession {
     private final RunbookProcedure procedure;
     private final Attempt attempt;
     private final Supplier<SandboxHistory> history;
-    private final Errands backgroundTasks;
+    private final WorkGate gate = PageWork.gate();
+    private final WorkRequest workRequest =
+            PageWork.request(WorkKind.REHEARSAL_CHECK).withPriority(WorkPriority.OPEN_ATTEMPT);
     private CompletableFuture<?> latest = CompletableFuture.allOf();
     private volatile boolean closed;
 
@@ -41,14 +48,12 @@ public final class RehearsalSession {
     private @Nullable RehearsalCheck check;
 
     /// Prepares for a stored runbook. Earlier releases stored all procedures, which are then taken as one.
-    public RehearsalSession(
-            Runbook runbook, Attempt attempt, Supplier<SandboxHistory> history, Errands backgroundTasks) {
+    public RehearsalSession(Runbook runbook, Attempt attempt, Supplier<SandboxHistory> history) {
         procedure = runbook.procedures().size() == 1
                 ? runbook.procedures().getFirst()
                 : new RunbookProcedure(runbook.title(), "", runbook.steps(), List.of());
         this.attempt = attempt;
         this.history = history;
-        this.backgroundTasks = backgroundTasks;
     }
 
     RunbookProcedure procedure() {
@@ -98,34 +103,35 @@ public final class RehearsalSession {
                 .map(line -> new RecordedCommand(line.at(), line.text()))
                 .toList();
         var answer = new CompletableFuture<T>();
-        backgroundTasks.begin(() -> {
-            try {
-                if (check == null) {
-                    check = new RehearsalCheck(
-                            stored.blueprint(), procedure.recording().orElseThrow());
-                }
-                check.load(journal, stored.journal().end());
-                long began = System.nanoTime();
-                while (check.advance()) {
-                    if (System.nanoTime() - began > SLICE_NANOS) {
-                        return !closed;
-                    }
-                }
-                answer.complete(question.apply(check));
-            } catch (RuntimeException | Error failure) {
-                check = null;
-                answer.completeExceptionally(failure);
+        WorkSteps steps = () -> {
+            if (closed) {
+                return false;
             }
+            if (check == null) {
+                check = new RehearsalCheck(
+                        stored.blueprint(), procedure.recording().orElseThrow());
+            }
+            check.load(journal, stored.journal().end());
+            long began = System.nanoTime();
+            while (check.advance()) {
+                if (System.nanoTime() - began > SLICE_NANOS) {
+                    return true;
+                }
+            }
+            answer.complete(question.apply(check));
             return false;
+        };
+        gate.submitSteps(workRequest, steps, failure -> {
+            check = null;
+            answer.completeExceptionally(failure);
         });
         return answer;
     }
 
     /// Returns what to show for a request that has failed.
     static RehearsalVerdict explain(Throwable failure) {
-        if (failure instanceof RejectedExecutionException) {
-            return RehearsalVerdict.notChecked(
-                    "The server is busy with other simulations. Select Finish again in a minute.");
+        if (failure instanceof BudgetExceededException exceeded) {
+            return RehearsalVerdict.notChecked(exceeded.getMessage());
         }
         LOG.warn("A rehearsal could not be checked", failure);
         return RehearsalVerdict.notChecked("The check stopped with an error. Select Finish to try again.");

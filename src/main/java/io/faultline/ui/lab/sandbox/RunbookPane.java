@@ -1,11 +1,11 @@
 package io.faultline.ui.lab.sandbox;
 
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.select.Select;
+import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.proof.rehearse.ProcedureRecording.ScriptId;
 import io.faultline.proof.rehearse.RehearsalVerdict;
 import io.faultline.proof.runbook.RunbookStep;
@@ -13,13 +13,14 @@ import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.tries.RetryDialogs;
-import io.faultline.ui.shell.Later;
+import io.faultline.ui.work.PageTask;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workshop.WorkshopId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,8 @@ public final class RunbookPane extends Div implements Pane {
     private final RehearsalButton run = new RehearsalButton("Run step", this::runStep);
     private final RehearsalButton finish = new RehearsalButton("Finish", this::finish);
     private final RehearsalButton skip;
+    private final FastForward fastForward;
+    private final PageTask comparison = new PageTask(this);
     private boolean asking;
     private boolean waiting;
     private boolean stale = true;
@@ -61,9 +64,8 @@ public final class RunbookPane extends Div implements Pane {
         content = new RehearsalContent(session.procedure());
         addClassName("runbook-pane");
         run.addClassName("primary");
-        var fastForward = new FastForward(session.attempt());
-        skip = new RehearsalButton("Skip the wait", () -> Later.show(UI.getCurrent(), fastForward.start(), _ -> {}));
-        addDetachListener(_ -> fastForward.stop());
+        fastForward = new FastForward(this, session.attempt());
+        skip = new RehearsalButton("Skip the wait", () -> fastForward.start(this::refresh));
         addDetachListener(_ -> session.close());
         choice.setAriaLabel("Runbook step");
         choice.setItems(IntStream.range(0, steps.size()).boxed().toList());
@@ -116,9 +118,9 @@ public final class RunbookPane extends Div implements Pane {
     }
 
     private void finish() {
-        check(session.progress(bench.isReadOnly()), progress -> {
+        check(() -> session.progress(bench.isReadOnly()), progress -> {
             results.update(progress);
-            check(session.verdict(bench.isReadOnly(), results.passed()), result -> {
+            check(() -> session.verdict(bench.isReadOnly(), results.passed()), result -> {
                 if (!bench.isReadOnly() && result.kind() != RehearsalVerdict.Kind.NOT_CHECKED) {
                     saveResult.accept(result.kind() == RehearsalVerdict.Kind.PASSED);
                 }
@@ -130,12 +132,12 @@ public final class RunbookPane extends Div implements Pane {
     }
 
     /// Uses the answer, unless the console has changed in the meantime.
-    private <T> void check(CompletableFuture<T> request, Consumer<T> use) {
+    private <T> void check(Supplier<CompletableFuture<T>> work, Consumer<T> use) {
         checking = true;
         stale = false;
-        Later.show(UI.getCurrent(), request.handle((_, failure) -> failure == null), answered -> {
+        comparison.start(work, _ -> refresh(), request -> {
             checking = false;
-            if (!answered) {
+            if (request.isCompletedExceptionally()) {
                 verdict = RehearsalSession.explain(request.exceptionNow());
             } else if (!stale) {
                 use.accept(request.resultNow());
@@ -167,10 +169,12 @@ public final class RunbookPane extends Div implements Pane {
     private void refresh() {
         boolean busy = asking || waiting;
         if (stale && !busy && !checking && isAttached()) {
-            check(session.progress(bench.isReadOnly()), results::update);
+            check(() -> session.progress(bench.isReadOnly()), results::update);
         }
         if (asking) {
             status.ask(results.question());
+        } else if (comparison.isRefused() || (waiting && fastForward.isRefused())) {
+            status.show(ServerBusyException.MESSAGE);
         } else if (waiting) {
             status.show("Running in the console…");
         } else if (checking || stale) {

@@ -17,7 +17,7 @@ import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.ui.lab.wizards.DisplayedCommands;
-import io.faultline.ui.shell.Later;
+import io.faultline.ui.work.PageTask;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.SavedEnvironments;
 import io.faultline.workbench.Workbench;
@@ -29,7 +29,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +40,7 @@ public final class SandboxTools extends Div implements Pane {
     private final Bench bench;
     private final NativeButton repair = new NativeButton("Repair all", _ -> repairAll());
     private final Div messages = new Div();
+    private final PageTask opening = new PageTask(this);
     private @Nullable BenchView view;
 
     public SandboxTools(
@@ -120,21 +120,21 @@ public final class SandboxTools extends Div implements Pane {
     }
 
     private void open(String name, byte[] content) {
-        UI ui = UI.getCurrent();
-        tell("ours", List.of("Opening " + name + "…"));
         SavedText file = SavedText.of(content);
-        var result = workbench.openFile(name, file.text()).<Runnable>handle((sandbox, failure) -> {
-            if (failure == null) {
-                return () -> enter(ui, sandbox, file);
-            }
-            if (failure.getCause() instanceof ProblemException invalid) {
-                return () -> tell(
-                        "error",
-                        invalid.problems().stream().map(Problem::toString).toList());
-            }
-            throw new CompletionException(failure);
-        });
-        Later.show(ui, result, Runnable::run);
+        opening.start(
+                () -> {
+                    tell("ours", List.of("Opening " + name + "…"));
+                    return workbench.openFile(name, file.text());
+                },
+                busy -> tell("ours", List.of(busy)),
+                opened -> {
+                    List<String> problems = PageTask.problemsOf(opened, Problem::toString);
+                    if (problems.isEmpty()) {
+                        enter(UI.getCurrent(), opened.join(), file);
+                    } else {
+                        tell("error", problems);
+                    }
+                });
     }
 
     /// Opens the sandbox at once, unless there is something to read first.

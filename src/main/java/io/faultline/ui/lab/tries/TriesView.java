@@ -1,6 +1,5 @@
 package io.faultline.ui.lab.tries;
 
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -14,21 +13,25 @@ import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
+import io.faultline.coordination.gate.WorkFutures;
 import io.faultline.ui.lab.words.Moments;
-import io.faultline.ui.shell.Later;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.PageGuard;
 import io.faultline.ui.verdict.PurposeLabel;
+import io.faultline.ui.work.PageTask;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Standings;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptTry;
 import io.faultline.workbench.model.Standing;
+import io.faultline.workbench.model.TrySummary;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Lists the tries of an attempt and compares two: those of `?a=N&b=N`, or else the current one and its source.
@@ -71,7 +74,7 @@ class TriesView extends Div implements BeforeEnterObserver {
         }
         AttemptTry first = selected(event, "a", tries, current.source());
         AttemptTry second = selected(event, "b", tries, current.number());
-        compare(event.getUI(), attempt, first, second);
+        compare(attempt, first, second);
         add(new H2("All tries"), list(attempt, tries, first, second));
     }
 
@@ -86,12 +89,18 @@ class TriesView extends Div implements BeforeEnterObserver {
                 .orElse(tries.get(otherwise - 1));
     }
 
-    private void compare(UI ui, Attempt attempt, AttemptTry first, AttemptTry second) {
-        var place = new Div(new Paragraph("Replaying both tries…"));
+    private void compare(Attempt attempt, AttemptTry first, AttemptTry second) {
+        var status = new Paragraph();
+        var place = new Div(status);
         add(new H2("Try " + first.number() + " compared with try " + second.number()), place);
-        var summaries =
-                workbench.summarize(first.id()).thenCombine(workbench.summarize(second.id()), (a, b) -> List.of(a, b));
-        Later.show(ui, summaries, both -> {
+        Supplier<CompletableFuture<List<Optional<TrySummary>>>> summaries = () -> {
+            status.setText("Replaying both tries…");
+            var one = workbench.summarize(first.id());
+            var other = workbench.summarize(second.id());
+            return WorkFutures.cancelling(one, WorkFutures.cancelling(other, one.thenCombine(other, List::of)));
+        };
+        new PageTask(place).start(summaries, status::setText, result -> {
+            var both = result.join();
             place.removeAll();
             place.add(
                     both.stream().allMatch(Optional::isPresent)

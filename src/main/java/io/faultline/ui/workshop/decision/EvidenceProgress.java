@@ -2,14 +2,17 @@ package io.faultline.ui.workshop.decision;
 
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
+import io.faultline.coordination.gate.BudgetExceededException;
+import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.report.EnvironmentFindings;
 import io.faultline.ui.advisor.simulation.ProgressIndicator;
 import io.faultline.ui.advisor.simulation.SimulationStatus;
 import io.faultline.ui.shell.Later;
+import io.faultline.ui.work.BusyRetry;
+import io.faultline.ui.work.PageWork;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.workshop.analysis.QueueFullException;
 import io.faultline.workshop.analysis.RecordDraft;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +28,7 @@ final class EvidenceProgress extends Div {
     private final Div progress = new Div();
     private CompletableFuture<?> running = CompletableFuture.allOf();
     private int generation;
+    private final BusyRetry retry = new BusyRetry();
     private List<Integer> subject = List.of();
 
     EvidenceProgress(FlowState state) {
@@ -55,17 +59,21 @@ final class EvidenceProgress extends Div {
             }
         }));
         List<String> problems = new CopyOnWriteArrayList<>();
-        var findings = draft.findings(state.services().calculator(), problems::add, bar.restart());
+        var findings = draft.findings(PageWork.owner(), state.services().calculator(), problems::add, bar.restart());
         running = findings;
         int started = generation;
-        Later.show(UI.getCurrent(), findings.handle((_, _) -> true).thenCompose(_ -> simulated), _ -> {
+        Later.show(UI.getCurrent(), findings.thenCompose(_ -> simulated).handle((_, _) -> true), _ -> {
             if (generation != started) {
                 return;
             }
             progress.removeAll();
             status.show("");
-            if (QueueFullException.ended(findings)) {
-                fail(QueueFullException.MESSAGE);
+            Optional<String> exceeded = BudgetExceededException.messageOf(findings);
+            if (ServerBusyException.ended(findings)) {
+                status.show(ServerBusyException.MESSAGE);
+                retry.schedule(() -> gather(use));
+            } else if (exceeded.isPresent()) {
+                fail(exceeded.get());
             } else if (problems.isEmpty()) {
                 use.accept(draft, findings.join());
             } else {
@@ -83,6 +91,7 @@ final class EvidenceProgress extends Div {
     void stop() {
         running.cancel(false);
         generation++;
+        retry.cancel();
         subject = List.of();
         progress.removeAll();
     }

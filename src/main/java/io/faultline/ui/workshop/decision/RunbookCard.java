@@ -6,11 +6,17 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.advisor.Scenario;
+import io.faultline.assessment.AssessedDesign;
+import io.faultline.coordination.gate.ServerBusyException;
+import io.faultline.coordination.gate.WorkKind;
 import io.faultline.proof.runbook.Runbook;
 import io.faultline.proof.runbook.RunbookProcedure;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.runbook.ProcedureControls;
 import io.faultline.ui.runbook.RunbookArticle;
+import io.faultline.ui.work.BusyRetry;
+import io.faultline.ui.work.PageWork;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.SandboxOpener;
@@ -31,6 +37,7 @@ final class RunbookCard extends Div {
     private final BiConsumer<Component, Focusable<?>> showDocument;
     private final Div links = Pieces.div("flow-row");
     private final Div rows = new Div();
+    private final BusyRetry retry = new BusyRetry();
     private final ActionStatus status = new ActionStatus();
     private RunbookSimulations.@Nullable Subscription subscription;
     private List<Object> subject = List.of();
@@ -61,15 +68,25 @@ final class RunbookCard extends Div {
             // Unlike the simulated designs, this instance is the same for all pages, so they share one run.
             var design = selection.analysis().assessment().allDesigns().get(selection.index());
             links.add(Controls.link("Cancel simulation", () -> stop("The simulation was canceled.")));
+            subscribe(selection.scenario(), design);
+        });
+    }
+
+    private void subscribe(Scenario scenario, AssessedDesign design) {
+        try {
             subscription = state.services()
                     .runbooks()
                     .subscribe(
-                            selection.scenario(),
+                            PageWork.request(WorkKind.RUNBOOK),
+                            scenario,
                             design,
                             state.designs().orElseThrow().limits(),
                             UI.getCurrent().accessLater(this::update, () -> {}));
             update();
-        });
+        } catch (ServerBusyException busy) {
+            status.show(ServerBusyException.MESSAGE);
+            retry.schedule(() -> subscribe(scenario, design));
+        }
     }
 
     private void update() {
@@ -78,6 +95,7 @@ final class RunbookCard extends Div {
                 case RunbookSimulations.Running(int done, int total) ->
                     status.show("Running it in the simulator"
                             + (total == 0 ? "…" : ": " + done + " of " + total + " steps."));
+                case RunbookSimulations.Waiting() -> status.show("Waiting for other runbooks to finish…");
                 case RunbookSimulations.Refused(String reason) -> stop("There is no runbook. " + reason);
                 case RunbookSimulations.Finished(Runbook runbook) -> show(runbook);
             }
@@ -128,6 +146,7 @@ final class RunbookCard extends Div {
     }
 
     private void clear() {
+        retry.cancel();
         if (subscription != null) {
             subscription.cancel();
         }

@@ -111,7 +111,6 @@ final class FailureDetails extends Div {
                             new Breaking(
                                     selection.design().label() + ": single and double failures",
                                     () -> Breaker.of(selection.design().design()),
-                                    state.services().backgroundTasks(),
                                     state.services().player());
                         case VERDICTS -> new RequirementComparison(designs, state.summary());
                     });

@@ -2,6 +2,7 @@ package io.faultline.ui.workshop.today;
 
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureResult;
 import io.faultline.ui.environment.SweepFollower;
@@ -35,8 +36,11 @@ final class CurrentFailures extends Span {
             follow(current);
         }
         Optional<SweepProgress> progress = follower.map(one -> one.progress().getFirst());
-        setText(progress.map(CurrentFailures::describe).orElse(""));
-        return progress.filter(SweepProgress::isFinished)
+        setText(
+                follower.filter(SweepFollower::isRefused).isPresent()
+                        ? ServerBusyException.MESSAGE
+                        : progress.map(CurrentFailures::describe).orElse(""));
+        return progress.filter(known -> known.isFinished() && known.problem().isEmpty())
                 .map(known -> known.results().values())
                 .orElse(List.of());
     }

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.advisor.Scenario;
+import io.faultline.coordination.gate.ServerBusyException;
+import io.faultline.coordination.gate.WorkGate;
+import io.faultline.coordination.gate.WorkKind;
+import io.faultline.coordination.gate.WorkLimits;
 import io.faultline.course.Assignments;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentResult;
@@ -21,12 +25,15 @@ import io.faultline.lab.Mode;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.ui.advisor.AdvisorView;
 import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.shell.Later;
+import io.faultline.ui.work.BusyRetry;
 import io.faultline.workbench.library.Labs;
 import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workshop.link.ScenarioLink;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
@@ -95,6 +102,38 @@ class AssignedScenarioTest extends FlowFixture {
         SimulatedBrowser learner = openRunbook(startExam(true)).press("Rehearse: Failover after a host failure");
 
         learner.await(() -> assertThat(learner.path()).startsWith("/bench/"));
+    }
+
+    @Test
+    void anExamIsAssessedWhileOthersAreToldThatTheServerIsBusy() {
+        WorkGate gate = beans.getBean(WorkGate.class).withLimits(WorkKind.CALCULATION, WorkLimits.of(9, 0, 0));
+        SimulatedBrowser visitor;
+        try {
+            visitor = awaitText(
+                    newBrowser().open("/advisor?s=" + ScenarioLink.of(SCENARIO)), ServerBusyException.MESSAGE);
+            awaitText(goTo(startExam(false), FlowStep.DECISION).press("Record the decision"), HAND_IN);
+        } finally {
+            gate.withLimits(WorkKind.CALCULATION, WorkKind.CALCULATION.limits());
+        }
+        awaitText(retry(visitor), "Failure details");
+    }
+
+    @Test
+    void aRefusedReplayOpensItsSandboxByItself() {
+        SimulatedBrowser learner = awaitSimulation(startExam(true)).press("Failure details");
+        WorkGate gate = beans.getBean(WorkGate.class).withLimits(WorkKind.SANDBOX, WorkLimits.of(0, 0, 0));
+        try {
+            awaitText(learner.press("Replay run 1 in the sandbox"), ServerBusyException.MESSAGE);
+        } finally {
+            gate.withLimits(WorkKind.SANDBOX, WorkKind.SANDBOX.limits());
+        }
+        retry(learner).await(() -> assertThat(learner.path()).startsWith("/bench/"));
+    }
+
+    private static SimulatedBrowser retry(SimulatedBrowser browser) {
+        UI ui = browser.onView(FlowFrame.class, _ -> UI.getCurrent());
+        Later.show(ui, CompletableFuture.completedFuture(ui), BusyRetry::runPending);
+        return browser;
     }
 
     private SimulatedBrowser openRunbook(SimulatedBrowser learner) {

@@ -3,6 +3,7 @@ package io.faultline.ui.workshop.options;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.coordination.gate.WorkGate;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.workshop.analysis.ScenarioAnalysis;
 import io.faultline.workshop.link.Founding;
@@ -12,7 +13,7 @@ class RecoveryBarsTest {
 
     @Test
     void timesAreMarkedAsCalculatedUntilTheRunsFinish() {
-        var analysis = new ScenarioAnalysis(Advisor.shipped(), Founding.HOST_FAILURE.scenario());
+        var analysis = new ScenarioAnalysis(Advisor.shipped(), Founding.HOST_FAILURE.scenario(), new WorkGate());
         assertThat(bars(analysis).bases()).containsExactly(RecoveryBars.Basis.CALCULATED);
 
         while (analysis.progress().proofs().isEmpty()) {
