@@ -93,6 +93,14 @@ class GuideExamplesTest {
         assertQuotes(page, Ran.by(command.split(" ", -1)));
     }
 
+    @Test
+    void theSizingGuideQuotesTheOrderForItsScenario(@TempDir Path folder) throws IOException {
+        String page = Files.readString(Path.of("src/docs/sizing.md"));
+        Path scenario = Files.writeString(folder.resolve("refresh.yaml"), page.split("```(yaml)?", -1)[1]);
+
+        assertQuotes(page, Ran.by("advise", scenario.toString(), "--format", "summary"));
+    }
+
     private static void assertQuotes(String page, Ran advise) {
         assertThat(page.lines().filter(line -> line.startsWith("> ")))
                 .isNotEmpty()
