@@ -8,6 +8,12 @@ server:
   address: localhost
   port: 8080
   shutdown: graceful
+  # A request that waits in the work gate keeps its thread. Commands and health checks must still find a thread and
+  # a connection when the gate's queues are full. Threads are created on demand.
+  tomcat:
+    threads.max: 2000
+    max-connections: 30000
+    accept-count: 1000
   # An address may carry a scenario and the record of a decision.
   # A request has it twice, as its target and as its referrer.
   max-http-request-header-size: 64KB

@@ -107,6 +107,7 @@ public class Application {
         customizer.accept(application);
         int port = port(application.run(settings.arguments()));
         limiter.started();
+        new OutOfMemoryExit(settings.monitoring().prepareOutOfMemoryReport(), Runtime.getRuntime()::halt).install();
         return port;
     }
 

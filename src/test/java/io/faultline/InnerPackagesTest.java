@@ -30,7 +30,7 @@ class InnerPackagesTest {
     @CsvSource({
         "fabric, . network migration host vm cluster storage task replica state command event",
         "simulation, support pool migration storage cluster vm role host task replica .",
-        "workbench, model library replay store live .",
+        "workbench, load model library replay store live .",
         "environment, . analysis migration overview",
         "lab, expression view health incident . reader",
         "advisor, . format library lint",

@@ -44,10 +44,13 @@ class WorkGateArchitectureTest {
                         "SweepFollower",
                         "WorkshopChanges",
                         // These run attempts and grading, which are never refused.
+                        "AttemptWorkers",
                         "RegradeRunner",
                         "Retries",
                         "WorkbenchClock",
                         "WorkbenchConfiguration",
+                        // This measures how long a page update would wait.
+                        "JvmLoad",
                         // These run at the start of the demo, and in a process of their own.
                         "SampleClassSeeder",
                         "LintWorker");

@@ -41,6 +41,9 @@ final class ExamClock {
             failing = false;
         } catch (RuntimeException | Error failure) {
             collector.pauseExams();
+            if (failure instanceof OutOfMemoryError) {
+                throw failure;
+            }
             if (!failing) {
                 LOG.warn("Exam deadlines cannot be checked; running exams are paused: {}", failure.toString());
             }

@@ -3,6 +3,8 @@ package io.faultline.monitoring;
 import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
 import io.faultline.database.PostgresSettings;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -69,6 +71,22 @@ public final class Monitoring {
     public void reportReady(String address) {
         management.ifPresent(server -> print(Level.INFO, "Metrics are at " + server.metricsAddress()));
         print(Level.INFO, "Faultline is ready: " + address);
+    }
+
+    /// Returns an action that prints why the process is about to end, even if no memory is left.
+    public Runnable prepareOutOfMemoryReport() {
+        String message = "Faultline is stopping after an OutOfMemoryError. Saved work is kept. Increase the memory"
+                + " limit, for example with FAULTLINE_OPTS=-Xmx4g, and start it again.";
+        byte[] prepared = (message + System.lineSeparator()).getBytes(StandardCharsets.US_ASCII);
+        PrintStream out = System.out;
+        return () -> {
+            try {
+                print(Level.ERROR, message);
+            } catch (Error noMemory) {
+                out.write(prepared, 0, prepared.length);
+                out.flush();
+            }
+        };
     }
 
     /// Prints how many messages of a logger were dropped.

@@ -5,6 +5,7 @@ import io.faultline.lab.Mode;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Wall;
@@ -67,6 +68,16 @@ final class AccessMonitor {
             if (attempt.opening().mode() == Mode.EXAM && access.endsAt().isPresent()) {
                 apply(attempt, AttemptAccess.paused(OUTAGE, access.remaining(wall.instant())));
             }
+        }
+    }
+
+    /// Gives an attempt priority if it is a running, assigned exam.
+    void prioritize(LiveAttempt attempt) {
+        Opening opening = attempt.opening();
+        if (opening.mode() == Mode.EXAM
+                && policy.restrictionsOf(opening.owner()).openExams().stream()
+                        .anyMatch(exam -> exam.attempt().equals(opening.id()))) {
+            attempt.presence().markAsExam();
         }
     }
 

@@ -184,6 +184,7 @@ final class OpenAttempts {
             AttemptAccess access = monitor.policy().accessTo(opening);
             LiveAttempt attempt = reopening.of(opening, around.tasks().of(opening), lease);
             AccessMonitor.apply(attempt, access);
+            monitor.prioritize(attempt);
             return Optional.of(attempt);
         } catch (ProblemException gone) {
             LOG.warn(

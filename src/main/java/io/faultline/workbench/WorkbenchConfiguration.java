@@ -15,6 +15,7 @@ import io.faultline.workbench.live.Overload;
 import io.faultline.workbench.live.ScriptMemoryPool;
 import io.faultline.workbench.live.ScriptScheduler;
 import io.faultline.workbench.live.Surroundings;
+import io.faultline.workbench.load.AttemptWorkers;
 import io.faultline.workbench.model.Wall;
 import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Tasks;
@@ -94,8 +95,7 @@ class WorkbenchConfiguration {
     @Bean
     Workers attemptWorkers() {
         int threads = Math.max(2, Runtime.getRuntime().availableProcessors());
-        return new Workers(Executors.newFixedThreadPool(
-                threads, Thread.ofPlatform().daemon().name("attempt-", 1).factory()));
+        return new Workers(AttemptWorkers.newPool(threads, System::nanoTime));
     }
 
     @Bean

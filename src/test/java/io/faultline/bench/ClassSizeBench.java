@@ -9,7 +9,6 @@ import io.faultline.bench.learners.PageOpening;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.journeys.FaultlineServer;
 import io.faultline.testing.PostgresServer;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ import java.util.concurrent.ExecutionException;
 import org.springframework.util.FileSystemUtils;
 
 /// Measures command latency with a few open pages and with many. `--postgresql` repeats the workload on PostgreSQL,
-/// and `--baseline DIR` with another checkout, against which this one also serves twice as many pages.
+/// and `--baseline DIR` with another checkout.
 /// The servers run one after another, because each needs more than one core.
 final class ClassSizeBench {
     private static final int FEW = 20;
@@ -48,17 +47,13 @@ final class ClassSizeBench {
             "load");
     private final Table databaseTable = new Table("server", "counter", "per second", "per learner and second");
 
-    private record Result(
-            Observed few, Observed all, Optional<Observed> doubled, double heapPerPageMib, double rowUpdates) {
+    private record Result(Observed few, Observed all, double heapPerPageMib, double rowUpdates) {
         double p95() {
             return all.answerWithin(0.95);
         }
 
         int failures() {
-            return all.unanswered()
-                    + all.disconnected()
-                    + doubled.map(seen -> seen.unanswered() + seen.disconnected())
-                            .orElse(0);
+            return all.unanswered() + all.disconnected();
         }
     }
 
@@ -77,7 +72,14 @@ final class ClassSizeBench {
         new ClassSizeBench(options).compare(postgres, baseline);
     }
 
-    private static PackagedProgram builtIn(String checkout) {
+    /// Measures a full class alone, and fails if one of its pages is refused.
+    static Observed measureClass(Options options, String name, PackagedProgram program) throws Exception {
+        return new ClassSizeBench(options)
+                .measure(name, program, Optional.empty())
+                .all();
+    }
+
+    static PackagedProgram builtIn(String checkout) {
         Path jar = Path.of(checkout, "target", "faultline.jar");
         if (!Files.isRegularFile(jar)) {
             throw new MissingProgramException(jar + " does not exist. Run ./faultline package in " + checkout + ".");
@@ -86,9 +88,9 @@ final class ClassSizeBench {
     }
 
     private void compare(boolean withPostgres, Optional<PackagedProgram> baseline) throws Exception {
-        Result h2 = measure("H2", PackagedProgram.current(), Optional.empty(), baseline.isPresent());
+        Result h2 = measure("H2", PackagedProgram.current(), Optional.empty());
         Optional<Result> before = baseline.isPresent()
-                ? Optional.of(measure("baseline", baseline.get(), Optional.empty(), false))
+                ? Optional.of(measure("baseline", baseline.get(), Optional.empty()))
                 : Optional.empty();
         Optional<Result> postgresBefore = withPostgres && baseline.isPresent()
                 ? Optional.of(measureOnPostgres("baseline, PostgreSQL", baseline.get()))
@@ -106,11 +108,6 @@ final class ClassSizeBench {
         Goal.report("heap of a page, MiB", h2.heapPerPageMib());
         Goal.atMost("lines without an answer, pages cut off", h2.failures(), 0);
         before.ifPresent(old -> {
-            Goal.report(
-                    "p95 with " + 2 * many + " pages beside the baseline with " + many,
-                    h2.doubled()
-                            .map(seen -> seen.answerWithin(0.95) / old.p95())
-                            .orElse(Double.NaN));
             Goal.noRegression("p95 beside the baseline", h2.p95() / old.p95());
             Goal.noRegression("heap of a page beside the baseline", h2.heapPerPageMib() / old.heapPerPageMib());
             Goal.noRegression("CPU to open a lab page beside the baseline", opening / openingBefore);
@@ -141,25 +138,23 @@ final class ClassSizeBench {
 
     private Result measureOnPostgres(String name, PackagedProgram program) throws Exception {
         try (PostgresServer postgres = PostgresServer.start()) {
-            return measure(name, program, Optional.of(DatabaseLoad.prepare(postgres)), false);
+            return measure(name, program, Optional.of(DatabaseLoad.prepare(postgres)));
         }
     }
 
-    private Result measure(String name, PackagedProgram program, Optional<DatabaseLoad> database, boolean alsoDoubled)
-            throws Exception {
+    private Result measure(String name, PackagedProgram program, Optional<DatabaseLoad> database) throws Exception {
         System.out.println("Measuring " + name + " ...");
         Path data = Files.createTempDirectory("faultline-learners");
         List<String> arguments = new ArrayList<>(List.of("--port", "0", "--data", data.toString()));
         database.ifPresent(load -> arguments.addAll(List.of("--database", load.url())));
         try (FaultlineServer server = program.run(LearnersBench.SERVER, arguments)) {
-            return measure(name, server, database, alsoDoubled);
+            return measure(name, server, database);
         } finally {
             FileSystemUtils.deleteRecursively(data);
         }
     }
 
-    private Result measure(String name, FaultlineServer server, Optional<DatabaseLoad> database, boolean alsoDoubled)
-            throws Exception {
+    private Result measure(String name, FaultlineServer server, Optional<DatabaseLoad> database) throws Exception {
         try (Lesson lesson = new Lesson(server, 0)) {
             Footprint footprint = new Footprint(server.process());
             lesson.fill(FEW);
@@ -174,30 +169,12 @@ final class ClassSizeBench {
             Map<String, Double> rates =
                     database.map(DatabaseLoad::ratesSinceStart).orElse(Map.of());
             rates.forEach((counter, rate) -> databaseTable.row(name, counter, rate, rate / many));
-            Optional<Observed> doubled = alsoDoubled ? observeDoubled(lesson, name, footprint) : Optional.empty();
+
             return new Result(
-                    few,
-                    all,
-                    doubled,
-                    (fuller - heap) / MIB / (many - FEW),
-                    rates.getOrDefault("rows updated", Double.NaN));
+                    few, all, (fuller - heap) / MIB / (many - FEW), rates.getOrDefault("rows updated", Double.NaN));
         } catch (ExecutionException failure) {
             throw new IllegalStateException("A learner could not join:\n" + String.join("\n", server.log()), failure);
         }
-    }
-
-    /// Returns nothing if the server cannot open that many pages.
-    private Optional<Observed> observeDoubled(Lesson lesson, String name, Footprint footprint)
-            throws IOException, InterruptedException {
-        try {
-            lesson.fill(2 * many);
-        } catch (ExecutionException failure) {
-            System.out.println("  Only " + lesson.pages() + " pages could be opened. " + failure.getMessage());
-            return Optional.empty();
-        }
-        long heap = footprint.heapBytes();
-        lesson.observe(length.dividedBy(2));
-        return Optional.of(observe(lesson, name, 2 * many, heap));
     }
 
     private Observed observe(Lesson lesson, String name, int pages, long heap) throws InterruptedException {

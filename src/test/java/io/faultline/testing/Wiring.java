@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.util.ClassUtils;
@@ -66,6 +67,11 @@ public final class Wiring {
     private Object argument(Type type) {
         if (type instanceof ParameterizedType list && list.getRawType() == List.class) {
             return all((Class<?>) list.getActualTypeArguments()[0]);
+        }
+        if (type instanceof ParameterizedType optional && optional.getRawType() == Optional.class) {
+            return instances.stream()
+                    .filter(((Class<?>) optional.getActualTypeArguments()[0])::isInstance)
+                    .findFirst();
         }
         return get((Class<?>) type);
     }

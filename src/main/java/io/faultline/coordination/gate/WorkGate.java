@@ -76,6 +76,11 @@ public final class WorkGate implements MeterBinder {
         }
     }
 
+    /// Counts and returns a refusal for overload that the caller has detected.
+    public ServerBusyException refuse(WorkKind kind) {
+        return queue(kind).meters().refuse(Reason.OVERLOAD);
+    }
+
     /// Waits for a slot, which the caller must close.
     public WorkPermit enter(WorkRequest request) {
         WorkPermit permit = enqueue(request);

@@ -8,7 +8,9 @@ import java.util.Locale;
 /// The kinds of expensive work, with their limits. Kinds share no slots, so long work never holds up a page.
 public enum WorkKind {
     /// Building a page.
-    PAGE("page", WorkLimits.of(Math.max(2, processors()), 1_000, 50).withLongestWait(Duration.ofSeconds(10))),
+    PAGE("page", WorkLimits.of(Math.max(2, processors()), 500, 50).withLongestWait(Duration.ofSeconds(45))),
+    /// Hashing the recovery phrase of a learner who joins or signs in.
+    SIGN_IN("sign-in", WorkLimits.of(Math.max(1, processors() / 2), 500, 5).withLongestWait(Duration.ofSeconds(45))),
 
     /// A page's request for shared results. It mostly waits, and its expensive parts take slots of their own kinds.
     CALCULATION("calculation", WorkLimits.of(300, 0, 20).withLongestWait(Duration.ofSeconds(1))),

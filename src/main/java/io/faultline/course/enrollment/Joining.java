@@ -18,6 +18,7 @@ import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.FirstSignInResult;
 import io.faultline.course.classes.JoinCode;
 import io.faultline.course.classes.JoinResult;
+import io.faultline.course.exams.SignInQueue;
 import io.faultline.course.membership.LearnerWork;
 import io.faultline.course.membership.RosterTable;
 import io.faultline.course.store.CourseTables;
@@ -26,6 +27,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
@@ -49,6 +51,7 @@ public class Joining {
     private final Audit audit;
     private final TransactionOperations transactions;
     private final InstantSource clock;
+    private final Optional<SignInQueue> queue;
 
     Joining(
             CourseTables tables,
@@ -59,7 +62,9 @@ public class Joining {
             Guesses guesses,
             Audit audit,
             TransactionOperations transactions,
-            InstantSource clock) {
+            InstantSource clock,
+            Optional<SignInQueue> queue) {
+        this.queue = queue;
         this.tables = tables;
         this.enrollments = enrollments;
         this.roster = roster;
@@ -83,7 +88,7 @@ public class Joining {
             return new JoinResult.UnknownCode();
         }
         guesses.right(from);
-        return join(found.get(), name);
+        return queued(found.get(), true, () -> join(found.get(), name));
     }
 
     /// Signs in a learner who has joined before. An unknown code reads as any other wrong guess.
@@ -99,7 +104,8 @@ public class Joining {
             return new SignInResult.WrongNameOrSecret();
         }
         guesses.right(from);
-        SignInResult result = accounts.signInLearner(found.get().scope(), name, typedKey, address);
+        SignInResult result = queued(
+                found.get(), false, () -> accounts.signInLearner(found.get().scope(), name, typedKey, address));
         return result instanceof SignInResult.SignedIn(var admission)
                         && !enrollments.maySignIn(
                                 found.get().id(), admission.person().id())
@@ -215,5 +221,9 @@ public class Joining {
 
     private Optional<CourseClass> classBy(String typedCode) {
         return JoinCode.read(typedCode).flatMap(tables::classBy);
+    }
+
+    private <T> T queued(CourseClass into, boolean newAccount, Supplier<T> signIn) {
+        return queue.isPresent() ? queue.get().run(into.id(), newAccount, signIn) : signIn.get();
     }
 }

@@ -48,8 +48,7 @@ import org.springframework.security.access.AccessDeniedException;
 /// The lab bench: one attempt, live; with `?at=SECONDS` as it was at the end of that second of its own time.
 @Route(value = "bench/:attempt", layout = MainLayout.class)
 @RolesAllowed({"LEARNER", "INSTRUCTOR"})
-public class BenchScreen extends Div
-        implements LabPageAdmission.Limited, BeforeEnterObserver, HasDynamicTitle, HasHead {
+public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicTitle, HasHead {
     private final Workbench workbench;
     private final SavedEnvironments environments;
     private final Advisors advisors;

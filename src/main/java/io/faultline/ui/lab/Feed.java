@@ -4,12 +4,16 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.server.Command;
 import com.vaadin.flow.server.communication.PushConnection;
+import io.faultline.lab.Mode;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Subscription;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 final class Feed implements AutoCloseable {
     private static final long MAX_DISCONNECTED_NANOS = 15_000_000_000L;
 
+    /// Virtual threads run in the order of their arrival, so the views of an exam would wait for those of all labs.
+    private static final Executor EXAM_THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("exam-view").factory());
+
+    private final Executor threads;
     private final UI ui;
     private final Consumer<BenchView> screen;
     private final Subscription subscription;
@@ -30,6 +39,8 @@ final class Feed implements AutoCloseable {
     private boolean disconnected;
 
     private Feed(UI ui, Attempt attempt, Consumer<BenchView> screen) {
+        boolean exam = attempt.mode() == Mode.EXAM && attempt.purpose() != Purpose.PRACTICE;
+        this.threads = exam ? EXAM_THREADS : Thread.ofVirtual().name("bench-view")::start;
         this.ui = ui;
         this.screen = screen;
         this.subscription =
@@ -61,7 +72,7 @@ final class Feed implements AutoCloseable {
 
     private void access(Command work) {
         // A thread of our own: with the session free, the work would else be done on the workbench's.
-        Thread.ofVirtual().name("bench-view").start(() -> {
+        threads.execute(() -> {
             if (!tryAccess(ui, work)) {
                 close();
             }

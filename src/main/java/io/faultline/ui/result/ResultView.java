@@ -15,6 +15,7 @@ import io.faultline.course.incidents.Incidents;
 import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.ui.admission.PageAdmission;
 import io.faultline.ui.course.grades.AttemptLabs;
 import io.faultline.ui.shell.AssignedLabs;
 import io.faultline.ui.shell.Later;
@@ -172,6 +173,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
             UI.getCurrent().navigate("", askFirst.get().parameters());
             return;
         }
+        PageAdmission.requireRoomForPractice();
         UI.getCurrent().navigate("bench/" + workbench.open(attempt.task(), attempt.mode()));
     }
 

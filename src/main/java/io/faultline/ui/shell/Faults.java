@@ -10,8 +10,10 @@ import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.server.ErrorEvent;
 import com.vaadin.flow.server.ErrorHandler;
 import io.faultline.account.access.GuestLimitException;
+import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.course.classes.ClassPermissionException;
 import io.faultline.database.DatabaseUnavailableException;
+import io.faultline.ui.admission.BusyPage;
 import io.faultline.workbench.model.RestrictedException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,6 +45,10 @@ final class Faults implements ErrorHandler {
             return;
         }
         Throwable cause = NestedExceptionUtils.getMostSpecificCause(event.getThrowable());
+        if (cause instanceof ServerBusyException) {
+            show("error", BusyPage.TITLE, "Nothing was changed. Try again in a few seconds.");
+            return;
+        }
         if (cause instanceof RestrictedException restricted) {
             show("error", "Not available right now", String.valueOf(restricted.getMessage()));
             return;

@@ -3,6 +3,7 @@ package io.faultline.workbench.live;
 import io.faultline.workbench.Reopening;
 import io.faultline.workbench.live.AttemptRecovery.Cause;
 import io.faultline.workbench.live.AttemptRecovery.NotSavedException;
+import io.faultline.workbench.load.AttemptWorkers;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Pace;
@@ -75,7 +76,7 @@ final class AttemptRunner {
         this.showing = showing;
         this.presence = presence;
         this.failover = new FailoverRecovery(opening, around);
-        this.mailbox = new Mailbox(around.workers());
+        this.mailbox = new Mailbox(AttemptWorkers.withPriority(around.workers(), presence::isExam));
         this.host = new AttemptScriptHost(around, this::showProgress);
         this.role = newRole(opening, held);
     }
@@ -336,6 +337,9 @@ final class AttemptRunner {
                 recovery.planAfter(Slots.SECOND, now);
             } else {
                 recovery.plan(now);
+            }
+            if (fault instanceof OutOfMemoryError unhandled) {
+                throw unhandled;
             }
             LOG.warn("Attempt {} could not be reloaded yet: {}", opening.id(), fault.toString());
             return;

@@ -1,5 +1,8 @@
 package io.faultline.workbench.live;
 
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
 /// Notices that ticks come late. For some seconds every screen is then sent one view a second, which is what the
 /// machine can be given back most easily.
 public final class Overload {
@@ -9,6 +12,8 @@ public final class Overload {
 
     private volatile long until = Long.MIN_VALUE;
     private volatile int openAttempts;
+    private final AtomicLong turns = new AtomicLong();
+    private final AtomicLong waitedNanos = new AtomicLong();
 
     public void setOpenAttempts(int count) {
         openAttempts = count;
@@ -23,6 +28,8 @@ public final class Overload {
     /// @param due when a turn was asked for
     /// @param ran when it came
     public void waited(long due, long ran) {
+        turns.incrementAndGet();
+        waitedNanos.addAndGet(ran - due);
         if (ran - due > LATE) {
             until = ran + EASED;
         }
@@ -30,5 +37,10 @@ public final class Overload {
 
     public boolean isOn(long wallNanos) {
         return wallNanos < until;
+    }
+
+    /// Returns the mean wait of the turns since the last call.
+    public Duration takeMeanLag() {
+        return Duration.ofNanos(waitedNanos.getAndSet(0) / Math.max(1, turns.getAndSet(0)));
     }
 }

@@ -19,6 +19,8 @@ public final class Presence {
     private volatile @Nullable Instant presentSince;
     private @Nullable Instant arrivedAt;
     private volatile boolean watched;
+    private volatile int pages;
+    private volatile boolean exam;
 
     Presence(Wall wall) {
         this.wall = wall;
@@ -30,6 +32,20 @@ public final class Presence {
     /// Returns whether the owner may work in the attempt.
     public AccessGate gate() {
         return gate;
+    }
+
+    /// Returns how many open pages show the attempt.
+    public int pages() {
+        return pages;
+    }
+
+    /// Returns whether this was a running, assigned exam when it was loaded. Practice in Exam mode is not.
+    public boolean isExam() {
+        return exam;
+    }
+
+    public void markAsExam() {
+        exam = true;
     }
 
     public boolean isOwnerThere() {
@@ -52,6 +68,7 @@ public final class Presence {
         boolean was = present;
         present = audience.hasOwner();
         watched = !audience.isEmpty();
+        pages = audience.size();
         touch();
         if (was && !present) {
             unwatchedSince = touchedAt;

@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -27,6 +28,21 @@ final class Browser {
 
         SignedOutException() {
             super("redirected to the sign-in page");
+        }
+    }
+
+    /// The server has answered with its busy page.
+    static final class BusyException extends IOException {
+        private static final long serialVersionUID = 1L;
+        private final Duration retryAfter;
+
+        BusyException(String seconds) {
+            super("the server is busy");
+            retryAfter = Duration.ofSeconds(Long.parseLong(seconds));
+        }
+
+        Duration retryAfter() {
+            return retryAfter;
         }
     }
 
@@ -76,6 +92,10 @@ final class Browser {
         answer.headers().allValues("Set-Cookie").forEach(this::store);
         if (answer.headers().firstValue("Location").orElse("").contains("/sign-in")) {
             throw new SignedOutException();
+        }
+        Optional<String> retryAfter = answer.headers().firstValue("Retry-After");
+        if (answer.statusCode() == 503 && retryAfter.isPresent()) {
+            throw new BusyException(retryAfter.get());
         }
         if (answer.statusCode() != 200) {
             throw new IOException(answer.uri() + " answered " + answer.statusCode() + ".");

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
@@ -15,6 +16,7 @@ final class Elements {
     private final Map<Integer, String> texts = new LinkedHashMap<>();
     private final Map<Integer, String> labels = new LinkedHashMap<>();
     private final Map<Integer, String> tags = new LinkedHashMap<>();
+    private Optional<String> retryAfter = Optional.empty();
 
     /// @param message what Vaadin's server answers: a list of changes, each to a numbered node
     void read(JsonNode message) {
@@ -25,6 +27,8 @@ final class Elements {
                 case "text" -> texts.put(node, change.path("value").asString(""));
                 case "label" -> labels.put(node, change.path("value").asString(""));
                 case "tag" -> tags.put(node, change.path("value").asString(""));
+                case "data-retry-after" ->
+                    retryAfter = Optional.of(change.path("value").asString());
                 default -> {}
             }
         }
@@ -33,6 +37,23 @@ final class Elements {
     int button(String text) {
         return parentOf(findLast(
                 texts, text, node -> tags.getOrDefault(parentOf(node), "").endsWith("button")));
+    }
+
+    /// Returns the seconds until the page reloads, if it is the busy page.
+    Optional<String> retryAfter() {
+        return retryAfter;
+    }
+
+    /// Returns the radio button that precedes a label.
+    int option(String text) {
+        for (int node = findLast(texts, text, _ -> true); node >= 0; node = parentOf(node)) {
+            for (var tag : tags.entrySet()) {
+                if (tag.getValue().equals("input") && parentOf(tag.getKey()) == node) {
+                    return tag.getKey();
+                }
+            }
+        }
+        throw new IllegalStateException("The page has no option “" + text + "”.");
     }
 
     int labelled(String label) {

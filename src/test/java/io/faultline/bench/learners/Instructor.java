@@ -3,28 +3,52 @@ package io.faultline.bench.learners;
 import io.faultline.journeys.FaultlineServer;
 import java.io.IOException;
 import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The first instructor of a new server, who creates a class for the learners that do not fit in the first.
+/// The first instructor of a new server, who creates classes and an exam.
 final class Instructor {
     private static final String PASSWORD = "four hosts and a witness";
     private static final Pattern CLASS_CODE = Pattern.compile("[0-9A-Z]{3}-[0-9A-Z]{3}");
 
-    private Instructor() {}
+    private final Browser browser;
+    private final Set<String> classCodes = new HashSet<>();
 
-    /// Returns the code of the new class. This works once per server, because it uses the one-time password.
-    static String createSecondClass(FaultlineServer server) throws IOException, InterruptedException {
-        Browser browser = signIn(server);
+    /// Signs in. This works once per server, because it uses the one-time password.
+    Instructor(FaultlineServer server) throws IOException, InterruptedException {
+        browser = signIn(server);
+        classCodes.add(server.classCode());
+    }
+
+    /// Assigns a lab to the first class, as an exam of an hour that is open now.
+    void assignExam(String lab) throws IOException, InterruptedException {
+        String route = "teach/1/assignments/new";
+        var form = new Page(browser, route, _ -> {});
+        form.goTo(route, "lab=" + lab);
+        form.choose("Exam");
+        form.fill("Time limit", "60");
+        form.click("Create assignment");
+        form.leave();
+    }
+
+    /// Loads the page from which the exam is supervised.
+    void supervise() throws IOException, InterruptedException {
+        open(browser, "teach/1/exam/1").leave();
+    }
+
+    /// Returns the code of a new class.
+    String createClass() throws IOException, InterruptedException {
         Page classes = open(browser, "teach");
         classes.click("New class…");
-        classes.fill("Class name", "Second class");
+        classes.fill("Class name", "Class " + (classCodes.size() + 1));
         classes.click("Create class");
         classes.leave();
         Page reloaded = open(browser, "teach");
         reloaded.leave();
         return reloaded.elements().texts().stream()
                 .filter(CLASS_CODE.asMatchPredicate())
-                .filter(code -> !code.equals(server.classCode()))
+                .filter(classCodes::add)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("The page does not show the code of the new class."));
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One load of a lab's page, which may lose its server at any time.
 final class LabPage {
-    private static final Pattern ROUTE = Pattern.compile("bench/\\d+");
+    static final Pattern ROUTE = Pattern.compile("bench/\\d+");
     private static final ConsoleAnswer DISCONNECTED = new ConsoleAnswer("the connection was closed");
 
     private final Page page;

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.MatchResult;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -25,33 +26,53 @@ public final class Learner {
     private final Page page;
     private final PushSocket socket;
     private final int console;
+    private volatile String attemptRoute = "";
     private volatile @Nullable Awaited awaited;
 
     private record Awaited(String text, CompletableFuture<Answer> shown) {}
 
     private record Answer(long nanos, String message) {}
 
-    private Learner(Browser browser, String name, String lab) throws IOException, InterruptedException {
+    /// Loads a page, and presses the buttons that lead from there to a lab.
+    Learner(Browser browser, String name, String route, String query, String... buttons)
+            throws IOException, InterruptedException {
         this.name = name;
-        page = new Page(browser, this::hear);
+        page = new Page(browser, route, this::hear);
         socket = page.listen();
-        page.goTo("", "lab=" + lab);
-        console = page.elements().tagged("command-line");
+        try {
+            page.goTo(route, query);
+            for (String button : buttons) {
+                page.click(button);
+            }
+            console = page.elements().tagged("command-line");
+        } catch (IOException | RuntimeException failure) {
+            socket.close();
+            throw failure;
+        }
     }
 
     /// @param code of the class
     public static Learner join(URI server, String code, String name, String lab)
             throws IOException, InterruptedException {
-        return new Learner(joinClass(server, code, name), name, lab);
+        return new Learner(joinClass(server, code, name), name, "", "lab=" + lab);
     }
 
     /// Returns a browser in which a new learner is signed in.
     static Browser joinClass(URI server, String code, String name) throws IOException, InterruptedException {
-        Browser browser = new Browser(server);
-        Page door = new Page(browser, message -> {});
+        return joinClass(new Browser(server), "", code, name);
+    }
+
+    /// Joins a class, after loading the page of the given route.
+    static Browser joinClass(Browser browser, String route, String code, String name)
+            throws IOException, InterruptedException {
+        Page door = new Page(browser, route, message -> {});
         door.goTo("join", "code=" + code);
         door.fill("Your name", name);
         door.click("Join");
+        if (door.elements().texts().contains("The server is busy")) {
+            door.leave();
+            throw new Browser.BusyException("15");
+        }
         door.click("I have written it down");
         door.leave();
         return browser;
@@ -100,7 +121,25 @@ public final class Learner {
         return socket.isOpen();
     }
 
+    /// Returns the address of the attempt.
+    String route() {
+        return attemptRoute;
+    }
+
+    void close() throws IOException, InterruptedException {
+        page.leave();
+        socket.close();
+    }
+
     private void hear(String message) {
+        if (attemptRoute.isEmpty()) {
+            attemptRoute = LabPage.ROUTE
+                    .matcher(message)
+                    .results()
+                    .findFirst()
+                    .map(MatchResult::group)
+                    .orElse("");
+        }
         Awaited now = awaited;
         if (now != null && message.contains(now.text())) {
             awaited = null;

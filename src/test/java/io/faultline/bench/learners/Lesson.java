@@ -1,6 +1,5 @@
 package io.faultline.bench.learners;
 
-import io.faultline.course.classes.CourseClass;
 import io.faultline.journeys.FaultlineServer;
 import java.io.IOException;
 import java.net.URI;
@@ -24,12 +23,12 @@ import java.util.stream.Collectors;
 /// A class at one lab. Each learner types a line every 20 seconds, at their own moment.
 public final class Lesson implements AutoCloseable {
     static final String LAB = "patch-a-host-without-downtime";
-    private static final long EVERY_MILLIS = 20_000;
+    static final long EVERY_MILLIS = 20_000;
     private static final Duration LONGEST_FILL = Duration.ofMinutes(15);
     /// So many come in at once.
     private static final int DOORS = 3;
 
-    private static final List<String> LINES = List.of(
+    static final List<String> LINES = List.of(
             "Move-ClusterVirtualMachineRole -Name SQL01 -Node HV02 -MigrationType Live",
             "Get-ClusterNode",
             "Suspend-ClusterNode -Name HV03 -Drain",
@@ -54,7 +53,7 @@ public final class Lesson implements AutoCloseable {
     private static final long COSTLY_PATIENCE_SECONDS = 600;
 
     private final FaultlineServer server;
-    private final List<String> classCodes = new ArrayList<>();
+
     private final Set<Learner> scripters = ConcurrentHashMap.newKeySet();
     private final int scripterSeats;
     private final AtomicInteger costlyScripts = new AtomicInteger();
@@ -69,7 +68,7 @@ public final class Lesson implements AutoCloseable {
     ///     timed
     public Lesson(FaultlineServer server, int scripterSeats) {
         this.server = server;
-        classCodes.add(server.classCode());
+
         this.scripterSeats = scripterSeats;
     }
 
@@ -96,17 +95,15 @@ public final class Lesson implements AutoCloseable {
                                 .toList()));
     }
 
-    /// Lets learners in until there are so many, up to two full classes.
-    public void fill(int wanted) throws IOException, InterruptedException, ExecutionException {
-        if (wanted > classCodes.size() * CourseClass.MOST_MEMBERS) {
-            classCodes.add(Instructor.createSecondClass(server));
-        }
+    /// Lets learners in until there are so many, up to a full class.
+    public void fill(int wanted) throws InterruptedException, ExecutionException {
+
         try (ExecutorService doors = Executors.newFixedThreadPool(DOORS)) {
             List<Future<Learner>> coming = new ArrayList<>();
             for (int number = learners.size(); number < wanted; number++) {
                 String name = "Learner " + number;
                 int seat = number;
-                String code = classCodes.get(seat / CourseClass.MOST_MEMBERS);
+                String code = server.classCode();
                 coming.add(doors.submit(() -> {
                     Learner learner = Learner.join(URI.create(server.url()), code, name, LAB);
                     long phase;
@@ -128,10 +125,6 @@ public final class Lesson implements AutoCloseable {
                 doors.shutdownNow();
             }
         }
-    }
-
-    public int pages() {
-        return learners.size();
     }
 
     /// Types an ordinary line after each costly script, and otherwise as often as the others.

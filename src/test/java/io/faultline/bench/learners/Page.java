@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,6 +62,11 @@ final class Page {
         ObjectNode where = JSON.createObjectNode().put("route", route).put("query", query);
         where.put("appShellTitle", "Faultline").put("trigger", "").putNull("historyState");
         elements.read(JSON.readTree(event(1, "ui-navigate", where)));
+        Optional<String> retryAfter = elements.retryAfter();
+        if (retryAfter.isPresent()) {
+            leave();
+            throw new Browser.BusyException(retryAfter.get());
+        }
     }
 
     void fill(String label, String value) throws IOException, InterruptedException {
@@ -68,6 +74,10 @@ final class Page {
         ObjectNode change = JSON.createObjectNode().put("type", "mSync").put("node", field);
         call(change.put("feature", 1).put("property", "value").put("value", value));
         event(field, "input", JSON.createObjectNode());
+    }
+
+    void choose(String option) throws IOException, InterruptedException {
+        elements.read(JSON.readTree(event(elements.option(option), "change", JSON.createObjectNode())));
     }
 
     void click(String text) throws IOException, InterruptedException {

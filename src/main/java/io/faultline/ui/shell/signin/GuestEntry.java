@@ -8,6 +8,7 @@ import com.vaadin.flow.spring.annotation.SpringComponent;
 import io.faultline.course.classes.GuestResult;
 import io.faultline.course.guests.GuestAccess;
 import io.faultline.course.guests.LocalProfiles;
+import io.faultline.ui.admission.PageAdmission;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.SecurityConfiguration;
 import io.faultline.ui.shell.Visitor;
@@ -53,6 +54,7 @@ public final class GuestEntry {
             UI.getCurrent().getPage().setLocation(path);
             return;
         }
+        PageAdmission.requireRoomForPractice();
         switch (guests.start(Arrival.address())) {
             // The browser is always remembered, because a guest has no other way to return.
             case GuestResult.Started(var admission) -> arrival.enter(admission, Optional.of(path), true);

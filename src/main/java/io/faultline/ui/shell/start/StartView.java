@@ -16,6 +16,7 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.course.incidents.Incidents;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.ui.admission.PageAdmission;
 import io.faultline.ui.fabric.FaultHero;
 import io.faultline.ui.shell.AssignedLabs;
 import io.faultline.ui.shell.FirstPagePart;
@@ -148,7 +149,10 @@ public class StartView extends Div implements BeforeEnterObserver {
             add(title);
             add(assignments);
         }
-        Runnable openSandbox = () -> UI.getCurrent().navigate("bench/" + workbench.open(FREE));
+        Runnable openSandbox = () -> {
+            PageAdmission.requireRoomForPractice();
+            UI.getCurrent().navigate("bench/" + workbench.open(FREE));
+        };
         if (mine.isEmpty() && assignments.isEmpty()) {
             Optional<Lab> first =
                     labs.offered().stream().filter(viewer::mayPractice).findFirst();
@@ -228,6 +232,7 @@ public class StartView extends Div implements BeforeEnterObserver {
     /// Continues the open practice attempt, or starts one.
     private void practice(Lab lab, Wish wish, Consumer<String> go) {
         if (lab.isIncident()) {
+            PageAdmission.requireRoomForPractice();
             go.accept("bench/" + incidents.start(lab.id()));
             return;
         }
@@ -250,6 +255,7 @@ public class StartView extends Div implements BeforeEnterObserver {
     }
 
     private String fresh(Lab lab, Mode mode) {
+        PageAdmission.requireRoomForPractice();
         return "bench/" + workbench.open(new Task.OfLab(lab.id()), mode);
     }
 

@@ -1,0 +1,88 @@
+package io.faultline.workbench.load;
+
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Decides from one [LoadSample] per second whether the server has room for new work. Thread-safe.
+///
+/// ```text
+///            pages at the limit, heap 85 % full, or 5 more late than punctual seconds
+///   NORMAL ───────────────────────────────────────────────────────────────────────────► OVERLOADED
+///          ◄───────────────────────────────────────────────────────────────────────────
+///            pages below 95 % of the limit, heap below 75 %, and the late seconds made up
+/// ```
+public final class ServerCapacity {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerCapacity.class);
+    private static final long MIB = 1024 * 1024;
+    /// Twice the measured size of a lab page, which leaves room for scripts, imports and the garbage collector.
+    private static final long HEAP_PER_PAGE = 3 * MIB / 2;
+    /// So many pages use about 85 % of a 2 GHz core. On slower cores, lag sets the limit.
+    private static final int PAGES_PER_CORE = 750;
+    private static final int PAGES_PER_CORE_IN_EXAM = 500;
+    /// Up to this size, lag comes from a cold start or from another process, and refusing pages would not help.
+    private static final int CLASS_SIZE_PER_CORE = 150;
+    private static final Duration LATE = Duration.ofMillis(500);
+    private static final Duration LATE_IN_EXAM = Duration.ofMillis(100);
+    private static final int LATE_SECONDS = 5;
+    private static final int BURST_PER_CORE_IN_EXAM = 150;
+    private static final int LOADS_PER_IDLE_CORE_SECOND = 5;
+
+    private final int cores;
+    private final long heapBytes;
+    private int lateSeconds;
+    private int pageLoadsLeft;
+    private volatile boolean exam;
+    private volatile boolean overloaded;
+
+    public ServerCapacity(int cores, long heapBytes) {
+        this.cores = cores;
+        this.heapBytes = heapBytes;
+        this.pageLoadsLeft = cores * BURST_PER_CORE_IN_EXAM;
+    }
+
+    public synchronized void update(LoadSample sample) {
+        exam = sample.exam();
+        boolean late = sample.pages() > Math.max(2, cores) * CLASS_SIZE_PER_CORE
+                && sample.lag().compareTo(exam ? LATE_IN_EXAM : LATE) > 0;
+        lateSeconds = Math.clamp(lateSeconds + (late ? 1L : -1L), 0, LATE_SECONDS);
+        int refill = sample.cpuShare() < 0.5 ? cores * LOADS_PER_IDLE_CORE_SECOND : cores;
+        pageLoadsLeft = Math.min(pageLoadsLeft + refill, cores * BURST_PER_CORE_IN_EXAM);
+        int limit = pageLimit();
+        if (!overloaded && (sample.pages() >= limit || sample.heapShare() >= 0.85 || lateSeconds == LATE_SECONDS)) {
+            overloaded = true;
+            LOG.warn(
+                    "The server is busy and refuses new work: {} of {} lab pages, heap {} % full, lag {} ms",
+                    sample.pages(),
+                    limit,
+                    Math.round(100 * sample.heapShare()),
+                    sample.lag().toMillis());
+        } else if (overloaded && sample.pages() < 0.95 * limit && sample.heapShare() < 0.75 && lateSeconds == 0) {
+            overloaded = false;
+            LOG.info("The server accepts new work again");
+        }
+    }
+
+    /// Returns the number of open lab pages at which new work is refused.
+    public int pageLimit() {
+        return (int)
+                Math.min((long) cores * (exam ? PAGES_PER_CORE_IN_EXAM : PAGES_PER_CORE), heapBytes / HEAP_PER_PAGE);
+    }
+
+    public boolean isOverloaded() {
+        return overloaded;
+    }
+
+    /// Counts a page of new work, or returns false if it has to wait. Building pages uses all the processor time that
+    /// it gets, so during an exam a token bucket admits one class at once and further pages at a limited rate.
+    public synchronized boolean tryLoadPage() {
+        if (!exam) {
+            return true;
+        }
+        if (pageLoadsLeft == 0) {
+            return false;
+        }
+        pageLoadsLeft--;
+        return true;
+    }
+}
