@@ -39,6 +39,25 @@ class JoinIT extends Journey {
     }
 
     @Test
+    void anUnconfirmedRecoveryPhraseSurvivesLeavingItsPage() {
+        open("/join?code=" + classCode());
+        page.getByLabel("Your name").fill("Hasty Reader");
+        button(page, "Join").click();
+        assertThat(page.locator(".key-words li")).hasCount(4);
+        String[] words = page.locator(".key-words li").allTextContents().toArray(String[]::new);
+        page.getByRole(AriaRole.LINK, new GetByRoleOptions().setName("Faultline"))
+                .first()
+                .click();
+        assertThat(identity(page)).containsText("Hasty Reader", FIRST_VISIT);
+        open("/join");
+        assertThat(page.locator(".key-words li")).hasText(words);
+        button(page, "I have written it down").click();
+        page.waitForURL(server().url() + "/");
+        open("/join");
+        assertThat(page.getByText("You are signed in")).isVisible();
+    }
+
+    @Test
     void lightOrDarkIsKeptOverALoad() {
         open("/");
         button(page, "Switch between light and dark theme").click();

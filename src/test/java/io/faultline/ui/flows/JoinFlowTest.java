@@ -41,6 +41,18 @@ class JoinFlowTest extends BrowserlessFlow {
     }
 
     @Test
+    void leavingTheRecoveryPhrasePageKeepsTheLearnerSignedIn() {
+        SimulatedBrowser learner = newBrowser()
+                .open("/join?code=" + classCode())
+                .fill("Your name", "Hasty")
+                .press("Join");
+        assertThat(learner.open("/").texts(".identity"))
+                .singleElement()
+                .asString()
+                .contains("Hasty");
+    }
+
+    @Test
     void aLinkToALabOpensItAfterJoining() {
         SimulatedBrowser visitor = newBrowser().open("/?lab=patch-a-host-without-downtime");
         assertThat(visitor.texts("button")).contains("Continue as a guest");

@@ -42,9 +42,15 @@ class Arrival implements SessionEntry {
     ///     counts
     /// @param remember the computer, at the visitor's wish
     void enter(Admission admission, Optional<String> wished, boolean remember) {
+        signIn(admission);
+        proceed(admission, wished, remember);
+    }
+
+    /// Loads the next page for somebody who has just been signed in.
+    void proceed(Admission admission, Optional<String> wished, boolean remember) {
         var request = VaadinServletRequest.getCurrent();
         var response = VaadinServletResponse.getCurrent();
-        String next = enter(admission, wished, request, response);
+        String next = next(admission, wished, request, response);
         if (remember) {
             door.remember(admission, request, response);
         }
@@ -54,6 +60,16 @@ class Arrival implements SessionEntry {
     @Override
     public String enter(
             Admission admission, Optional<String> wished, HttpServletRequest request, HttpServletResponse response) {
+        signIn(admission, request, response);
+        return next(admission, wished, request, response);
+    }
+
+    /// Signs in without leaving the page. The caller must load the next page in full.
+    void signIn(Admission admission) {
+        signIn(admission, VaadinServletRequest.getCurrent(), VaadinServletResponse.getCurrent());
+    }
+
+    private void signIn(Admission admission, HttpServletRequest request, HttpServletResponse response) {
         if (visitor.isGuest()) {
             guests.transferWork(admission);
         }
@@ -64,7 +80,6 @@ class Arrival implements SessionEntry {
         }
         door.enter(admission, request, response);
         SignInSession.of(request).clear();
-        return next(admission, wished, request, response);
     }
 
     /// Returns the button for OpenID Connect, which is hidden unless that is configured.

@@ -7,9 +7,12 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.BeforeLeaveEvent;
+import com.vaadin.flow.router.BeforeLeaveObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
+import com.vaadin.flow.server.VaadinSession;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.account.Admission;
 import io.faultline.account.credentials.SignInCode;
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 @Route(value = JoinView.ROUTE, layout = MainLayout.class)
 @PageTitle("Join a class · Faultline")
 @AnonymousAllowed
-public class JoinView extends Div implements BeforeEnterObserver {
+public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObserver {
 
     public static final String ROUTE = "join";
 
@@ -45,6 +48,7 @@ public class JoinView extends Div implements BeforeEnterObserver {
     private final Visitor visitor;
     private final GuestEntry guests;
     private String code = "";
+    private boolean signedInHere;
     private Optional<Wish> wish = Optional.empty();
     private FirstSignInResult.@Nullable Accepted confirmed;
 
@@ -69,13 +73,24 @@ public class JoinView extends Div implements BeforeEnterObserver {
         if (visitor.owesPassword()) {
             event.forwardTo(ChangePasswordView.class);
         } else if (visitor.person().isPresent() && !visitor.isGuest()) {
-            show(alreadyIn(visitor.person().get()));
+            Person person = visitor.person().get();
+            Optional.ofNullable(VaadinSession.getCurrent().getAttribute(JoinResult.Joined.class))
+                    .filter(unconfirmed -> unconfirmed.admission().person().id().equals(person.id()))
+                    .ifPresentOrElse(this::showPhrase, () -> show(alreadyIn(person)));
         } else if (asked.getSingleParameter(FIRST).isPresent()) {
             askSignInCode(asked.getSingleParameter(FIRST).get());
         } else if (wantsBack(asked)) {
             askKey(code, "");
         } else {
             askName();
+        }
+    }
+
+    /// Loads the next page in full after a sign-in on this one, because the layout was built for a visitor.
+    @Override
+    public void beforeLeave(BeforeLeaveEvent event) {
+        if (signedInHere) {
+            event.forwardToUrl("/" + event.getLocation().getPathWithQueryParameters());
         }
     }
 
@@ -127,11 +142,20 @@ public class JoinView extends Div implements BeforeEnterObserver {
         return option;
     }
 
+    /// Signs the learner in at once: the name is taken now, so leaving this page must not lock them out.
     private void joined(JoinResult.Joined joined) {
         arrival.forgetRequestedAttempt();
+        arrival.signIn(joined.admission());
+        signedInHere = true;
+        VaadinSession.getCurrent().setAttribute(JoinResult.Joined.class, joined);
+        showPhrase(joined);
+    }
+
+    private void showPhrase(JoinResult.Joined joined) {
         show(new KeyPage(joined.admission().person(), joined.key(), Optional.empty(), remember -> {
+            VaadinSession.getCurrent().setAttribute(JoinResult.Joined.class, null);
             if (joining.mayStillEnter(joined.admission(), joined.key())) {
-                enter(joined.admission(), remember);
+                arrival.proceed(joined.admission(), wished(), remember);
             } else {
                 refuse("Your account was removed or reset while this page was open. Contact your instructor.");
             }

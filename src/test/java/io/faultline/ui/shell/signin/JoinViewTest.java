@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.browserless.SpringBrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
-import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.Application;
 import io.faultline.course.classes.JoinCode;
+import io.faultline.course.enrollment.Joining;
 import io.faultline.ui.shell.start.StartView;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,12 +42,6 @@ class JoinViewTest extends SpringBrowserlessTest {
     }
 
     @Test
-    void theKeyIsShownInFourWords() {
-        join(code, "Ada");
-        assertThat(find(ListItem.class).all()).hasSize(4);
-    }
-
-    @Test
     void anUnknownCodeIsToldAtTheCode() {
         join("ZZZ-ZZZ", "Ada");
         assertThat(field("Class code").getErrorMessage()).startsWith("No class has this code.");
@@ -72,10 +66,8 @@ class JoinViewTest extends SpringBrowserlessTest {
     }
 
     @Test
-    void aTakenNameOffersTheKeyInstead() {
-        join(code, "Bo");
-        navigate("", StartView.class);
-        navigate("join", JoinView.class);
+    void aTakenNameOffersTheKeyInstead(@Autowired Joining joining) {
+        joining.join(code, "Bo", "127.0.0.1");
         join(new JoinCode(code).printed().toLowerCase(), "BO");
         assertThat(field("Your name").getErrorMessage()).startsWith("This name is already used in this class.");
         test(find(NativeButton.class)
