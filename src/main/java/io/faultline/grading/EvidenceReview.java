@@ -2,8 +2,11 @@ package io.faultline.grading;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Past;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +20,30 @@ final class EvidenceReview {
         this.steps = steps;
     }
 
+    /// Returns the verdict of each check, in the order of the lab.
+    ///
+    /// @param asSubmitted whether to include the [LaterStepCredit]
     /// @param submitted the time of submission; null before
-    Verdict review(Monitor monitor, Moment here, Past past, @Nullable SimTime submitted) {
-        Verdict verdict = monitor.verdict(here, past);
+    List<Verdict> verdicts(Lab lab, Moment here, boolean asSubmitted, @Nullable SimTime submitted) {
+        boolean reviewed = lab.scoring().rules().requiresEvidence() && lab.hasFabric();
+        Map<String, Verdict> found = new TreeMap<>();
+        if (asSubmitted && lab.scoring().rules().creditsLaterSteps()) {
+            found.putAll(LaterStepCredit.find(steps, here));
+        }
+        for (StepWatch step : steps.all()) {
+            for (Monitor monitor : step.monitors()) {
+                Verdict verdict = found.computeIfAbsent(monitor.check().id(), _ -> monitor.verdict(here, step.past()));
+                if (reviewed) {
+                    found.put(verdict.checkId(), review(monitor, verdict, here, step.past(), submitted));
+                }
+            }
+        }
+        return lab.checks().stream()
+                .map(check -> Objects.requireNonNull(found.get(check.id())))
+                .toList();
+    }
+
+    private Verdict review(Monitor monitor, Verdict verdict, Moment here, Past past, @Nullable SimTime submitted) {
         Check check = monitor.check();
         if (monitor instanceof KeptMonitor) {
             return verdict;

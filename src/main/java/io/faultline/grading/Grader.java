@@ -5,7 +5,6 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
-import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
 import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
@@ -14,11 +13,8 @@ import io.faultline.lab.Variant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -46,7 +42,7 @@ public final class Grader {
     private final GuardWatch guards;
     private final EvidenceReview evidence;
     private final Set<Integer> faultLines = new TreeSet<>();
-    private final List<HintBought> bought = new ArrayList<>();
+    private final HintLedger hints;
     private final Set<String> stuck = new TreeSet<>();
     private final LabViewCache views;
     private final int setupCommands;
@@ -62,6 +58,7 @@ public final class Grader {
     public Grader(Lab lab, Variant variant, Mode mode, FabricState state, SimTime now, int setupCommands) {
         this.lab = lab;
         this.mode = mode;
+        this.hints = new HintLedger(lab, mode);
         this.views = new LabViewCache(variant);
         this.guards = new GuardWatch(lab.guards(), variant);
         this.state = state;
@@ -90,7 +87,7 @@ public final class Grader {
                 .after(last);
         last = moment;
         if (byLearner && lab.allow().windowsOnly() && WrongRepairs.isReportedBy(entry.event())) {
-            replayHint(WrongRepairs.STEP, WrongRepairs.count(bought) + 1);
+            hints.addWrongRepair(now);
         }
         guards.see(moment);
         steps.see(entry, before, after, moment);
@@ -172,19 +169,9 @@ public final class Grader {
 
     /// Records a hint from a stored journal. Unlike [#hint], it accepts one in an exam, as earlier releases did.
     public boolean replayHint(String step, int number) {
-        Optional<Integer> cost = lab.allow().windowsOnly() && step.equals(WrongRepairs.STEP)
-                ? Optional.of(WrongRepairs.cost(lab.points()))
-                : lab.hintsOf(step).stream()
-                        .filter(one -> one.number() == number)
-                        .findFirst()
-                        .map(hint -> mode.costOf(hint.cost()));
-        boolean known = bought.stream().anyMatch(one -> one.step().equals(step) && one.number() == number);
-        if (cost.isEmpty() || known || handedIn != null) {
-            return false;
-        }
+
         sheet = null;
-        bought.add(new HintBought(step, number, cost.get(), now));
-        return true;
+        return handedIn == null && hints.add(step, number, now);
     }
 
     /// Returns the state of every question and kept action, for a retry.
@@ -298,19 +285,12 @@ public final class Grader {
 
     /// One for each check, in the order of the lab.
     public List<Verdict> verdicts() {
-        Moment here = Moment.quiet(now, state, views);
-        Map<String, Verdict> found = new TreeMap<>();
-        boolean reviewed = lab.scoring().rules().requiresEvidence() && lab.hasFabric();
-        for (StepWatch step : steps.all()) {
-            step.monitors()
-                    .forEach(one -> found.put(
-                            one.check().id(),
-                            reviewed
-                                    ? evidence.review(one, here, step.past(), handedIn)
-                                    : one.verdict(here, step.past())));
-        }
-        return lab.checks().stream()
-                .map(check -> health.review(Objects.requireNonNull(found.get(check.id())), handedIn))
+        return verdicts(handedIn != null);
+    }
+
+    private List<Verdict> verdicts(boolean asSubmitted) {
+        return evidence.verdicts(lab, Moment.quiet(now, state, views), asSubmitted, handedIn).stream()
+                .map(verdict -> health.review(verdict, handedIn))
                 .toList();
     }
 
@@ -320,24 +300,12 @@ public final class Grader {
     }
 
     public List<HintBought> hints() {
-        return List.copyOf(bought);
+        return hints.all();
     }
 
     /// Hints that may be read now whatever time it is, as `step#number`.
     List<String> hinting() {
-        if (!mode.givesHints()) {
-            return List.of();
-        }
-        return lab.hints().stream()
-                .filter(this::isOffered)
-                .map(hint -> hint.step() + "#" + hint.number())
-                .toList();
-    }
-
-    private boolean isOffered(Hint hint) {
-        return steps.find(hint.step())
-                .filter(step -> step.opened().isPresent() && step.failures() >= hint.tries())
-                .isPresent();
+        return hints.offered(steps);
     }
 
     public List<Answered> answers() {
@@ -384,10 +352,15 @@ public final class Grader {
     public Sheet sheet() {
         Sheet known = sheet;
         if (known == null) {
-            known = Sheet.of(lab, this);
+            known = Sheet.of(lab, this, verdicts());
             sheet = known;
         }
         return known;
+    }
+
+    /// Returns the results with the [LaterStepCredit] that a submission would add, for the health check.
+    public Sheet sheetAtSubmission() {
+        return Sheet.of(lab, this, verdicts(true));
     }
 
     public Score score() {
@@ -404,21 +377,9 @@ public final class Grader {
     }
 
     private Score score(List<Verdict> verdicts, Predicate<Check> counts) {
-        int earned = 0;
-        int possible = 0;
-        int waiting = 0;
-        for (int i = 0; i < verdicts.size(); i++) {
-            Check check = lab.checks().get(i);
-            if (counts.test(check)) {
-                earned += verdicts.get(i).points();
-                possible += check.points();
-                waiting += verdicts.get(i).state() == Verdict.State.WAITING ? check.points() : 0;
-            }
-        }
-        int penalty =
-                bought.stream().mapToInt(HintBought::cost).sum() + guards.penalty() + health.penalty(lab.points());
-        boolean voided = guards.voidsAttempt();
-        return new Score(voided ? 0 : Math.max(0, earned - penalty), possible, waiting, penalty, voided);
+
+        int penalty = hints.penalty() + guards.penalty() + health.penalty(lab.points());
+        return Score.sum(lab, verdicts, counts, penalty, guards.voidsAttempt());
     }
 
     private <T> Optional<T> of(String step, Function<StepWatch, Optional<T>> what) {

@@ -1,5 +1,10 @@
 package io.faultline.grading;
 
+import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
+import java.util.List;
+import java.util.function.Predicate;
+
 /// Points so far.
 ///
 /// @param earned   never below zero; 0 when voided
@@ -17,5 +22,21 @@ public record Score(int earned, int possible, int waiting, int penalty, boolean 
     /// Whole percent of what a machine can judge.
     public int percentOfJudged() {
         return possible == waiting ? 0 : 100 * earned / (possible - waiting);
+    }
+
+    /// Adds up the verdicts, given in the order of the lab, of the checks that count.
+    static Score sum(Lab lab, List<Verdict> verdicts, Predicate<Check> counts, int penalty, boolean voided) {
+        int earned = 0;
+        int possible = 0;
+        int waiting = 0;
+        for (int i = 0; i < verdicts.size(); i++) {
+            Check check = lab.checks().get(i);
+            if (counts.test(check)) {
+                earned += verdicts.get(i).points();
+                possible += check.points();
+                waiting += verdicts.get(i).state() == Verdict.State.WAITING ? check.points() : 0;
+            }
+        }
+        return new Score(voided ? 0 : Math.max(0, earned - penalty), possible, waiting, penalty, voided);
     }
 }

@@ -38,9 +38,9 @@ public record Sheet(
         passable = List.copyOf(passable);
     }
 
-    static Sheet of(Lab lab, Grader grader) {
+    static Sheet of(Lab lab, Grader grader, List<Verdict> verdicts) {
         List<String> steps = lab.steps().stream().map(Step::id).toList();
-        List<Verdict> verdicts = grader.verdicts();
+
         return new Sheet(
                 verdicts,
                 grader.guards(),

@@ -4,9 +4,11 @@ import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Expression;
 import io.faultline.lab.Lab;
 import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
+import io.faultline.lab.Past;
 import io.faultline.lab.Step;
 import io.faultline.lab.Variant;
 import io.faultline.lab.view.LabView;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 /// The steps of one attempt. It decides which steps see an event, and moves them through the phases of [StepWatch].
 final class StepSequence {
     private final MarkingRules rules;
+    private final Moment start;
     private final Map<String, StepWatch> steps = new LinkedHashMap<>();
     private final Map<String, LabView> moments = new TreeMap<>();
     /// Lines that caused an event which a watched step was waiting for. Nothing that they cause is work done ahead.
@@ -35,6 +38,7 @@ final class StepSequence {
 
     StepSequence(Lab lab, Variant variant, Mode mode, FabricState state, Moment start) {
         this.rules = lab.scoring().rules();
+        this.start = start;
         Lab asked = rules == MarkingRules.FIRST ? lab : lab.filled(variant);
         for (Step step : lab.steps()) {
             steps.put(step.id(), new StepWatch(step, asked.checksOf(step), variant.of(step), rules, mode));
@@ -52,6 +56,10 @@ final class StepSequence {
     /// Returns the steps that have begun and are not done.
     List<StepWatch> watched() {
         return watched;
+    }
+
+    boolean heldAtStart(Expression condition) {
+        return condition.isConfirmed(start.here(Past.NOTHING));
     }
 
     Stream<Monitor> monitors() {
@@ -136,7 +144,7 @@ final class StepSequence {
                         step, need -> need.actionsFinished().or(need::done).isPresent())) {
                     step.begin(state, moment.quietIn(state), lastLine, moments);
                 } else if (rules.creditsEarlyWork() && acceptsEarlyWork(step)) {
-                    step.becomeNext(state, moment.at(), moments);
+                    step.becomeNext(state, moment, moments);
                 }
             }
             if (step.opened().isEmpty() && allNeeded(step, need -> need.done().isPresent())) {

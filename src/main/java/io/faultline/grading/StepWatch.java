@@ -44,6 +44,8 @@ final class StepWatch {
     private @Nullable SimTime actionsFinished;
     /// The moment that its questions are about, once later work may have changed the environment.
     private @Nullable Moment outcome;
+    /// When it became next; null before that and once it has begun.
+    private @Nullable Moment nextSince;
     private final boolean hasActions;
     private boolean begun;
     private boolean workedAhead;
@@ -131,10 +133,16 @@ final class StepWatch {
     }
 
     /// Starts to look for work that is done ahead.
-    void becomeNext(FabricState state, SimTime at, Map<String, LabView> moments) {
+    void becomeNext(FabricState state, Moment moment, Map<String, LabView> moments) {
         if (chronicle == null) {
-            chronicle = new Chronicle(state, at, moments);
+            chronicle = new Chronicle(state, moment.at(), moments);
+            nextSince = moment.quietIn(state);
         }
+    }
+
+    /// Returns whether a condition already held when this step became next.
+    boolean heldWhenNext(Expression condition) {
+        return nextSince != null && condition.isConfirmed(nextSince.here(Past.NOTHING));
     }
 
     /// Starts to watch. What happened while the step was next is kept only if it includes work on this step.
@@ -142,6 +150,7 @@ final class StepWatch {
     /// @param line number of the last line that was given before
     void begin(FabricState state, Moment moment, int line, Map<String, LabView> moments) {
         begun = true;
+        nextSince = null;
         lastEarlierLine = line;
         Chronicle fresh = new Chronicle(state, moment.at(), moments);
         passTo(moment.at());

@@ -33,9 +33,9 @@ public final class Expression {
         this.asksForAdvice = Advising.NAMES.stream().anyMatch(name -> text.contains(name + "("));
     }
 
-    /// Whether it is the reason that an event gives, and nothing more.
+    /// Whether it is the name of an event or the reason that it gives, and nothing more.
     boolean isReason() {
-        return text.equals("seen.reason");
+        return text.equals("seen.reason") || text.equals("seen.event");
     }
 
     /// @throws NotGradable when it cannot be worked out on these values
@@ -96,6 +96,11 @@ public final class Expression {
     /// Returns whether a word occurs in it as a string literal.
     public boolean quotes(String word) {
         return quotedWords.contains(word);
+    }
+
+    /// Returns whether it uses a duration from the history, such as `since` or `downtime`.
+    public boolean measuresThePast() {
+        return Functions.MEASURED.stream().anyMatch(name -> text.contains(name + "("));
     }
 
     /// Whether its value can change by time alone.

@@ -26,6 +26,11 @@ public enum MarkingRules {
         return compareTo(FIFTH) >= 0;
     }
 
+    /// Returns whether a submission earns the states of later steps although an earlier task is open.
+    public boolean creditsLaterSteps() {
+        return compareTo(FIFTH) >= 0;
+    }
+
     /// Returns whether learners get the setup as a starting state, without its commands and events.
     public boolean hidesSetup() {
         return compareTo(FIFTH) >= 0;

@@ -44,7 +44,7 @@ class SheetTest {
     }
 
     private static void assertRemembered(Lab lab, Grader grader) {
-        assertThat(grader.sheet()).isEqualTo(Sheet.of(lab, grader));
+        assertThat(grader.sheet()).isEqualTo(Sheet.of(lab, grader, grader.verdicts()));
     }
 
     @Test

@@ -42,6 +42,12 @@ class EvidenceTest {
     }
 
     @Test
+    void feedbackNamesAnEventInWords() {
+        LabRun run = type(start(draft(4, "")), "Stop-VM SQL01 -TurnOff -Force");
+        assertThat(verdict(run, "unharmed").seen()).startsWith("VM turned off of SQL01");
+    }
+
+    @Test
     void restoringTheStateRestoresThePoints() {
         LabRun run = type(start(draft(4, "")), MOVE, DRAIN, UNDO);
         assertThat(undone(run)).containsExactly("empty");

@@ -125,7 +125,7 @@ public final class Wording {
                 patterns.stream().map(EventPattern::event).distinct().toList();
         return events.isEmpty()
                 ? NOTHING
-                : Sentence.of("{{seen.event}}, at {{seen.at}}.", language.ofViewAndSeen(events));
+                : Sentence.of("At {{seen.at}}: {{seen.event}}.", language.ofViewAndSeen(events));
     }
 
     /// One `{ event, where }` or a list of them, of which any counts.
