@@ -37,6 +37,14 @@ class ExamTimeTest {
     }
 
     @Test
+    void theFirstSettingsOfAnExamAreNotLoggedAsAChange() {
+        var created = school.assign(Mode.EXAM, new LateRule.PerDay(10));
+        assertThat(exams.setUp(created.id(), ExamClass.HOUR)).isEmpty();
+        assertThat(exams.settings(created.id())).isEqualTo(ExamClass.HOUR);
+        assertThat(room.audited()).containsOnlyOnce(AuditKind.EXAM_SET_UP, AuditKind.EXAM_SETTINGS_CHANGED);
+    }
+
+    @Test
     void nothingIsAcceptedOnceTheLimitIsUpAndTheAttemptIsThenSubmitted() {
         school.pass(10);
         var attempt = school.start(exam, school.zoe);

@@ -75,6 +75,7 @@ class AssignmentPageIT extends Journey {
         page.locator(".book").getByText("Ana Duarte").click();
         assertThat(page.locator(".extension-note")).containsText("Power outage.");
         assertThat(JoinIT.button(page, "Exception for Ana Duarte")).isInViewport(new IsInViewportOptions().setRatio(1));
+        assertThat(page.locator(".book").getByText("Final")).isInViewport(new IsInViewportOptions().setRatio(1));
         picture("assignment-sheet");
         page.getByLabel("Close score sheet").click();
         assertThat(page.locator(".extension-note")).isHidden();

@@ -80,6 +80,18 @@ public class Exams {
     /// @return why nothing was changed; empty on success
     @ForInstructors
     public Optional<String> configure(AssignmentId id, ExamSettings settings) {
+        return save(id, settings, false);
+    }
+
+    /// Stores the first settings of a new assignment, which the history does not describe as a change.
+    ///
+    /// @return why nothing was stored; empty on success
+    @ForInstructors
+    public Optional<String> setUp(AssignmentId id, ExamSettings settings) {
+        return save(id, settings, true);
+    }
+
+    private Optional<String> save(AssignmentId id, ExamSettings settings, boolean initial) {
         var own = teaching.own(id, ClassPermission.MANAGE);
         var problem =
                 settings.problem(own.assignment().lab().id(), own.assignment().mode());
@@ -91,9 +103,9 @@ public class Exams {
                     audit.append(
                             own.course(),
                             new Audit.Note(
-                                    AuditKind.EXAM_SETTINGS_CHANGED,
+                                    initial ? AuditKind.EXAM_SET_UP : AuditKind.EXAM_SETTINGS_CHANGED,
                                     AuditSubject.of(id),
-                                    before.describe(),
+                                    initial ? "" : before.describe(),
                                     settings.describe(),
                                     ""));
                 }

@@ -77,11 +77,12 @@ final class ResultHead extends Header {
         int pass = Grade.needed(passing.possible(), result.lab().scoring());
         Div figure = figure(
                 result.isOver() ? "" : "So far", Integer.toString(score.earned()), "of " + Points.of(score.possible()));
-        Div told = new Div(figure, new ScoreBar(passing, pass));
+        Div told = new Div(figure);
         if (passing.possible() < score.possible()) {
             told.add(new Paragraph("Predictions do not count toward passing. Without them, you have " + passing.earned()
                     + " of " + passing.possible() + "."));
         }
+        told.add(new ScoreBar(passing, pass, passing.possible() < score.possible()));
         if (result.isOver() || score.voided()) {
             told.add(grade(result, passing, pass, passing.possible() < score.possible()));
         }
@@ -150,6 +151,7 @@ final class ResultHead extends Header {
                 + (result.isPractice()
                         ? " for written answers, which you assess yourself in practice."
                         : " still to be graded by your instructor.");
+        String needed = "You need " + Points.of(pass) + (hasPredictions ? " without predictions" : "") + " to pass.";
         CheckState state = grade.state();
         Span sign = state.glyph();
         sign.add(new Span(
@@ -164,10 +166,8 @@ final class ResultHead extends Header {
                 new Span(
                         switch (grade) {
                             case PASSED -> score.waiting() == 0 ? "" : ungraded;
-                            case UNDECIDED -> ungraded + " You need " + pass + " to pass.";
-                            case NOT_PASSED ->
-                                "You need " + Points.of(pass) + (hasPredictions ? " without predictions" : "")
-                                        + " to pass.";
+                            case UNDECIDED -> ungraded + " " + needed;
+                            case NOT_PASSED -> needed;
                             case VOIDED -> "A constraint violation voided this attempt.";
                         }));
         told.addClassName("result-grade");

@@ -15,10 +15,11 @@ final class ScoreBar extends Div {
         }
     }
 
-    ScoreBar(Score score, int pass) {
+    ScoreBar(Score score, int pass, boolean withoutPredictions) {
         this(score.earned(), score.voided() ? 0 : score.waiting(), score.possible());
         if (score.possible() > 0) {
-            Span upright = new Span(new Span(pass + " to pass"));
+            Span upright =
+                    new Span(new Span(pass + (withoutPredictions ? " of " + score.possible() : "") + " to pass"));
             upright.addClassName("pass");
             upright.getStyle().set("--at", percent(pass, score.possible()));
             add(upright);

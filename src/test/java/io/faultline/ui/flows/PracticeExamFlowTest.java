@@ -27,7 +27,11 @@ class PracticeExamFlowTest extends BrowserlessFlow {
                         assertThat(learner.texts("command-line").getFirst()).contains("-PowerLoss HV02"));
         submit(learner);
 
-        assertThat(learner.texts(".result-head")).singleElement().asString().contains("of 100 points", "Not passed");
+        assertThat(learner.texts(".result-head"))
+                .singleElement()
+                .asString()
+                .contains("of 100 points", "Not passed")
+                .containsPattern("Without them, you have \\d+ of (\\d+)\\.[\\s\\S]*\\d+ of \\1 to pass");
     }
 
     @Test

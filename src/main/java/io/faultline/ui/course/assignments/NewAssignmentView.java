@@ -179,7 +179,7 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
                 settings.weight());
         switch (assignments.create(one.id(), plan)) {
             case AssignmentResult.Done(var made) -> {
-                exams.configure(made.id(), settings.exam());
+                exams.setUp(made.id(), settings.exam());
                 Said.done("“" + made.title() + "” was assigned to “" + one.name() + "”.");
                 Desk.go(Desk.path(one, "assignments", made.id()));
             }

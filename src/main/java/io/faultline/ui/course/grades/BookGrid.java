@@ -49,6 +49,10 @@ final class BookGrid extends Grid<LearnerTableRow> {
     };
     private final Column<LearnerTableRow> late;
     private final Column<LearnerTableRow> exceptions;
+    private final Column<LearnerTableRow> automatic;
+    private final Column<LearnerTableRow> manual;
+    private final Column<LearnerTableRow> steps;
+    private boolean sheetOpen;
 
     /// @param choose called with the line that was chosen, or with nothing when it was let go
     BookGrid(Consumer<Optional<LearnerTableRow>> choose) {
@@ -77,13 +81,15 @@ final class BookGrid extends Grid<LearnerTableRow> {
                 .setFlexGrow(2);
         figure("Final", line -> points(line.points()), line -> line.points().orElse(NONE), "76px")
                 .setPartNameGenerator(_ -> "num final");
-        figure(
+        automatic = figure(
                 "Automatic",
                 line -> points(line.automatic()),
                 line -> line.automatic().orElse(NONE),
                 "104px");
-        figure("Manual", line -> signed(line.byHand()), line -> line.byHand().orElse(NONE), "88px");
-        figure("Steps", line -> line.steps() < 0 ? "" : line.steps() + "/" + line.of(), BookLine::steps, "80px");
+        manual = figure(
+                "Manual", line -> signed(line.byHand()), line -> line.byHand().orElse(NONE), "88px");
+        steps = figure(
+                "Steps", line -> line.steps() < 0 ? "" : line.steps() + "/" + line.of(), BookLine::steps, "80px");
         late = figure(
                 "Late",
                 line -> late(line.late()),
@@ -112,7 +118,7 @@ final class BookGrid extends Grid<LearnerTableRow> {
         addColumn(LitRenderer.<LearnerTableRow>of(ACTIONS)
                         .withProperty("name", row -> row.line().name())
                         .withProperty("editable", _ -> editable)
-                        .withProperty("verb", row -> supervises ? pauseVerb(row) : "")
+                        .withProperty("verb", row -> supervises ? row.pauseVerb() : "")
                         .withFunction("edit", row -> edit.accept(row))
                         .withFunction("pause", row -> setPaused.accept(row.id(), true))
                         .withFunction("resume", row -> setPaused.accept(row.id(), false)))
@@ -122,9 +128,20 @@ final class BookGrid extends Grid<LearnerTableRow> {
                 .setFlexGrow(0);
     }
 
-    /// Keeps the buttons in view while a score sheet narrows the table.
-    void freezeActions(boolean frozen) {
-        Optional.ofNullable(getColumnByKey("actions")).ifPresent(column -> column.setFrozenToEnd(frozen));
+    /// Leaves the details to the score sheet while that narrows the table, and keeps the buttons in view.
+    void setSheetOpen(boolean open) {
+        sheetOpen = open;
+        Optional.ofNullable(getColumnByKey("actions")).ifPresent(column -> column.setFrozenToEnd(open));
+        updateColumns();
+    }
+
+    private void updateColumns() {
+        List<LearnerTableRow> detailed = sheetOpen ? List.of() : shown;
+        List.of(automatic, manual).forEach(column -> column.setVisible(!sheetOpen));
+        steps.setVisible(detailed.stream().anyMatch(row -> row.line().of() > 1));
+        late.setVisible(detailed.stream().anyMatch(row -> row.line().late().isPresent()));
+        exceptions.setVisible(
+                detailed.stream().anyMatch(row -> !row.describeExceptions().isEmpty()));
     }
 
     private <C extends Comparable<? super C>> Column<LearnerTableRow> figure(
@@ -143,9 +160,7 @@ final class BookGrid extends Grid<LearnerTableRow> {
         var before = List.copyOf(shown);
         shown.clear();
         shown.addAll(next);
-        late.setVisible(next.stream().anyMatch(row -> row.line().late().isPresent()));
-        exceptions.setVisible(
-                next.stream().anyMatch(row -> !row.describeExceptions().isEmpty()));
+        updateColumns();
         if (!ids(before).equals(ids(next))) {
             rows.refreshAll();
             return;
@@ -163,10 +178,6 @@ final class BookGrid extends Grid<LearnerTableRow> {
 
     private static StatusStyle style(LearnerTableRow row) {
         return StatusStyle.of(row.line().status());
-    }
-
-    private static String pauseVerb(LearnerTableRow row) {
-        return row.isPaused() ? "Resume" : row.canPause() ? "Pause" : "";
     }
 
     private static String points(Optional<BigDecimal> points) {

@@ -82,4 +82,9 @@ record LearnerTableRow(
                         parts.add("make-up until " + LocalTimes.ofBrowser().inFull(closes)));
         return String.join(", ", parts);
     }
+
+    /// Returns the label of the button that pauses or resumes the exam; empty if there is none.
+    String pauseVerb() {
+        return isPaused() ? "Resume" : canPause() ? "Pause" : "";
+    }
 }

@@ -95,7 +95,7 @@ final class LearnersPane extends Div {
     }
 
     private void showDetail(Optional<PersonId> learner) {
-        grid.freezeActions(learner.isPresent());
+        grid.setSheetOpen(learner.isPresent());
         detail.removeAll();
         detail.setVisible(learner.isPresent());
         learner.ifPresentOrElse(this::showSheet, grid::deselectAll);

@@ -68,7 +68,8 @@ final class SeatCard extends Article {
         help.setText(seat.context().wantsHelp() ? "Help requested" : "");
         doing.setText(doing(seat));
         doing.setClassName("seat-incident", seat.context().incident().isPresent());
-        bricks.setVisible(seat.progress().isPresent());
+        bricks.setVisible(
+                seat.progress().isPresent() && seat.context().incident().isEmpty());
         points.setVisible(seat.progress().isPresent());
         seat.progress().ifPresent(progress -> {
             bricks.show(progress.done(), progress.steps());

@@ -44,6 +44,7 @@ final class SeatTable extends Grid<Seat> {
                 .setWidth("240px")
                 .setFlexGrow(0);
         addColumn(seat -> seat.progress()
+                        .filter(_ -> seat.context().incident().isEmpty())
                         .map(progress -> progress.done() + " of " + progress.steps())
                         .orElse(""))
                 .setHeader("Steps")
