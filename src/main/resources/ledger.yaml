@@ -633,7 +633,7 @@ behaviours:
     versions: [2012R2, 2016, 2019, 2022, 2025]
     fact: 06_live_migration/ports
     test: io.faultline.simulation.migration.MigrationPerformanceTest#smbUsesAllNetworksAtOnceAndAloneThoseWithRdma
-    note: Without RDMA, four streams per port are assumed. A transfer is divided by the bandwidth available at the start of each pass and is not rebalanced during the pass. The migration is still set up over TCP 6600. TCP 445 is never blocked in the simulator.
+    note: Without RDMA, four streams per port are assumed. A transfer is divided by the bandwidth available at the start of each pass and is not rebalanced during the pass. TCP 6600 is still required, because Microsoft's troubleshooting checklist requires it without an exception for SMB. TCP 445 is never blocked in the simulator.
 
   - id: migration.smb-limit
     behaviour: With the FS-SMBBW feature, Set-SmbBandwidthLimit limits live migration over SMB. On Windows Server 2022 and 2025 cluster nodes, the default limit is 25% of the bandwidth.

@@ -171,17 +171,19 @@ public final class DiskPreconditions {
                         "The cluster has no shared disk. Add one with Add-ClusterDisk, or use a file share or cloud witness.");
     }
 
-    /// Returns the error of Windows for an unlisted witness disk that the simulation accepts, unless it has a default
-    /// name.
-    public static Optional<Refusal> ofUnlistedName(FabricState state, Cluster cluster, Witness witness) {
-        boolean unknown = witness.kind() == Witness.Kind.DISK
+    /// Returns the error of Windows for a disk that [#isUnlistedDisk], unless it has a default name.
+    public static Optional<Refusal> ofUnlistedName(Witness witness) {
+        return witness.name().matches("(?i)Cluster Disk \\d+")
+                ? Optional.empty()
+                : diskNotFound(witness.name(), "Use the name of a cluster disk, such as 'Cluster Disk 1'.");
+    }
+
+    /// Returns whether the simulation accepts a witness disk that the environment does not contain.
+    public static boolean isUnlistedDisk(FabricState state, Cluster cluster, Witness witness) {
+        return witness.kind() == Witness.Kind.DISK
                 && ofWitness(state, cluster, witness).isEmpty()
                 && WitnessAccess.volume(state, witness).isEmpty()
-                && !wasWitness(cluster, witness.name())
-                && !witness.name().matches("(?i)Cluster Disk \\d+");
-        return unknown
-                ? diskNotFound(witness.name(), "Use the name of a cluster disk, such as 'Cluster Disk 1'.")
-                : Optional.empty();
+                && !wasWitness(cluster, witness.name());
     }
 
     private static boolean wasWitness(Cluster cluster, String disk) {

@@ -132,4 +132,9 @@ class SiteRecoverySyntaxTest {
                         SHOW)))
                 .contains("CommitFailover=Succeeded", "ReverseReplication=Succeeded", "PlannedFailover=Succeeded");
     }
+
+    @Test
+    void aJobWithoutAnIdHasNoIdColumn() {
+        assertThat(output(run("Azure", "$j"))).contains("CreateRecoveryPlan").doesNotContain("Id ");
+    }
 }

@@ -91,6 +91,14 @@ class WindowsOnlyConsoleTest {
         }
     }
 
+    @Test
+    void anIncidentCannotBeRepairedWithAnInventedWitnessDisk() {
+        try (var seat = WindowsOnlyLabs.open(labs.withheld(), Mode.CHALLENGE, "memory")) {
+            assertThat(seat.run("Set-ClusterQuorum -DiskWitness 'Cluster Disk 7'"))
+                    .contains("could not be found");
+        }
+    }
+
     private static void assertWithheld(Attempt attempt) {
         for (BenchView view :
                 List.of(attempt.look().join(), attempt.viewAt(SimTime.ZERO).join())) {

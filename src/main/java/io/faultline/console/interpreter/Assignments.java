@@ -12,6 +12,7 @@ import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
+import io.faultline.console.rows.Wildcard;
 import io.faultline.console.syntax.Element;
 import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Invocation;
@@ -94,7 +95,8 @@ final class Assignments {
                 && Catalog.find(query.name())
                         .filter(cmdlet -> QUERIES.containsValue(cmdlet.name()))
                         .isPresent()) {
-            tell(invoker.bind(Catalog.cmdlet(query, evaluator.variables().options()), query, Map.of()), target, value);
+            Call call = invoker.bind(Catalog.cmdlet(query, evaluator.variables().options()), query, Map.of());
+            tell(resolveWildcard(call, target), target, value);
             return;
         }
         Object owner = evaluator.value(target.of());
@@ -139,6 +141,26 @@ final class Assignments {
         if (owners.isEmpty()) {
             throw notModelled(target);
         }
+    }
+
+    /// Returns the query for the one object that a wildcard matches. PowerShell cannot set a property of several.
+    private Call resolveWildcard(Call query, Expression.Property target) {
+        List<String> names = query.texts("Name");
+        if (evaluator.variables().options().journal()
+                || names.stream().noneMatch(Wildcard::isPattern)
+                || !(query.cmdlet().body() instanceof Body.Query body)) {
+            return query;
+        }
+        List<Row> rows = Invoker.ask(body, query).rows();
+        if (rows.size() > 1) {
+            throw query.fails(
+                    ShellError.Kind.PARAMETER,
+                    "InvalidOperation",
+                    "PropertyAssignmentException",
+                    "The property '" + target.name() + "' cannot be set on " + rows.size() + " objects at once.",
+                    "Use a name that matches one object, or pipe the objects to ForEach-Object.");
+        }
+        return rows.isEmpty() ? query : call(query.cmdlet().name(), rows.getFirst(), target);
     }
 
     boolean hasObjectsToRefresh() {

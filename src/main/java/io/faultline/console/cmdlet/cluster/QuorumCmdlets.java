@@ -1,6 +1,7 @@
 package io.faultline.console.cmdlet.cluster;
 
 import io.faultline.connectivity.FileShare;
+import io.faultline.console.Reply;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -11,6 +12,7 @@ import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.Witness;
+import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.host.SharePath;
@@ -87,11 +89,30 @@ public final class QuorumCmdlets {
                 .forEach(witness -> warnIfDoubtful(call, witness.name()));
         ClusterId cluster = Clusters.cluster(call).id();
         for (Witness witness : named) {
-            DiskPreconditions.ofUnlistedName(call.state(), call.state().cluster(cluster), witness)
-                    .ifPresent(unknown -> call.refuseOrWarn(
-                            call.fails(ShellError.Kind.CLUSTER, unknown.code(), unknown.reason(), unknown.text(), "")));
+            checkDisk(call, call.state().cluster(cluster), witness);
         }
         return List.of(new OperatorCommand.SetQuorum(cluster, none ? null : only(named), call.has("DiskOnly")));
+    }
+
+    /// Released labs use a witness disk that their blueprint omits, so only an incident refuses a default name.
+    private static void checkDisk(Call call, Cluster cluster, Witness witness) {
+        if (!DiskPreconditions.isUnlistedDisk(call.state(), cluster, witness)
+                || call.variables().options().journal()) {
+            return;
+        }
+        if (call.windowsOnly()) {
+            throw call.fails(
+                    ShellError.Kind.CLUSTER,
+                    "ClusterResourceNotFound",
+                    "ClusterResourceNotFound",
+                    "The cluster resource could not be found: '" + witness.name() + "'.",
+                    "");
+        }
+        DiskPreconditions.ofUnlistedName(witness)
+                .ifPresentOrElse(
+                        unknown -> call.refuseOrWarn(call.fails(
+                                ShellError.Kind.CLUSTER, unknown.code(), unknown.reason(), unknown.text(), "")),
+                        () -> call.warn(Reply.ASSUMED_DISK_WARNING));
     }
 
     private static void checkAccessKey(Call call) {

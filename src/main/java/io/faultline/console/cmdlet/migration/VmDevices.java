@@ -21,6 +21,9 @@ import java.util.UUID;
 
 /// The properties and stored settings that the objects of a VM and its devices share.
 public final class VmDevices {
+    private static final String LIMIT_EFFECT =
+            "The simulated guest does not slow down, but the health check of a lab counts a lower limit as lost processor capacity.";
+
     private VmDevices() {}
 
     /// Adds the properties that name a device and its VM.
@@ -53,9 +56,12 @@ public final class VmDevices {
     /// Returns a `Set-` cmdlet with a parameter for each of its options.
     public static Cmdlet withOptions(Cmdlet cmdlet) {
         List<Parameter> all = new ArrayList<>(cmdlet.parameters());
-        String help = "Stores the setting, so that Get-" + noun(cmdlet)
+        String stored = "Stores the setting, so that Get-" + noun(cmdlet)
                 + " shows it. This parameter has no effect in this simulator.";
         for (VmOption option : options(noun(cmdlet))) {
+            String help = option == VmOption.MAXIMUM
+                    ? "Limits the virtual processors to this percentage. " + LIMIT_EFFECT
+                    : stored;
             all.add(
                     option.isBoolean()
                             ? Truth.parameter(option.toString(), help)
@@ -71,6 +77,11 @@ public final class VmDevices {
             Optional<Integer> value = option.isBoolean()
                     ? Optional.ofNullable(Truth.of(call, option.toString())).map(on -> on ? 1 : 0)
                     : call.number(option.toString()).map(Number::intValue);
+            if (option == VmOption.MAXIMUM
+                    && value.filter(percent -> percent < option.maximum()).isPresent()
+                    && !call.variables().options().verbatim()) {
+                call.warn("-Maximum limits the processors of the VM. " + LIMIT_EFFECT);
+            }
             value.ifPresent(given -> call.texts(parameter).stream()
                     .flatMap(name -> Lookup.vms(call, name).stream())
                     .forEach(vm -> commands.add(new HardwareCommand.SetVmOption(vm, option, given))));

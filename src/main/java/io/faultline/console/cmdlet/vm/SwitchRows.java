@@ -84,7 +84,7 @@ final class SwitchRows {
                                 hasAddress ? List.of(Addresses.of(state, new Computer.Guest(vm.id()))) : List.of())
                         .with("ComputerName", vm.owner().name())
                         .with("VMId", VmNames.guid(vm.id()))
-                        .with("Connected", !switchName.isEmpty())
+                        .with("Connected", !switchName.isEmpty() || link == VmLink.CONNECTED)
                         .with("ClusterMonitored", VmPort.of(vm).monitored())
                         .with("IsLegacy", !vm.spec().guest().network().synthetic())
                         .withDeferred("MacAddress", macAddress(vm.id()))

@@ -1,0 +1,97 @@
+package io.faultline.rehearsal.troubleshooting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.rehearsal.Entry;
+import io.faultline.testing.Scripted;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What the console reports agrees with what the simulator does and grades.
+@NullMarked
+class ConsoleConsistencyTest {
+    private static final String CLUSTER = """
+            networks:
+              - { name: Management, subnet: 10.0.1.0/24, role: both }
+              - { name: Migration, subnet: 10.0.2.0/24, role: both }
+            cluster: { name: CLU1, nodes: [HV01, HV02] }
+            storage: [{ name: SAN1, volumes: [CSV1] }]
+            vms: [{ name: SQL01, on: HV01 }]
+            """;
+
+    @ParameterizedTest
+    @CsvSource({
+        "(Get-ClusterNetwork Mig*).Role, 0, None",
+        "(Get-ClusterGroup SQ*).Priority, 3000, 3000",
+        "(Get-ClusterNode *2).NodeWeight, 0, 0"
+    })
+    void aWildcardSelectsTheObjectOfAnAssignment(String property, String value, String shown) {
+        var script = StrictScript.of(CLUSTER, property + " = " + value, StrictScript.show(property));
+        assertThat(script.errors()).isEmpty();
+        assertThat(script.values()).containsExactly(shown);
+    }
+
+    @Test
+    void aWildcardWithSeveralMatchesChangesNothing() {
+        assertThat(StrictScript.of(
+                                CLUSTER,
+                                StrictScript.show(
+                                        "try { (Get-ClusterNetwork M*).Role = 1 } catch { $_.Exception.Message }"),
+                                StrictScript.show("(Get-ClusterNetwork Management).Role"))
+                        .values())
+                .containsExactly("The property 'Role' cannot be set on 2 objects at once.", "ClusterAndClient");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', True", "'defaults: { host: { switches: [LAN] } }', False"})
+    void aVmWithoutASwitchIsConnectedExactlyIfItAnswers(String switches, String expected) {
+        assertThat(StrictScript.of(
+                                CLUSTER + switches,
+                                "Disconnect-VMNetworkAdapter SQL01",
+                                StrictScript.show("(Get-VMNetworkAdapter SQL01).Connected"),
+                                StrictScript.show("Test-Connection SQL01 -Quiet"))
+                        .values())
+                .containsExactly(expected, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Disconnect-VMNetworkAdapter SQL01 | stays connected",
+                "Set-VMProcessor SQL01 -Maximum 10 | lost processor capacity",
+                "Set-ClusterQuorum -DiskWitness 'Cluster Disk 7' | assumes a small disk"
+            })
+    void aSimplificationHasOneWarning(String line, String warning) {
+        assertThat(messages(line)).singleElement().asString().contains(warning);
+    }
+
+    @Test
+    void removingTheProcessorLimitHasNoWarning() {
+        assertThat(messages("Set-VMProcessor SQL01 -Maximum 100")).isEmpty();
+    }
+
+    @Test
+    void aStartWithTheOptionsOfAMenuWarnsOfAnUnreachableIsoFile() {
+        var script = Scripted.of(
+                CLUSTER,
+                "Set-VMDvdDrive SQL01 -Path 'C:\\ISO\\setup.iso' -AllowUnverifiedPaths",
+                "Stop-VM SQL01 -TurnOff",
+                "Move-ClusterGroup SQL01 -Node HV02",
+                "settle",
+                "Start-VM SQL01 -ComputerName HV02");
+        assertThat(script.run().entries())
+                .anyMatch(
+                        entry -> entry instanceof Entry.Said said && said.text().contains("0x80070002"));
+    }
+
+    private static List<String> messages(String line) {
+        return StrictScript.of(CLUSTER, line).run().entries().stream()
+                .flatMap(entry -> entry instanceof Entry.Said said ? Stream.of(said.text()) : Stream.<String>empty())
+                .toList();
+    }
+}
