@@ -88,7 +88,7 @@ class GraderTest {
         see(new VmTurnedOff(DC01, HV01, "Operator"), 1);
         moves(SQL01, 2);
         assertThat(verdict("unharmed").state()).isEqualTo(FAILED);
-        assertThat(verdict("unharmed").seen()).isEqualTo("VmTurnedOff of DC01 at 10:40:10.");
+        assertThat(verdict("unharmed").seen()).isEqualTo("VM turned off of DC01 at 10:40:10.");
         assertThat(grader.isDone("move")).isTrue();
         assertThat(grader.score().earned()).isEqualTo(40);
     }

@@ -62,7 +62,7 @@ public final class GivenWords {
                 "Commands are copied to the console, not run. Hints cost points. Each check gives immediate feedback."
                         + answers;
             case CHALLENGE ->
-                "Commands are only displayed. Hints cost points. Checks show their status, with "
+                "The commands that solve the tasks are hidden. Hints cost points. Checks show their status, with "
                         + "feedback after submission." + answers;
             case EXAM ->
                 "The commands for the tasks, hints and check status are hidden. Feedback appears when you release "
