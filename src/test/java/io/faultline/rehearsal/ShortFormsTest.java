@@ -91,7 +91,7 @@ class ShortFormsTest {
         run.play(ScriptLine.of("Stop-VM DC01 -TurnOff"));
         assertThat(sheet(run).guards())
                 .singleElement()
-                .satisfies(guard -> assertThat(guard.seen()).isEqualTo("VmTurnedOff, at 10:40:00."));
+                .satisfies(guard -> assertThat(guard.seen()).isEqualTo("At 10:40:00: VM turned off."));
         assertThat(lab.scoring().exam()).containsExactly(1.0, 0.6);
         assertThat(lab.points()).isEqualTo(50);
     }
