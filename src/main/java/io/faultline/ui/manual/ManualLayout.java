@@ -101,7 +101,7 @@ final class ManualLayout {
 
     private static String contents(ManualPage page) {
         Element nav = new Element("nav").addClass("manual-contents").attr("aria-label", "On this page");
-        Element list = nav.appendElement("details").attr("open", true);
+        Element list = nav.appendElement("details");
         list.appendElement("summary").text("On this page");
         page.sections().stream()
                 .filter(section -> section.level() == 2 || section.level() == 3)

@@ -40,9 +40,7 @@ final class ManualMarkdown {
         }
         body.select("table").forEach(ManualMarkdown::frame);
         body.select("pre").attr("tabindex", "0");
-        body.select(":not(pre) > code").stream()
-                .filter(code -> code.text().length() <= SHORT_CODE)
-                .forEach(code -> code.addClass("manual-word"));
+        body.select(":not(pre) > code").forEach(ManualMarkdown::keepWordsWhole);
         return body;
     }
 
@@ -50,6 +48,19 @@ final class ManualMarkdown {
         Document document = Jsoup.parseBodyFragment(html);
         document.outputSettings().prettyPrint(false);
         return document.body();
+    }
+
+    private static void keepWordsWhole(Element code) {
+        String text = code.wholeText();
+        if (text.length() <= SHORT_CODE) {
+            code.addClass("manual-word");
+            return;
+        }
+        code.empty();
+        for (String word : text.splitWithDelimiters(" ", 0)) {
+            boolean whole = word.contains("-") && word.length() <= SHORT_CODE;
+            (whole ? code.appendElement("span").addClass("manual-word") : code).appendText(word);
+        }
     }
 
     /// Lets a wide table scroll, and labels the cells for narrow screens, which show each row as a block.
