@@ -14,12 +14,13 @@ record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup)
     private static final String CHECK = """
             $replica = Find-VM $name $to
             if ($vm.ReplicationState -eq 'PreparedForFailover') { return }  # An interrupted run continues below.
+            if ($replica.ReplicationMode -eq 'Primary' -and $replica.State -eq 'Off') { return }
             if ($vm.ReplicationState -ne 'Replicating' -or $replica.ReplicationState -ne 'Replicating') { throw 'It is not replicating.' }
             if ($vm.Heartbeat -notlike 'Ok*' -and $replica.Heartbeat -notlike 'Ok*') { throw 'No heartbeat.' }
             if ((Get-VMReplication -VM $replica).TestVirtualMachine) { throw 'Delete its test copy first.' }
             """;
 
-    /// The replica starts before replication is reversed, because only until then can the failover be canceled.
+    /// Follows Microsoft's sequence: prepare, fail over, reverse, start. Only until the reversal can it be canceled.
     private static final String MOVE = """
             $replica = Find-VM $name $to
             if ($vm.ReplicationMode -eq 'Primary' -and $replica.State -eq 'Off') {
@@ -28,7 +29,7 @@ record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup)
                     if ($vm.ReplicationState -ne 'PreparedForFailover') { Start-VMFailover -VM $vm -Prepare -Confirm:$false }
                     if ((Find-VM $name $from).ReplicationState -ne 'PreparedForFailover') { throw 'The last changes were not sent.' }
                     if ($replica.ReplicationState -eq 'Replicating') { Start-VMFailover -VM $replica -Confirm:$false }
-                    Start-VM -VM $replica
+                    <reverse>
                 } catch {
                     # Cancel the failover, and start the VM where it was.
                     if ((Find-VM $name $from).ReplicationState -eq 'PreparedForFailover') {
@@ -38,6 +39,15 @@ record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup)
                     Find-VM $name $from | Where-Object State -eq 'Off' | Start-VM
                     throw
                 }
+            } elseif ($replica.ReplicationMode -ne 'Primary') { <reverse> }
+            try {
+                if ($replica.State -eq 'Off') { Start-VM -VM $replica }
+            } catch {
+                # It does not start there: fail back, and start the VM where it was.
+                Start-VMFailover -VM $replica -Prepare -Confirm:$false
+                Start-VMFailover -VM $vm -Confirm:$false
+                try { <reverse back> } finally { Start-VM -VM $vm }
+                throw
             }
             """;
 
@@ -66,9 +76,8 @@ record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup)
                 .forEach(VmLoop.planned(batch.vms())
                         .find("$from")
                         .run(
-                                MOVE,
-                                "if ($replica.ReplicationMode -ne 'Primary') { Set-VMReplication -VM $replica -Reverse"
-                                        + setup.thumbprint("$replica.ComputerName") + " }",
+                                MOVE.replace("<reverse>", reverse("$replica"))
+                                        .replace("<reverse back>", reverse("$vm")),
                                 VmLoop.awaitHeartbeat(
                                         "Find-VM $name $to", common.context().startLimit())))
                 .expect(
@@ -82,5 +91,9 @@ record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup)
                                 copy -> copy.heartbeatOk()
                                         && RunbookContext.hasReplication(
                                                 state, copy, found -> found.isPrimary(copy.id()))));
+    }
+
+    private String reverse(String vm) {
+        return "Set-VMReplication -VM " + vm + " -Reverse" + setup.thumbprint(vm + ".ComputerName");
     }
 }

@@ -47,9 +47,9 @@ class RunbookSafetyTest {
             Failover after a host failure     | quorum, Heartbeat
             Failback after a host failure     | healthy, YES, Move-Cluster, Heartbeat, YES, Resume-VMRep, Measure-VMRep
             Reverse replication               | YES, FailedOver, -TurnOff, -AsReplica, YES, -Reverse, Start-VMInitial, Measure-VMRep
-            Failback to the primary site      | Replicating, YES, Stop-VM, -Prepare, not sent, -Reverse, Heartbeat, Measure-VMRep
-            Planned failover                  | Replicating, YES, Stop-VM, -Prepare, not sent, -Reverse, Heartbeat, Measure-VMRep
-            Failback after a planned failover | Replicating, YES, Stop-VM, -Prepare, not sent, -Reverse, Heartbeat, Measure-VMRep
+            Failback to the primary site      | Replicating, YES, Stop-VM, -Prepare, not sent, -Reverse, Start-VM -VM $replica, Heartbeat, Measure-VMRep
+            Planned failover                  | Replicating, YES, Stop-VM, -Prepare, not sent, -Reverse, Start-VM -VM $replica, Heartbeat, Measure-VMRep
+            Failback after a planned failover | Replicating, YES, Stop-VM, -Prepare, not sent, -Reverse, Start-VM -VM $replica, Heartbeat, Measure-VMRep
             Patch a host                      | healthy, YES, -Drain, updates, still running, YES, Restart-C, rejoin, YES, Resume-C, healthy, Heartbeat
             Test failover of a clustered role | YES, Move-Cluster, Heartbeat, YES, Move-Cluster, Heartbeat
             Test failover to the second site  | YES, -AsTest, Heartbeat, Check the applications, YES, Stop-VMFailover

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.environment.TestInventories;
+import io.faultline.fabric.replica.ReplicationState;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,30 @@ class SetupInstructionsTest {
                 have: {vmCount: 2, vmMemory: 16GB, vmStorage: 20TB, domain: yes, secondSite: yes,
                   betweenSites: 200Mbit/s, roundTrip: 14ms, writes: 5MB/s, azure: no}
                 """))).contains("at least 20 TB free in total", "the media have 20 TB free");
+    }
+
+    @Test
+    void nothingIsExportedToADriveThatIsTooSmall() {
+        RunbookPlan plan = RunbookOperator.plan(scenario("""
+                needs: {siteDisaster: {rpo: 15m, rto: 2h}}
+                have: {hosts: 1, vmCount: 2, vmMemory: 16GB, vmStorage: 20TB, domain: yes, secondSite: yes,
+                  betweenSites: 200Mbit/s, roundTrip: 14ms, writes: 5MB/s, azure: no}
+                """));
+        var operator = new RunbookOperator(plan);
+        ProcedurePlan setup = operator.advanceTo(plan, "Set up recovery");
+
+        assertThat(operator.editing(withMedia("15TB")).follow(setup).toString()).contains("Not enough free space");
+        assertThat(operator.state().replicas().current())
+                .allMatch(
+                        replication -> replication.ends().primary() == ReplicationState.READY_FOR_INITIAL_REPLICATION);
+        assertThat(operator.editing(withMedia("21TB")).follow(setup)).isEmpty();
+    }
+
+    /// The simulator has no external drives.
+    private static UnaryOperator<String> withMedia(String free) {
+        return script -> script.replace(
+                "Get-Volume -CimSession $server",
+                "[pscustomobject]@{ DriveLetter = 'E'; SizeRemaining = " + free + " }");
     }
 
     @Test

@@ -32,6 +32,16 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
     private static final Duration LONGEST_SIMULATED_COPY = Duration.ofDays(1);
     private static final String MEDIA = "E:\\InitialReplication";
 
+    /// Exports run in the background, so the disks of each host are added up before the first one starts.
+    private static final String CHECK_SPACE = """
+            if ($vm.ReplicationState -ne 'ReadyForInitialReplication') { return }
+            $server = $vm.ComputerName
+            $needed[$server] += (Get-VHD -VMId $vm.VMId -ComputerName $server | Measure-Object FileSize -Sum).Sum
+            $drive = Get-Volume -CimSession $server | Where-Object { $media -like "$($_.DriveLetter):*" }
+            if (-not $drive) { Write-Host "Free space NOT checked: $media is not on a drive of $server."; return }
+            if ($drive.SizeRemaining -lt $needed[$server]) { throw "Not enough free space in $media on $server." }
+            """;
+
     /// Removes replication from the starting blueprint, for as many VMs as can be copied in the simulation.
     ///
     /// @return a note if some VMs start with a replica that they do not have today
@@ -163,10 +173,16 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                             + " free.")
                     .set("media", MEDIA);
         }
+        step.hosts(set.primaryHosts());
+        if (seeded) {
+            step.note(
+                            "The script checks each host's drive for the VMs of this step, but not a share or running exports.")
+                    .run("$needed = @{}")
+                    .forEach(VmLoop.planned(batch.vms()).findPrimary("$hosts").run(CHECK_SPACE));
+        }
         String send = "if ($vm.ReplicationState -eq 'ReadyForInitialReplication') { Start-VMInitialReplication -VM $vm"
                 + (seeded ? " -DestinationPath $media }" : " }");
-        return step.hosts(set.primaryHosts())
-                .confirm()
+        return step.confirm()
                 .forEach(VmLoop.planned(batch.vms()).findPrimary("$hosts").run(send))
                 .expect(
                         "Each initial copy has started.",

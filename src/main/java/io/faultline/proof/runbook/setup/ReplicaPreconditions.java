@@ -25,7 +25,7 @@ final class ReplicaPreconditions {
         if (!seededVms(copies).isEmpty()) {
             conditions.add("Encrypted external media with at least " + mediaSize(copies)
                     + " free in total are available for the initial copy. "
-                    + "Each host exports the disks of its own VMs. The script does not check the free space.");
+                    + "Each host exports the disks of its own VMs.");
         }
         return conditions;
     }
