@@ -42,6 +42,10 @@ public record CapacityBar(String resource, String detail, String balance, Option
         if (allUp.cores() == 0) {
             return unknown("CPU", cpu.vcpusStated() ? Plural.grouped(cpu.vcpus(), "vCPU") : "");
         }
+        if (!facts.isEnabled("DCU-001") && cpu.vcpusStated()) {
+            String detail = Plural.grouped(cpu.vcpus(), "vCPU") + " on " + Plural.grouped(cpu.cores(), "core");
+            return new CapacityBar("CPU", detail, "Ratio rule disabled", OptionalDouble.empty(), false);
+        }
         double ratio = facts.context.vcpusPerCore();
         long capacity = (long) ((double) cpu.cores() * ratio);
         String available = Plural.grouped(capacity, "vCPU") + ", at " + Units.number(ratio) + " per core";

@@ -109,7 +109,7 @@ record ConfigurationFindings(EnvironmentFacts facts) {
                 ? DesignFigures.cpuWithOneHostDown(facts.context)
                 : DesignFigures.cpuWithAllHostsUp(facts.context);
         int limit = facts.context.limit(ProductLimit.CPU_LOAD_PERCENT);
-        if (cpu.loadPercent() > limit) {
+        if (cpu.loadPercent() > limit && facts.isEnabled("DCU-002")) {
             return Optional.of(Severity.PROBLEM.finding(
                     "CPU load reaches " + Math.round(cpu.loadPercent()) + "%",
                     cpu.description() + ", it exceeds the planning limit of " + limit + "%."));
@@ -119,7 +119,9 @@ record ConfigurationFindings(EnvironmentFacts facts) {
                         cpu.description() + ", " + Plural.grouped(cpu.vcpus(), "vCPU") + " share "
                                 + Plural.grouped(cpu.cores(), "core") + ". The planning limit is "
                                 + Units.number(facts.context.vcpusPerCore()) + " per core."))
-                .filter(_ -> cpu.vcpusStated() && cpu.vcpusPerCore() > facts.context.vcpusPerCore());
+                .filter(_ -> facts.isEnabled("DCU-001")
+                        && cpu.vcpusStated()
+                        && cpu.vcpusPerCore() > facts.context.vcpusPerCore());
     }
 
     /// Returns nothing for a single host, or if the processors are unknown.
@@ -166,17 +168,22 @@ record ConfigurationFindings(EnvironmentFacts facts) {
     }
 
     private Optional<EnvironmentFinding> guests() {
+        Set<String> counted = facts.vms(_ -> true).map(DesignVm::name).collect(Collectors.toSet());
         return facts.imported
                 .flatMap(MigrationPlan::of)
                 .map(plan -> {
-                    Map<String, String> vms = plan.vms().stream()
+                    List<String> all = plan.vms().stream()
                             .filter(vm -> vm.support() == VmReadiness.Support.NOT_SUPPORTED)
-                            .collect(Collectors.toMap(VmReadiness::name, _ -> ""));
+                            .map(VmReadiness::name)
+                            .toList();
+                    Map<String, String> vms =
+                            all.stream().filter(counted::contains).collect(Collectors.toMap(name -> name, _ -> ""));
+                    int off = all.size() - vms.size();
                     return new EnvironmentFinding(
                             Severity.CAUTION,
                             Plural.grouped(vms.size(), "unsupported guest"),
                             "Not in Microsoft's guest lists for Windows Server " + plan.windows()
-                                    + ". Such VMs may still run.",
+                                    + (off == 0 ? ". Such VMs may still run." : ". Powered off: " + off + " more."),
                             vms);
                 })
                 .filter(finding -> !finding.vms().isEmpty());

@@ -84,6 +84,10 @@ public final class EnvironmentFacts {
                 limits);
     }
 
+    boolean isEnabled(String rule) {
+        return !design.scenario().off().contains(rule);
+    }
+
     boolean isVmware() {
         return imported.filter(environment -> environment.source().isVmware()).isPresent();
     }

@@ -47,7 +47,11 @@ public record EnvironmentOverview(
                 describe(facts),
                 idle
                         ? List.of()
-                        : Stream.concat(hostFailure.findings().stream(), configuration.findings().stream())
+                        : Stream.of(
+                                        hostFailure.findings().stream(),
+                                        configuration.findings().stream(),
+                                        new HeadroomFindings(facts).findings())
+                                .flatMap(found -> found)
                                 .sorted(Comparator.comparing(EnvironmentFinding::severity))
                                 .toList(),
                 unknown(facts, configuration),

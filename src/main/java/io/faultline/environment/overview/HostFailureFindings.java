@@ -175,9 +175,10 @@ record HostFailureFindings(EnvironmentFacts facts, Optional<FailureResult> worst
         }
 
         return Optional.of(Severity.GOOD.finding(
-                "Memory covers one host failure",
-                Units.size(memory.availableBytes() - memory.requiredBytes())
-                        + " stays free with the largest host down."));
+                        "Memory covers one host failure",
+                        Units.size(memory.availableBytes() - memory.requiredBytes())
+                                + " stays free with the largest host down."))
+                .filter(_ -> new HeadroomFindings(facts).memory().isEmpty());
     }
 
     private EnvironmentFinding problem(String title, String detail) {
