@@ -1,5 +1,7 @@
 package io.faultline.report.text;
 
+import io.faultline.advisor.Advice;
+import io.faultline.advisor.Cell;
 import io.faultline.advisor.Design;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Line;
@@ -7,10 +9,12 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Silenced;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Threshold;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The wording of options, findings and thresholds, and the findings that apply to a design.
@@ -102,5 +106,19 @@ public final class AdviceText {
                         line.inputs(),
                         line.source()))
                 .toList();
+    }
+
+    /// Returns why a technology that is made for a need does not meet it here.
+    public static Optional<String> reservation(Cell cell, Advice advice) {
+        Technology technology = cell.option().technology();
+        if (technology == Technology.QUICK_MIGRATION || technology == Technology.COLD_MOVE) {
+            return Optional.of("With downtime");
+        }
+        if (advice.design().unmet().contains(cell.need())) {
+            return Optional.of("Not sufficient");
+        }
+        boolean lacking = cell.option().fit() == Option.Fit.LACKING
+                && !advice.design().core().contains(cell.option());
+        return lacking ? Optional.of("Needs changes") : Optional.empty();
     }
 }

@@ -28,8 +28,17 @@ public final class EditorEntries {
     /// Forgets the entries that the inputs no longer contain, and reports them unless the change is the editor's own.
     public void compare(WorkshopInputs inputs, boolean ownChange) {
         saved.values().removeIf(entry -> !entry.cluster().equals(inputs.cluster()));
+        compare(inputs.given(), ownChange);
+    }
+
+    /// Reports the entries that were replaced just before an edit, of which the editor has not been notified yet.
+    public void beforeEdit(Scenario latest) {
+        compare(latest, false);
+    }
+
+    private void compare(Scenario scenario, boolean ownChange) {
         new LinkedHashMap<>(saved).forEach((property, entry) -> {
-            if (!entry.isKept().test(inputs.given())) {
+            if (!entry.isKept().test(scenario)) {
                 saved.remove(property);
                 if (!ownChange) {
                     replaced.put(property.id(), entry.name());

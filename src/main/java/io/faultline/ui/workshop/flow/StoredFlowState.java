@@ -108,6 +108,7 @@ public final class StoredFlowState extends AbstractFlowState {
     public <T> Optional<String> save(String entry, ScenarioProperty<T> property, T value) {
         List<Scenario> written = new ArrayList<>();
         Optional<String> refusal = edit(latest -> {
+            entries.beforeEdit(latest);
             written.add(property.writeIfChanged(latest, value));
             return written.getLast();
         });

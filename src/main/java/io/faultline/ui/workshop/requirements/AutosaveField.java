@@ -34,6 +34,8 @@ final class AutosaveField<T> extends TextField {
 
     private boolean focused;
     private boolean showing;
+    private boolean saving;
+    private Optional<T> lastStored = Optional.empty();
 
     /// Creates the field.
     ///
@@ -81,14 +83,26 @@ final class AutosaveField<T> extends TextField {
         suffix.setVisible(hasBareNumber());
         Typed<T> entered = parse();
         String entry = getAriaLabel().orElseGet(this::getLabel) + (isEmpty() ? "" : " (" + getValue() + ")");
-        return ScenarioBinder.showError(this, entered.fault().or(() -> binder.save(entry, property, entered.value())));
+        saving = true;
+        Optional<String> error = entered.fault().or(() -> binder.save(entry, property, entered.value()));
+        saving = false;
+        lastStored = binder.read(property);
+        return ScenarioBinder.showError(this, error);
     }
 
     void refresh() {
         Optional<T> stored = binder.read(property);
         if (!focused && !isInvalid() && !parse().value().equals(stored)) {
             show(stored);
+        } else if (focused
+                && !saving
+                && !stored.equals(lastStored)
+                && !parse().value().equals(stored)) {
+            String change =
+                    stored.map(value -> "entered " + formatter.apply(value)).orElse("cleared this field");
+            Notification.show("Another editor has " + change + ". Typing here replaces that change.");
         }
+        lastStored = stored;
     }
 
     /// Explains how `2 x 25 GbE` is read. The note stays when the text is replaced with the speed of one link.

@@ -10,7 +10,6 @@ import io.faultline.advisor.Cell;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
-import io.faultline.advisor.Technology;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.ui.advisor.answer.Explained;
@@ -50,7 +49,8 @@ final class TechnologyComparison extends Div {
     }
 
     private static NativeTableCell rating(Cell cell, Advice advice, Explained rules) {
-        Optional<String> reservation = cell.kind() == Line.Kind.ANSWERS ? reservation(cell, advice) : Optional.empty();
+        Optional<String> reservation =
+                cell.kind() == Line.Kind.ANSWERS ? AdviceText.reservation(cell, advice) : Optional.empty();
         Rating rating =
                 reservation.map(word -> new Rating(word, StatusIcon.CONDITION)).orElse(Rating.of(cell.kind()));
         String word = rating.word();
@@ -61,19 +61,5 @@ final class TechnologyComparison extends Div {
         button.setAriaLabel(
                 word + ": " + cell.option().technology().displayName() + ", " + ScenarioTerms.title(cell.need()));
         return new NativeTableCell(button);
-    }
-
-    /// Returns why a technology that is made for a need does not meet it here.
-    private static Optional<String> reservation(Cell cell, Advice advice) {
-        Technology technology = cell.option().technology();
-        if (technology == Technology.QUICK_MIGRATION || technology == Technology.COLD_MOVE) {
-            return Optional.of("With downtime");
-        }
-        if (advice.design().unmet().contains(cell.need())) {
-            return Optional.of("Not sufficient");
-        }
-        boolean lacking = cell.option().fit() == Option.Fit.LACKING
-                && !advice.design().core().contains(cell.option());
-        return lacking ? Optional.of("Needs changes") : Optional.empty();
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Scenario;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
+import io.faultline.workshop.edit.ScenarioProperty;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,31 @@ class AutosaveFieldTest extends RequirementsFixture {
 
         browser.await(() -> assertThat(browser.text()).contains("replaced your entry: Site failure RTO (120)."));
         assertThat(browser.press("Dismiss").text()).doesNotContain("Another editor");
+    }
+
+    @Test
+    void anEntryThatIsReplacedJustBeforeTheNextEditIsReportedToo() {
+        SimulatedBrowser browser =
+                workshop(scenario("needs: {}"), FlowStep.REQUIREMENTS).fill("Site failure RTO", "120");
+
+        act(browser, state -> {
+            state.context().orElseThrow().editScenario(_ -> scenario("needs: { siteDisaster: { rto: 1h } }"));
+            assertThat(state.save("Name", ScenarioProperty.NAME, "Lyon")).isEmpty();
+        });
+
+        browser.await(() -> assertThat(browser.text()).contains("replaced your entry: Site failure RTO (120)."));
+    }
+
+    @Test
+    void anEditorInAFieldLearnsOfTheValueThatTypingWouldReplace() {
+        SimulatedBrowser browser = workshop(scenario("needs: { unplannedHostFailure: yes }"), FlowStep.REQUIREMENTS)
+                .press("All questions");
+        type(browser, "vmCount", "12");
+        assertThat(browser.text()).doesNotContain("Another editor");
+
+        editElsewhere(browser, latest -> latest.with("vmCount", "9"));
+
+        browser.await(() -> assertThat(browser.text()).contains("Another editor has entered 9."));
     }
 
     private static void editElsewhere(SimulatedBrowser browser, UnaryOperator<Scenario> change) {
