@@ -1,6 +1,9 @@
 package io.faultline.assessment;
 
+import static io.faultline.advisor.ScenarioField.STRETCHED;
+
 import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
@@ -16,6 +19,7 @@ import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.sizing.ArchitectureName;
 import io.faultline.design.Architecture;
+import io.faultline.design.InfrastructureDesign;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -111,11 +115,7 @@ record ArchitectureReasons(ArchitecturePlanner planner, List<Proposal> proposals
                                 shared.contains(result.requirement().key()))
                         .thenComparing(result -> result.requirement().need() != Need.SITE_DISASTER))
                 .flatMap(result -> result.hardestObstacle())
-                .map(check -> check.rule().equals("DCU-001")
-                        ? StretchClusterLimit.exceededBy(other.outline().design(), planner.evaluator.limits())
-                                .map(check::withText)
-                                .orElse(check)
-                        : check);
+                .map(check -> StretchClusterLimit.explain(check, other.outline().design(), planner.evaluator.limits()));
     }
 
     private static Stream<RequirementResult> failures(Proposal proposal) {
@@ -182,5 +182,16 @@ record ArchitectureReasons(ArchitecturePlanner planner, List<Proposal> proposals
 
     static Check statement(CheckOutcome outcome, String text) {
         return Check.withoutRule(outcome, DesignTopic.OTHER, text);
+    }
+
+    /// Rules out replicated volumes as the alternative to a single host, and a new stretch cluster that does
+    /// not suit.
+    boolean isSensible(Proposal other, Proposal first) {
+        InfrastructureDesign design = other.design();
+        boolean stretches = design.topology().stretched() && design.values().isProposed(STRETCHED);
+        boolean replicatesVolumes = stretches || design.technologies().contains(Technology.STORAGE_REPLICA);
+        return other.type() == first.type()
+                || ((!stretches || fits(other))
+                        && !(replicatesVolumes && first.design().topology().primaryHosts() == 1));
     }
 }

@@ -10,6 +10,7 @@ import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.DesignFinding;
 import io.faultline.assessment.check.VerdictState;
@@ -156,6 +157,14 @@ public record AssessedDesign(
                 cost,
                 advice,
                 Optional.of(other));
+    }
+
+    /// Returns whether a value was set after the ranking. Such changes come last, and no check asked for the first.
+    public boolean isSetAfterRanking(ScenarioField<?> field) {
+        return changes.stream()
+                .dropWhile(change -> !change.causes().isEmpty()
+                        || (change.kind() != ChangeKind.WITNESS && change.kind() != ChangeKind.HOST_MODEL))
+                .anyMatch(change -> change.values().has(field));
     }
 
     public ArchitectureName architecture() {

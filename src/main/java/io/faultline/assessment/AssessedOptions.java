@@ -13,17 +13,20 @@ import io.faultline.advisor.Promise;
 import io.faultline.advisor.Range;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Silenced;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleHistory;
+import io.faultline.assessment.architecture.StretchClusterLimit;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.DesignFinding;
 import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.check.VerdictState;
+import io.faultline.design.InfrastructureDesign;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,8 +52,13 @@ final class AssessedOptions {
 
     private final Advisor advisor;
     private final List<DesignPlan> plans;
+    private final List<InfrastructureDesign> outlines;
 
-    AssessedOptions(Advisor advisor, List<RankedPlan> plans) {
+    /// Creates the ratings.
+    ///
+    /// @param outlines the architectures before planning, which still have the technologies that a plan gave up
+    AssessedOptions(Advisor advisor, List<RankedPlan> plans, List<InfrastructureDesign> outlines) {
+        this.outlines = outlines;
         this.advisor = advisor;
         this.plans = plans.stream()
                 .sorted(RankedPlan.orderFor(DesignAim.LEAST_COST))
@@ -147,6 +155,7 @@ final class AssessedOptions {
                 .filter(one -> !one.concerns(need) || kept.test(one.line()))
                 .toList());
         result.obstacles().stream()
+                .map(check -> explain(check, result))
                 .filter(check -> blockedBy.stream()
                         .noneMatch(line -> line.rule().equals(check.rule())
                                 || RuleHistory.successor(line.rule()).equals(Optional.of(check.rule()))))
@@ -207,6 +216,16 @@ final class AssessedOptions {
                 prerequisites,
                 promises,
                 option.doesNotProtect());
+    }
+
+    private Check explain(Check obstacle, RequirementResult result) {
+        return outlines.stream()
+                .filter(outline -> result.requirement().uses(Technology.STRETCHED_CLUSTER)
+                        && outline.technologies().contains(Technology.STRETCHED_CLUSTER))
+                .findFirst()
+                .map(outline -> StretchClusterLimit.explain(
+                        obstacle, outline, advisor.library().limits()))
+                .orElse(obstacle);
     }
 
     private static void addNew(List<Prerequisite> known, Prerequisite next) {

@@ -21,7 +21,7 @@ public record Assessment(
     /// results if it is one of them.
     public Assessment withSimulated(List<AssessedDesign> simulated) {
         AssessedDesign current = simulated.stream()
-                .filter(design -> design.design().equals(withoutPurchases.design()))
+                .filter(this::standsForNoPurchases)
                 .findFirst()
                 .map(same -> withoutPurchases.withSimulation(same.requirements().stream()
                         .flatMap(verdict -> verdict.simulated().stream())
@@ -36,9 +36,14 @@ public record Assessment(
         boolean separate = !withoutPurchases.technologies().isEmpty()
                 && (scenario.target().strategy().isEmpty()
                         || recommended().configuration().isEmpty())
-                && designs.stream().noneMatch(design -> design.design().equals(withoutPurchases.design()));
+                && designs.stream().noneMatch(this::standsForNoPurchases);
         return separate
                 ? Stream.concat(designs.stream(), Stream.of(withoutPurchases)).toList()
                 : designs;
+    }
+
+    /// Returns whether a design is the one without purchases, at most with a witness or current processors added.
+    public boolean standsForNoPurchases(AssessedDesign design) {
+        return PlanCompletion.completes(design.design(), withoutPurchases.design());
     }
 }

@@ -35,7 +35,11 @@ public final class Assessor {
             var planner = new ArchitecturePlanner(evaluator, scenario);
             List<Proposal> proposals = planner.plan(budget.charging(progress));
             var options = new AssessedOptions(
-                    advisor, proposals.stream().map(Proposal::ranked).toList());
+                    advisor,
+                    proposals.stream().map(Proposal::ranked).toList(),
+                    proposals.stream()
+                            .map(proposal -> proposal.outline().design())
+                            .toList());
             return new Assessment(
                     scenario,
                     withoutPurchases(planner, options),
@@ -54,7 +58,10 @@ public final class Assessor {
         RankedPlan plan = new PlanOptimizer(evaluator, planner, advice)
                 .optimize(RankedPlan.of(planner.plan(architecture), advice));
         return new VerdictBuilder(
-                        new AssessedOptions(advisor, List.of(plan)), evaluator, scenario, List.of(plan.plan()))
+                        new AssessedOptions(advisor, List.of(plan), List.of()),
+                        evaluator,
+                        scenario,
+                        List.of(plan.plan()))
                 .build(plan, List.of(), false);
     }
 

@@ -25,7 +25,10 @@ public final class CurrentAssessment {
         var plan = new DesignPlan(new DesignEvaluation(current, evaluator), List.of(), Map.of(), List.of());
         RankedPlan ranked = RankedPlan.of(plan, advice);
         return new VerdictBuilder(
-                        new AssessedOptions(advisor, List.of(ranked)), evaluator, current.scenario(), List.of(plan))
+                        new AssessedOptions(advisor, List.of(ranked), List.of()),
+                        evaluator,
+                        current.scenario(),
+                        List.of(plan))
                 .build(ranked, List.of(), true);
     }
 

@@ -1,11 +1,9 @@
 package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.HOSTS;
-import static io.faultline.advisor.ScenarioField.STRETCHED;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware.Strategy;
-import io.faultline.advisor.Technology;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.ArchitecturePlanner.Proposal;
@@ -14,12 +12,12 @@ import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.sizing.ArchitectureName;
 import io.faultline.design.Architecture;
-import io.faultline.design.InfrastructureDesign;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -46,10 +44,11 @@ final class DesignShortlist {
                 .filter(proposal -> planner.isNamed(proposal.outline()))
                 .findFirst()
                 .orElse(proposals.getFirst());
-        listed.add(new Listed(first, name(first), reasons.ofRecommendation(first), aims(first)));
+        listRecommendation(first);
         offer(proposals.getFirst());
         new DesignVariants(planner, first)
                 .find()
+                .filter(_ -> listed.size() < MOST_DESIGNS)
                 .ifPresent(variant -> listed.add(new Listed(
                         variant.proposal(),
                         name(variant.proposal()) + ", " + variant.difference(),
@@ -59,14 +58,15 @@ final class DesignShortlist {
                 ? List.of()
                 : DesignAim.RANKED.stream()
                         .map(this::winner)
-                        .filter(other -> isSensible(other, first))
+                        .filter(other -> reasons.isSensible(other, first))
                         .sorted(Comparator.comparing(
                                 other -> !other.ranked().plan().changes().isEmpty()))
                         .toList();
         winners.forEach(this::offer);
         if (winners.size() < DesignAim.RANKED.size()) {
             proposals.stream()
-                    .filter(other -> other.type() != first.type() && reasons.fits(other) && isSensible(other, first))
+                    .filter(other ->
+                            other.type() != first.type() && reasons.fits(other) && reasons.isSensible(other, first))
                     .findFirst()
                     .filter(other -> !ordersHosts(first)
                             || other.ranked().unknown() <= first.ranked().unknown())
@@ -74,15 +74,14 @@ final class DesignShortlist {
         }
     }
 
-    /// Rules out replicated volumes as the alternative to a single host, and a new stretch cluster that does
-    /// not suit.
-    private boolean isSensible(Proposal other, Proposal first) {
-        InfrastructureDesign design = other.design();
-        boolean stretches = design.topology().stretched() && design.values().isProposed(STRETCHED);
-        boolean replicatesVolumes = stretches || design.technologies().contains(Technology.STORAGE_REPLICA);
-        return other.type() == first.type()
-                || ((!stretches || reasons.fits(other))
-                        && !(replicatesVolumes && first.design().topology().primaryHosts() == 1));
+    private void listRecommendation(Proposal first) {
+        Optional<Proposal> fewer = new FewerHosts(planner).find(first);
+        listed.add(new Listed(fewer.orElse(first), name(first), reasons.ofRecommendation(first), aims(first)));
+        if (fewer.isPresent()) {
+            Check reason = ArchitectureReasons.statement(
+                    CheckOutcome.PASSED, "It also works with all hosts, but each needs licenses.");
+            listed.add(new Listed(first, name(first) + ", all hosts", reason, List.of()));
+        }
     }
 
     private void offer(Proposal other) {
@@ -179,8 +178,10 @@ final class DesignShortlist {
                                     architectures.indexOf(other.outline().architecture())))
                             .map(other -> other.ranked().plan())
                             .toList();
+            DesignPlan plan = new PlanCompletion(planner.evaluator)
+                    .complete(proposal.ranked().plan());
             AssessedDesign design = new VerdictBuilder(options, planner.evaluator, given, tried)
-                    .build(proposal.ranked(), entry.aims(), false)
+                    .build(planner.rank(plan), entry.aims(), false)
                     .withChoice(new ArchitectureChoice(
                             entry.label(),
                             entry.reason(),

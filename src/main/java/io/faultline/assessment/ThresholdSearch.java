@@ -134,7 +134,7 @@ public final class ThresholdSearch {
                         MOST_STEPS,
                         hundredths -> with(WRITES, hundredths * (1 << 20) / 100),
                         hundredths -> "at most "
-                                + BigDecimal.valueOf(hundredths, 2)
+                                + roundedRate(hundredths, rate)
                                         .stripTrailingZeros()
                                         .toPlainString() + " MB/s")));
         Stream.of(BETWEEN_SITES, TO_AZURE, STORAGE_NETWORK, BACKUP_LINK)
@@ -173,6 +173,12 @@ public final class ThresholdSearch {
         addTime(DECISION, design.values().find(DECISION), Duration.ofSeconds(1), Duration.ofDays(7));
         addTime(GUEST_BOOT, design.values().find(GUEST_BOOT), Duration.ofSeconds(1), Duration.ofDays(7));
         addTime(ROUND_TRIP, design.values().stated().get(ROUND_TRIP), Duration.ofMillis(1), Duration.ofSeconds(10));
+    }
+
+    /// Rounds a limit in MB/s down to a whole number from 10 and to tens from 100, but not below the present rate.
+    private static BigDecimal roundedRate(long hundredths, long presentBytesPerSecond) {
+        long step = hundredths >= 10_000 ? 1_000 : hundredths >= 1_000 ? 100 : 1;
+        return BigDecimal.valueOf(Math.max(hundredths / step * step, presentBytesPerSecond * 100 / (1 << 20)), 2);
     }
 
     private void addAmount(ScenarioField<Long> field, long step, boolean upwards, LongFunction<String> format) {

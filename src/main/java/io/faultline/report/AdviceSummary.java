@@ -25,6 +25,8 @@ import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.assessment.sizing.AssumedHeadroom;
+import io.faultline.report.summary.TopicSummary;
+import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.ArchitectureText.Alternative;
 import io.faultline.report.text.EvidenceText;
@@ -102,7 +104,7 @@ public final class AdviceSummary {
                 .forEach(this::requirement);
         if (built) {
             paragraph("CPU compatibility: " + cpuCompatibility());
-            paragraph("Quorum: " + VerdictText.topic(design.quorum()) + ". " + quorum());
+            paragraph("Quorum: " + TopicSummary.quorumVerdict(design) + ". " + quorum());
         }
         list(
                 "Not met because",
@@ -229,9 +231,9 @@ public final class AdviceSummary {
         paragraph(ScenarioTerms.title(first.need()) + workloads + ": " + result(first));
     }
 
-    private static String result(RequirementVerdict verdict) {
+    private String result(RequirementVerdict verdict) {
         Demand demand = verdict.demand();
-        return verdict.state().title() + ". "
+        return WorstCaseResult.of(verdict, List.of()).stateIn(design).title() + ". "
                 + verdict.expected()
                         .map(expected -> expected.phases().isEmpty()
                                 ? "No interruption."

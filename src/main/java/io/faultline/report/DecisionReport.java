@@ -19,6 +19,7 @@ import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.proof.DesignProof;
 import io.faultline.proof.Proof;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.TopicSummary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ArchitectureText;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -120,17 +122,26 @@ public final class DecisionReport {
         report.assumptions();
         report.weakestPoints(weakPoints);
 
-        new OptionSections(report.out, report.advice, report::cite).write(options, selected, sweep);
+        IntFunction<List<FailureResult>> sweeps = index -> index == selected
+                ? sweep
+                : findings.map(found -> found.optionFailures().get(index)).orElse(List.of());
+        AssessmentSummary screens = AssessmentSummary.of(options, sweeps);
+        new OptionSections(report.out, report.advice, report::cite)
+                .write(
+                        screens.designs(),
+                        selected,
+                        index -> !sweep.isEmpty() && sweeps.apply(index).isEmpty());
         new RuleTrace(design, report.out, report::cite).write();
         report.appendix();
         String subject = (name.isBlank() ? "" : name.strip() + " · ") + "Decision record, "
                 + (notes.version() > 0 ? "version " + notes.version() : "unversioned")
                 + notes.date().map(date -> " · " + day(date)).orElse("");
         return new Report(
-                design.title(),
+                screens.recordTitle(selected),
                 subject,
                 "",
-                new SummaryPages(design, weakPoints, bill, findings, migration, notes).write(subject),
+                new SummaryPages(design, weakPoints, bill, findings, migration, notes)
+                        .write(subject + " · " + screens.designs().get(selected).name()),
                 appendix.finish(),
                 findings.map(VmTableBuilder::build),
                 Optional.of(bill));
@@ -153,9 +164,7 @@ public final class DecisionReport {
     }
 
     static List<String> topics(AssessedDesign design, String qualifier) {
-        String quorum = design.quorum().state().isPresent()
-                ? TopicSummary.ofQuorum(design).state().title()
-                : VerdictText.topic(design.quorum());
+        String quorum = TopicSummary.quorumVerdict(design);
         return List.of(
                 "CPU compatibility" + qualifier + ": " + VerdictText.topic(design.cpuCompatibility()) + ". "
                         + design.cpuCompatibility().text(),

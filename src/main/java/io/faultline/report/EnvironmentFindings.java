@@ -7,6 +7,7 @@ import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.reader.RoutineNotes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 /// @param inventory       from which the environment was built
 /// @param current         the verdicts on the environment as it is
 /// @param clusters        the overview of all clusters; without rows if there is only one
+/// @param optionFailures  of each design by its index, as far as they were simulated
 public record EnvironmentFindings(
         Environment environment,
         List<SizingFigure> figures,
@@ -28,7 +30,8 @@ public record EnvironmentFindings(
         List<FailureResult> designFailures,
         Optional<Inventory> inventory,
         Optional<AssessedDesign> current,
-        ReportBlock.Table clusters) {
+        ReportBlock.Table clusters,
+        Map<Integer, List<FailureResult>> optionFailures) {
 
     public EnvironmentFindings(
             Environment environment,
@@ -46,7 +49,8 @@ public record EnvironmentFindings(
                 designFailures,
                 Optional.empty(),
                 Optional.empty(),
-                new ReportBlock.Table(List.of(), List.of()));
+                new ReportBlock.Table(List.of(), List.of()),
+                Map.of());
     }
 
     public EnvironmentFindings withInventory(Inventory read) {
@@ -59,7 +63,8 @@ public record EnvironmentFindings(
                 designFailures,
                 Optional.of(read),
                 current,
-                clusters);
+                clusters,
+                optionFailures);
     }
 
     public EnvironmentFindings withCurrent(AssessedDesign today) {
@@ -72,7 +77,8 @@ public record EnvironmentFindings(
                 designFailures,
                 inventory,
                 Optional.of(today),
-                clusters);
+                clusters,
+                optionFailures);
     }
 
     public EnvironmentFindings withClusters(ReportBlock.Table table) {
@@ -85,7 +91,22 @@ public record EnvironmentFindings(
                 designFailures,
                 inventory,
                 current,
-                table);
+                table,
+                optionFailures);
+    }
+
+    public EnvironmentFindings withOptionFailures(Map<Integer, List<FailureResult>> byDesign) {
+        return new EnvironmentFindings(
+                environment,
+                figures,
+                matrixColumns,
+                matrixRows,
+                currentFailures,
+                designFailures,
+                inventory,
+                current,
+                clusters,
+                byDesign);
     }
 
     /// Returns what the overview notes about clusters that were not checked together; may be empty.

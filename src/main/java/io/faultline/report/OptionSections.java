@@ -5,7 +5,6 @@ import io.faultline.advisor.Option;
 import io.faultline.advisor.Sentence;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.check.Change;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.ReportBlock.Bullet;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.summary.DesignSummary;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,12 +24,18 @@ import java.util.stream.Stream;
 ///
 /// @param cite returns a sentence with its rule, and records its source
 record OptionSections(SectionWriter out, Advice advice, Function<Sentence, String> cite) {
-    void write(List<AssessedDesign> designs, int selected, List<FailureResult> sweep) {
+    /// Writes the sections.
+    ///
+    /// @param unswept whether a design lacks the failure sweep that the selected one has
+    void write(List<DesignSummary> summaries, int selected, IntPredicate unswept) {
+        List<AssessedDesign> designs =
+                summaries.stream().map(DesignSummary::assessed).toList();
         out.section("Options");
         out.table(
                 List.of("Design", "Best for", "Requirements"),
                 IntStream.range(0, designs.size())
-                        .mapToObj(index -> option(designs.get(index), designs.get(selected), index == selected, sweep))
+                        .mapToObj(index -> option(
+                                summaries.get(index), designs.get(selected), index == selected, unswept.test(index)))
                         .toList());
         out.subsection("Alternatives to the recommendation");
         out.bullets(ArchitectureText.alternatives(designs).stream()
@@ -57,9 +63,8 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
                         .toList());
     }
 
-    private static TableRow option(
-            AssessedDesign option, AssessedDesign chosen, boolean selected, List<FailureResult> sweep) {
-        DesignSummary summary = DesignSummary.of(option, option.title(), selected ? sweep : List.of());
+    private static TableRow option(DesignSummary summary, AssessedDesign chosen, boolean selected, boolean unswept) {
+        AssessedDesign option = summary.assessed();
         boolean calculated = option.requirements().stream()
                 .anyMatch(verdict -> verdict.simulated().isEmpty());
         String none = option.questions().isEmpty() ? "none" : "none so far";
@@ -74,10 +79,11 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
         String changes = own.isEmpty() ? none : String.join("; ", own);
         return new TableRow(
                 List.of(
-                        option.title() + (selected ? " (selected)" : ""),
+                        summary.name() + (selected ? " (selected)" : ""),
                         VerdictText.aims(option) + VerdictText.leastCostNote(option),
                         summary.status() + (calculated ? " (calculated)" : "")),
                 Optional.of(summary.state()),
-                selected ? "" : "Required changes: " + changes + ".");
+                option.title() + "." + (selected ? "" : " Required changes: " + changes + ".")
+                        + (unswept ? " The failure of each host was not simulated for this design." : ""));
     }
 }

@@ -57,7 +57,7 @@ record SummaryPages(
         new PurchaseSections(bill, out).lines();
         new BasisSection(design, findings).write(out);
         out.section("Approval");
-        out.prose(subject + " · " + design.title());
+        out.prose(subject + ": " + design.title());
         out.add(new ReportBlock.Signatures(List.of("Approved for the customer", "Prepared by")));
         return out.finish();
     }

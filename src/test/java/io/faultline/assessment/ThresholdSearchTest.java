@@ -37,6 +37,14 @@ class ThresholdSearchTest {
     }
 
     @Test
+    void aLargeWriteRateHasNoDecimals() {
+        Assessment fast = assess(
+                "siteDisaster: { rpo: 15m, rto: 1h }",
+                "hosts: 2, secondSite: yes, secondSiteCapacity: yes, azure: no, betweenSites: 10Gbit/s, writes: 8MB/s");
+        assertThat(limits(fast.recommended())).containsEntry(ScenarioField.WRITES.label(), "at most 910 MB/s");
+    }
+
+    @Test
     void eachDesignHasItsOwnThresholds() {
         assertThat(limits(designFor(REPLICA, DesignAim.BEST_RECOVERY)))
                 .containsEntry(ScenarioField.BETWEEN_SITES.label(), "at least 1 Gbit/s")

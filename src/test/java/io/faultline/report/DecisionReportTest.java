@@ -127,7 +127,7 @@ class DecisionReportTest {
                         .toList();
         Report report = DecisionReport.write(
                 scenario, stretched, 0, Optional.empty(), List.of(), Optional.empty(), DecisionNotes.NONE);
-        assertThat(report.title()).contains("stretch cluster");
+        assertThat(report.title()).contains("Stretch cluster");
         assertThat(bullets(report, "Required changes")).anyMatch(change -> change.contains("witness"));
         assertThat(rows(report, "Design values"))
                 .filteredOn(row -> row.cells().getFirst().equals("Quorum witness"))

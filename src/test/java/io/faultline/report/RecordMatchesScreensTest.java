@@ -2,8 +2,21 @@ package io.faultline.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.Advisor;
+import io.faultline.assessment.Assessment;
+import io.faultline.assessment.Assessor;
 import io.faultline.assessment.check.VerdictState;
+import io.faultline.environment.Environment;
+import io.faultline.environment.TestInventories;
+import io.faultline.environment.analysis.FailureResult;
+import io.faultline.environment.analysis.SingleFailure;
+import io.faultline.environment.analysis.VmOutcome;
+import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.report.summary.DesignSummary;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -29,5 +42,57 @@ class RecordMatchesScreensTest {
         assertThat(DecisionReportTest.rows(replaced, "Options").getFirst().cells())
                 .hasSize(3)
                 .endsWith("1 requirement met (calculated)");
+    }
+
+    @Test
+    void theTitleAndTheOptionsHaveTheNamesOfTheScreens() {
+        Report report = DecisionReportTest.report(SCENARIO);
+        List<DesignSummary> screens =
+                AssessmentSummary.of(assess(SCENARIO).allDesigns()).designs();
+
+        assertThat(report.title()).isEqualTo(screens.getFirst().name());
+        assertThat(DecisionReportTest.rows(report, "Options"))
+                .map(row -> row.cells().getFirst().replace(" (selected)", ""))
+                .isEqualTo(screens.stream().map(DesignSummary::name).toList());
+    }
+
+    @Test
+    void theSweepOfAnotherOptionCountsInItsRow() {
+        Environment environment = TestInventories.environment(
+                TestInventories.cluster(3, 66), "needs: {unplannedHostFailure: {rto: 1h}}\nhave: {sharedStorage: yes}");
+        var lost = new VmOutcome("VM", "", Optional.empty(), Duration.ZERO, "", VmOutcome.Target.MISSED, "");
+        var failure =
+                new FailureResult(new SingleFailure(SingleFailure.Kind.HOST, "esx1"), List.of(lost), List.of(), "");
+        var findings = new EnvironmentFindings(environment, List.of(), List.of(), List.of(), List.of(), List.of())
+                .withOptionFailures(Map.of(1, List.of(failure)));
+
+        Report report = TestReports.of(environment.scenario(), Optional.of(findings), DecisionNotes.NONE);
+
+        assertThat(DecisionReportTest.rows(report, "Options"))
+                .map(row -> row.verdict().orElseThrow())
+                .startsWith(VerdictState.MET_IF, VerdictState.NOT_MET);
+    }
+
+    @Test
+    void theSummaryHasTheVerdictsOfTheScreens() {
+        Assessment replaced = assess(SCENARIO + "target: replace");
+
+        assertThat(AdviceSummary.write(replaced)).doesNotContain("Met if");
+        assertThat(replaced.recommended().state()).isEqualTo(VerdictState.MET_IF);
+        assertThat(AdviceSummary.write(assess(SCENARIO))).contains("failure: Met if");
+    }
+
+    @Test
+    void aStatedLackOfASecondSiteIsListedAlsoForNewHosts() {
+        String unstated = SCENARIO + "target: replace";
+        String stated = unstated.replace("have: {", "have: {secondSite: no, ");
+
+        assertThat(ReportMarkdown.write(DecisionReportTest.report(stated)))
+                .containsIgnoringCase("Second site with hosts | no | Given");
+        assertThat(ReportMarkdown.write(DecisionReportTest.report(unstated))).doesNotContain("Second site with hosts");
+    }
+
+    private static Assessment assess(String yaml) {
+        return new Assessor(Advisor.shipped()).assess(TestReports.scenario(yaml));
     }
 }

@@ -3,12 +3,20 @@ package io.faultline.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
+import io.faultline.environment.analysis.AnalysisSubject;
+import io.faultline.environment.analysis.FailureSweep;
+import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.proof.runbook.RunbookProcedure;
+import io.faultline.proof.runbook.RunbookRun;
+import io.faultline.proof.runbook.RunbookStep;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignCondition;
 import io.faultline.report.summary.DesignSummary;
@@ -28,12 +36,37 @@ class ReusedHostsReportTest {
             have: {sharedStorage: yes, secondSite: yes}""";
 
     @Test
-    void licensesForSurplusHostsAreTheFirstCondition() {
-        assertThat(conditions(cluster(3, LOCAL))).startsWith("Licenses for 7 hosts: consider 2, or Standard.");
-        assertThat(conditions(cluster(30, LOCAL))).startsWith("Licenses for 7 hosts: consider 3 hosts.");
-        assertThat(conditions(cluster(100, LOCAL))).noneMatch(text -> text.startsWith("Licenses for 7"));
+    void onlyTheHostsThatTheVmsNeedAreRebuiltAndLicensed() {
+        Environment environment = cluster(30, LOCAL);
+        var designs = ASSESSOR.assess(environment.scenario()).allDesigns();
+        AssessedDesign fewer = designs.getFirst();
+
+        assertThat(report(environment))
+                .contains(
+                        "Use and license only 3 of the 7 hosts",
+                        "3 reused ESXi hosts",
+                        "rebuild 3 of the 7 ESXi hosts");
+        assertThat(designs.get(1).label()).endsWith(", all hosts");
+        var sweep = new FailureSweep(AnalysisSubject.proposed(environment, fewer));
+        assertThat(sweep.failures())
+                .filteredOn(failure -> failure.kind() == SingleFailure.Kind.HOST)
+                .hasSize(3)
+                .allMatch(failure -> sweep.run(failure).notReturning() == 0);
+        assertThat(RunbookRun.complete(environment.scenario(), fewer, ProductLimits.shipped())
+                        .procedures())
+                .flatMap(RunbookProcedure::steps)
+                .isNotEmpty()
+                .noneMatch(step -> step.status() == RunbookStep.Status.FAILED);
+    }
+
+    @Test
+    void hostsThatAreKeptNeededOrLicensedAllStay() {
+        String keep = LOCAL + "\ntarget: keep";
+        assertThat(conditions(cluster(3, keep))).startsWith("Licenses for 7 hosts: consider 2, or Standard.");
+        assertThat(conditions(cluster(30, keep))).startsWith("Licenses for 7 hosts: consider 3 hosts.");
+        assertThat(conditions(cluster(100, LOCAL))).noneMatch(text -> text.contains("7 hosts"));
         assertThat(conditions(cluster(3, LOCAL.replace("have: {", "have: {datacenterEdition: yes, "))))
-                .noneMatch(text -> text.startsWith("Licenses for 7"));
+                .noneMatch(text -> text.contains("7 hosts"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.design.DesignHost;
 import io.faultline.design.InfrastructureDesign;
@@ -15,8 +16,15 @@ public final class StretchClusterLimit {
 
     private StretchClusterLimit() {}
 
+    /// Replaces a shortage of today's cores with the reason why hosts cannot be added. Other checks stay as they are.
+    public static Check explain(Check failed, InfrastructureDesign design, ProductLimits limits) {
+        return failed.rule().equals("DCU-001")
+                ? exceededBy(design, limits).map(failed::withText).orElse(failed)
+                : failed;
+    }
+
     /// Returns a sentence if two equal sites that each carry all vCPUs have too many nodes for one cluster.
-    public static Optional<String> exceededBy(InfrastructureDesign design, ProductLimits limits) {
+    private static Optional<String> exceededBy(InfrastructureDesign design, ProductLimits limits) {
         Optional<Integer> stated = design.values().stated().get(ScenarioField.VCPUS);
         if (stated.isEmpty()
                 || !design.technologies().contains(Technology.STRETCHED_CLUSTER)

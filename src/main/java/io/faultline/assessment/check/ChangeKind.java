@@ -11,7 +11,7 @@ public enum ChangeKind {
     SITE(SITE_DISTANCE),
     AZURE_SUBSCRIPTION,
     LINK(SITE, AZURE_SUBSCRIPTION),
-    /// A restriction on hosts that are bought outside the design.
+    /// A choice of which hosts to buy or to reuse.
     HOST_MODEL,
     HOSTS(SITE, HOST_MODEL),
     /// Memory, processors or network adapters.

@@ -18,6 +18,7 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.HostDrain;
 import io.faultline.advisor.facts.MigrationLoad;
@@ -92,12 +93,13 @@ final class MigrationFigures {
                 .toList();
         var known =
                 all.stream().flatMap(processor -> processor.known().stream()).toList();
-        long blocked = present.stream()
-                .distinct()
-                .flatMap(processor -> processor.known().stream())
-                .flatMap(from ->
-                        known.stream().filter(to -> CpuCompatibility.way(from, to) != CpuCompatibility.Way.LIVE))
-                .count();
+        long blocked = (newHostsJoin() ? all : present)
+                .stream()
+                        .distinct()
+                        .flatMap(processor -> processor.known().stream())
+                        .flatMap(from -> known.stream()
+                                .filter(to -> CpuCompatibility.way(from, to) != CpuCompatibility.Way.LIVE))
+                        .count();
         return new ProcessorMix(
                 Phrases.shortList(all.stream().map(Processor::words).toList()),
                 !stated.isEmpty(),
@@ -105,6 +107,13 @@ final class MigrationFigures {
                 (long) all.size() - known.size(),
                 blocked,
                 context.values.stated().compatibilityMode());
+    }
+
+    /// VMs only move to hosts that replace the present ones, but also back from hosts that are added to them.
+    private boolean newHostsJoin() {
+        TargetHardware target = context.design.scenario().target();
+        return context.values.isProposed(NEW_HOSTS)
+                || (target.is(TargetHardware.Strategy.EXTEND) && target.values().has(NEW_HOSTS));
     }
 
     private HostDrain drain() {

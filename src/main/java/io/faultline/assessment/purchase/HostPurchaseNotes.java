@@ -11,29 +11,19 @@ import io.faultline.assessment.check.CheckContext;
 import io.faultline.design.InfrastructureDesign;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Says what to reconsider before the hosts of a design are ordered.
 public final class HostPurchaseNotes {
 
     private static final String VCPU_RATIO_RULE = "DCU-001";
-    private static final Set<String> DISCONTINUED = Set.of(
-            "Nehalem",
-            "Westmere",
-            "Sandy Bridge",
-            "Ivy Bridge",
-            "Haswell",
-            "Broadwell",
-            "Skylake",
-            "Cascade Lake",
-            "Naples");
 
     private HostPurchaseNotes() {}
 
     public static List<PurchaseNote> of(InfrastructureDesign design, List<Change> changes) {
         return Stream.of(
                         discontinued(design, changes),
+                        mixedGenerations(design, changes),
                         planningRatio(design, changes).stream(),
                         SurplusHostsNote.of(SiteHosts.of(design, changes, true)).stream())
                 .flatMap(notes -> notes)
@@ -46,8 +36,8 @@ public final class HostPurchaseNotes {
                 .map(primary -> SiteHosts.of(design, changes, primary))
                 .flatMap(site ->
                         site.bought().stream().flatMap(host -> new HostSpecification(site, host).processor().stream()))
+                .filter(CurrentProcessors::isDiscontinued)
                 .map(name -> name.processor().generation())
-                .filter(DISCONTINUED::contains)
                 .distinct()
                 .map(
                         generation -> new PurchaseNote(
@@ -58,6 +48,28 @@ public final class HostPurchaseNotes {
                                         + (replaced
                                                 ? "Choose a current processor."
                                                 : "Before ordering, compare with new hardware: under Requirements, set Hardware to Replace.")));
+    }
+
+    private static Stream<PurchaseNote> mixedGenerations(InfrastructureDesign design, List<Change> changes) {
+        return Stream.of(true, false)
+                .map(primary -> SiteHosts.of(design, changes, primary))
+                .filter(site -> !site.owned().isEmpty())
+                .flatMap(site -> site.bought().stream().map(host -> new HostSpecification(site, host)))
+                .filter(host -> !host.processor().equals(host.plannedProcessor()))
+                .flatMap(host -> host.plannedProcessor().stream())
+                .filter(CurrentProcessors::isDiscontinued)
+                .map(name -> name.processor().generation())
+                .limit(1)
+                .map(
+                        generation -> new PurchaseNote(
+                                generation + " is no longer sold: consider Hardware > Replace.",
+                                generation
+                                        + " is no longer sold, so the added hosts have current processors. Live migration between the generations needs compatibility mode. Before ordering, compare with replacing all hosts."));
+    }
+
+    /// Returns about how many reused hosts the VMs need, if licenses are bought for at least twice as many.
+    public static Optional<Long> sufficientHosts(InfrastructureDesign design, List<Change> changes) {
+        return SurplusHostsNote.sufficientHosts(SiteHosts.of(design, changes, true));
     }
 
     private static Optional<PurchaseNote> planningRatio(InfrastructureDesign design, List<Change> changes) {

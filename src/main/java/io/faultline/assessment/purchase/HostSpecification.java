@@ -19,12 +19,13 @@ import java.util.Optional;
 record HostSpecification(SiteHosts site, DesignHost host) {
 
     String text() {
-        return describe(site.sockets(host).or(this::listedSockets));
+        return describe(site.sockets(host).or(this::listedSockets), processor());
     }
 
-    /// Returns the text in the key of the price. Stored prices do not depend on the sockets of an inventory.
+    /// Returns the text in the key of the price. Stored prices do not depend on the sockets of an inventory,
+    /// or on the successor of a discontinued processor.
     String pricedAs() {
-        return describe(site.sockets(host));
+        return describe(site.sockets(host), plannedProcessor());
     }
 
     /// Returns the sockets of the owned hosts if this one is like them and the bill has the licenses for them.
@@ -39,12 +40,12 @@ record HostSpecification(SiteHosts site, DesignHost host) {
                                 == CoreLicenses.forHost(Optional.empty(), cores));
     }
 
-    private String describe(Optional<Integer> sockets) {
+    private String describe(Optional<Integer> sockets, Optional<ProcessorName> processor) {
         long memory = site.memory(host);
         return String.join(
                 ", ",
                 cores(sockets),
-                processor().map(ProcessorName::display).orElse("processor not specified"),
+                processor.map(ProcessorName::display).orElse("processor not specified"),
                 memory > 0 ? Phrases.size(memory) + " of memory" : "memory not specified",
                 adapters());
     }
@@ -62,7 +63,20 @@ record HostSpecification(SiteHosts site, DesignHost host) {
                 + Plural.of(cores / count, "core");
     }
 
+    /// Returns the processor to order. VMs boot anew at a recovery site, so its hosts need not match the others.
     Optional<ProcessorName> processor() {
+        DesignValues values = site.design().values();
+        if (site.runsProduction()) {
+            return values.isProposed(NEW_HOSTS) ? values.stated().get(NEW_HOSTS) : plannedProcessor();
+        }
+        boolean chosen = site.design().scenario().target().is(TargetHardware.Strategy.REPLACE);
+        return plannedProcessor()
+                .map(name ->
+                        !chosen && CurrentProcessors.isDiscontinued(name) ? CurrentProcessors.successorOf(name) : name);
+    }
+
+    /// Returns the processor that the target states, or else that of the owned hosts.
+    Optional<ProcessorName> plannedProcessor() {
         return site.ordered(host, NEW_HOSTS)
                 .or(() -> site.design().values().stated().get(PROCESSORS).orElse(List.of()).stream()
                         .filter(name -> name.processor().equals(host.processor()))

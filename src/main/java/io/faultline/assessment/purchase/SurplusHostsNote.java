@@ -19,7 +19,7 @@ final class SurplusHostsNote {
 
     private SurplusHostsNote() {}
 
-    static Optional<PurchaseNote> of(SiteHosts site) {
+    static Optional<Long> sufficientHosts(SiteHosts site) {
         if (CoreLicenses.areKept(site) || !site.bought().isEmpty()) {
             return Optional.empty();
         }
@@ -33,9 +33,17 @@ final class SurplusHostsNote {
         long running = runningHosts(site, context);
         long needed = Math.max(2, running + context.spareHosts());
         long licensed = site.ifCounted(site.owned().size());
-        if (running == 0 || 2 * needed > licensed) {
-            return Optional.empty();
-        }
+        return running == 0 || 2 * needed > licensed ? Optional.empty() : Optional.of(needed);
+    }
+
+    static Optional<PurchaseNote> of(SiteHosts site) {
+        return sufficientHosts(site).flatMap(needed -> of(site, needed));
+    }
+
+    private static Optional<PurchaseNote> of(SiteHosts site, long needed) {
+        var context = new CheckContext(site.design(), ProductLimits.shipped());
+        long running = runningHosts(site, context);
+        long licensed = site.owned().size();
         boolean suitsStandard = context.values.isStated(VM_COUNT)
                 && context.values.get(VM_COUNT) <= running * MOST_VMS_FOR_STANDARD
                 && !site.design().technologies().contains(Technology.STORAGE_REPLICA);

@@ -32,12 +32,20 @@ public record MigrationPlan(WindowsVersion windows, String summary, List<Migrati
                         ScenarioField.SECOND_SITE_HOST_MEMORY,
                         ScenarioField.SECOND_SITE_HOST_CORES)
                 .anyMatch(scenario.target().values()::has);
-        return plan(environment, windows).map(plan -> plan.withSecondSite(environment, scenario, ordered));
+        return plan(environment, windows, environment.hosts().size())
+                .map(plan -> plan.withSecondSite(environment, scenario, ordered));
     }
 
     /// Returns the plan for the Windows version of a design; empty unless the inventory is from VMware.
     public static Optional<MigrationPlan> of(Environment environment, InfrastructureDesign design) {
-        return plan(environment, design.get(ScenarioField.WINDOWS))
+        int unused = environment.scenario().target().strategy().isPresent()
+                ? 0
+                : environment.scenario().actual().hosts().size()
+                        - design.scenario().actual().hosts().size();
+        return plan(
+                        environment,
+                        design.get(ScenarioField.WINDOWS),
+                        environment.hosts().size() - unused)
                 .map(plan -> design.topology().secondaryHosts() == 0
                         ? plan
                         : plan.withSecondSite(
@@ -53,9 +61,9 @@ public record MigrationPlan(WindowsVersion windows, String summary, List<Migrati
                 .orElse(this);
     }
 
-    private static Optional<MigrationPlan> plan(Environment environment, WindowsVersion windows) {
+    private static Optional<MigrationPlan> plan(Environment environment, WindowsVersion windows, int usedHosts) {
         return environment.source().isVmware()
-                ? Optional.of(new MigrationPlanner(environment, windows).plan())
+                ? Optional.of(new MigrationPlanner(environment, windows, usedHosts).plan())
                 : Optional.empty();
     }
 

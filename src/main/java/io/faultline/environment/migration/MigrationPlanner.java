@@ -25,11 +25,17 @@ final class MigrationPlanner {
     private final Environment environment;
     private final WindowsVersion windows;
     private final VmScope scope;
+    private final int usedHosts;
     private final List<VmScope.Member> vms;
     private final List<VmReadiness> readiness;
     private final List<MigrationTask> work = new ArrayList<>();
 
     MigrationPlanner(Environment environment, WindowsVersion windows) {
+        this(environment, windows, environment.hosts().size());
+    }
+
+    MigrationPlanner(Environment environment, WindowsVersion windows, int usedHosts) {
+        this.usedHosts = usedHosts;
         this.environment = environment;
         this.windows = windows;
         scope = VmScope.of(environment);
@@ -154,7 +160,8 @@ final class MigrationPlanner {
         boolean listed = environment.hosts().stream()
                         .anyMatch(host -> host.source().memoryBytes() != null)
                 || scope.members().stream().anyMatch(vm -> !vm.source().host().isEmpty());
-        return listed ? Plural.grouped(environment.hosts().size(), "ESXi host") : "the ESXi hosts";
+        String part = usedHosts < environment.hosts().size() ? usedHosts + " of the " : "";
+        return listed ? part + Plural.grouped(environment.hosts().size(), "ESXi host") : "the ESXi hosts";
     }
 
     private void addFirmware() {

@@ -51,6 +51,16 @@ public record AssessmentSummary(List<DesignSummary> designs) {
                 : "Select a requirement to get a recommendation.";
     }
 
+    /// Returns the name of a design as the title of its record. A design outside the shortlist has no architecture
+    /// in its name, so its technologies follow.
+    public String recordTitle(int index) {
+        DesignSummary design = designs.get(index);
+        return design.name()
+                + (design.assessed().choice().isPresent()
+                        ? ""
+                        : ": " + design.assessed().title());
+    }
+
     public boolean hasRequirements() {
         return !designs.isEmpty() && !designs.getFirst().byWorkload().isEmpty();
     }

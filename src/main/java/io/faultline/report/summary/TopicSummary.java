@@ -9,6 +9,7 @@ import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.advisor.facts.QuorumVotes;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.check.VerdictState;
+import io.faultline.report.text.VerdictText;
 import java.util.Optional;
 
 /// CPU compatibility or quorum in a few words.
@@ -53,6 +54,13 @@ public record TopicSummary(VerdictState state, String text) {
             case UNKNOWN -> new TopicSummary(state, "Quorum not known");
             case NOT_MET -> new TopicSummary(state, "Quorum not met");
         };
+    }
+
+    /// Returns the verdict on quorum as the screens give it, or `Not applicable`.
+    public static String quorumVerdict(AssessedDesign design) {
+        return design.quorum().state().isPresent()
+                ? ofQuorum(design).state().title()
+                : VerdictText.topic(design.quorum());
     }
 
     private static <T extends DesignFact> Optional<T> findFact(AssessedDesign design, Class<T> type) {

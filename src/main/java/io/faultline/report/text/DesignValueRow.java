@@ -2,7 +2,6 @@ package io.faultline.report.text;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.TargetHardware;
 import io.faultline.assessment.sizing.AssumedHeadroom;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.Origin;
@@ -65,6 +64,6 @@ public record DesignValueRow(String label, String value, Origin origin, String o
         return field.equals(ScenarioField.SECOND_SITE)
                 && design.values().isNo(ScenarioField.SECOND_SITE)
                 && design.topology().secondaryHosts() == 0
-                && design.scenario().target().is(TargetHardware.Strategy.REPLACE);
+                && design.values().implied().contains(field);
     }
 }

@@ -64,9 +64,7 @@ public final class DesignChoices {
 
     public static DesignChoices of(Assessment assessment) {
         return new DesignChoices(
-                assessment.allDesigns(),
-                assessment.designs().size(),
-                design -> design.design().equals(assessment.withoutPurchases().design()));
+                assessment.allDesigns(), assessment.designs().size(), assessment::standsForNoPurchases);
     }
 
     private static String hardware(InfrastructureDesign design) {

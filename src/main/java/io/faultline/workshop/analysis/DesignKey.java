@@ -41,7 +41,7 @@ public record DesignKey(SortedSet<String> technologies, String configuration, St
 
     public static DesignKey of(AssessedDesign assessed) {
         InfrastructureDesign design = assessed.design();
-        return new DesignKey(names(design.technologies().stream()), configuration(design), variant(design), false);
+        return new DesignKey(names(design.technologies().stream()), configuration(design), variant(assessed), false);
     }
 
     private static SortedSet<String> names(Stream<Technology> technologies) {
@@ -76,14 +76,15 @@ public record DesignKey(SortedSet<String> technologies, String configuration, St
         return (counted ? memory.getCount() + "h" : "h") + (counted && sized ? (memory.getSum() >> 30) + "g" : "");
     }
 
-    private static String variant(InfrastructureDesign design) {
+    private static String variant(AssessedDesign assessed) {
+        InfrastructureDesign design = assessed.design();
         Stream<String> coverage = design.groups().stream()
                 .flatMap(group -> group.technologies().entrySet().stream()
                         .map(use -> group.name()
                                 + use.getKey().name()
                                 + use.getValue().name()));
         Stream<String> changes = ScenarioField.all().stream()
-                .filter(design.values()::isProposed)
+                .filter(field -> design.values().isProposed(field) && !assessed.isSetAfterRanking(field))
                 .map(field -> field.key() + "=" + design.get(field));
         return Integer.toHexString(
                 Stream.concat(coverage, changes).sorted().toList().hashCode());

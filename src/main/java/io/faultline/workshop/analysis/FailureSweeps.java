@@ -88,6 +88,15 @@ public final class FailureSweeps {
         }
     }
 
+    /// Returns the results of a complete sweep, or else none. It starts no work.
+    synchronized List<FailureResult> finishedResults(AnalysisSubject subject) {
+        return Optional.ofNullable(jobs.get(subject))
+                .map(SweepJob::progress)
+                .filter(progress -> progress.isFinished() && progress.problem().isEmpty())
+                .map(progress -> List.copyOf(progress.results().values()))
+                .orElse(List.of());
+    }
+
     /// Stops and drops the sweeps of an environment, also those with other answers, tiers or designs.
     public void forget(Environment environment) {
         Set<InventoryVm> vms =

@@ -15,10 +15,13 @@ import io.faultline.report.Report;
 import io.faultline.source.ProblemException;
 import io.faultline.workshop.Workshop;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Gathers the evidence for one design and writes its record, without storing anything.
 ///
@@ -95,8 +98,17 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
                 index,
                 Optional.of(progress.proofs().get(index)),
                 progress.thresholds().get(index),
-                findings,
+                findings.map(found -> found.withOptionFailures(finishedSweeps())),
                 notes);
+    }
+
+    /// Returns the sweeps that the screens show too. A record does not wait for those of the other designs.
+    private Map<Integer, List<FailureResult>> finishedSweeps() {
+        return IntStream.range(1, designs.subjects().size())
+                .boxed()
+                .collect(Collectors.toMap(
+                        subject -> subject - 1,
+                        subject -> sweeps.finishedResults(designs.subjects().get(subject))));
     }
 
     /// Adds the workshop's title, actions and revealed positions to what the facilitator has entered.

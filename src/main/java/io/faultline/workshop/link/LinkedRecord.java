@@ -4,6 +4,7 @@ import io.faultline.proof.DesignProof;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.EarlierDesignReport;
 import io.faultline.report.Report;
+import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.workshop.analysis.DesignChoices;
 import io.faultline.workshop.analysis.ScenarioAnalysis;
 import java.time.LocalDate;
@@ -59,7 +60,7 @@ public final class LinkedRecord {
     public String title() {
         return hasEarlierDesign()
                 ? decision.design() + DesignChoices.EARLIER
-                : selection.design().title();
+                : AssessmentSummary.of(selection.analysis().designs()).recordTitle(selection.index());
     }
 
     public void edit(DecisionNotes notes) {

@@ -2,6 +2,7 @@ package io.faultline.report.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.Assessor;
@@ -16,6 +17,7 @@ import io.faultline.inventory.InventoryVolume;
 import io.faultline.report.text.ArchitectureText;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -38,13 +40,14 @@ class PurchaseAdviceTest {
                 .startsWith(
                         "Sandy Bridge is no longer sold: consider Hardware > Replace.",
                         "Hosts sized at 4 vCPUs per core; measured load is 40%.")
-                .contains("Add a quorum witness.")
+                .contains("Configure a file share witness.", "Enable processor compatibility mode.")
+                .doesNotContain("Add a quorum witness.")
                 .anyMatch(text -> text.endsWith("TB of shared storage at the primary site."));
         Purchase host = PurchaseList.of(
                         design.assessed().design(), design.assessed().changes())
                 .getFirst();
-        assertThat(host.specification()).startsWith("2 sockets × 8 cores");
-        assertThat(host.pricedAs()).startsWith("2 sockets (assumed) × 8 cores");
+        assertThat(host.specification()).startsWith("2 sockets × 8 cores").doesNotContain("E5-2680", "Sandy");
+        assertThat(host.pricedAs()).startsWith("2 sockets (assumed) × 8 cores").containsAnyOf("E5-2680", "Sandy");
     }
 
     @Test
@@ -71,6 +74,12 @@ class PurchaseAdviceTest {
         assertThat(ArchitectureText.alternatives(
                         designs.stream().map(DesignSummary::assessed).toList()))
                 .anyMatch(other -> other.text().contains("68 nodes in all, and one cluster supports 64"));
+        Advice advice = designs.getFirst().assessed().advice();
+        assertThat(Stream.concat(advice.options().stream(), advice.further().stream())
+                        .flatMap(option -> option.blockedBy().stream())
+                        .map(line -> line.text()))
+                .anyMatch(text -> text.contains("68 nodes in all"))
+                .noneMatch(text -> text.contains("cores remain"));
     }
 
     @Test

@@ -1,0 +1,110 @@
+package io.faultline.assessment;
+
+import static io.faultline.advisor.ScenarioField.AZURE;
+import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
+import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
+import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WITNESS_APART;
+import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.ChangeKind;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.WitnessChanges;
+import io.faultline.assessment.purchase.CurrentProcessors;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.fabric.Witness;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Adds to a shortlisted plan what no requirement asks for, but every order needs: current processors in added hosts,
+/// and a quorum witness. It runs after the ranking, and drops an addition that would make a check worse.
+record PlanCompletion(DesignEvaluator evaluator) {
+
+    private static final List<ScenarioField<?>> FIELDS =
+            List.of(WITNESS, WITNESS_KIND, WITNESS_APART, NEW_HOSTS, COMPATIBILITY_MODE);
+
+    /// Returns whether a design is another one, apart from what completing it has added.
+    static boolean completes(InfrastructureDesign design, InfrastructureDesign plain) {
+        Holdings stated = design.values().stated();
+        Holdings before = plain.values().stated();
+        return design.equals(plain)
+                || (design.groups().equals(plain.groups())
+                        && design.topology().equals(plain.topology())
+                        && design.hosts().equals(plain.hosts())
+                        && !stated.equals(before)
+                        && stated.only(field -> !FIELDS.contains(field))
+                                .equals(before.only(field -> !FIELDS.contains(field))));
+    }
+
+    DesignPlan complete(DesignPlan plan) {
+        return plan.design().technologies().isEmpty() ? plan : withWitness(withCurrentProcessors(plan));
+    }
+
+    /// An existing Hyper-V cluster may have a witness that nobody stated, which a runbook must not replace.
+    private DesignPlan withWitness(DesignPlan plan) {
+        InfrastructureDesign design = plan.design();
+        boolean certain = design.values().isNo(WITNESS)
+                || design.layout().esxi()
+                || design.values().given().told(ONE_CLUSTER) == Told.NO;
+        if (!certain
+                || !design.topology().clustered()
+                || design.topology().nodes() < 2
+                || design.witness().isPresent()) {
+            return plan;
+        }
+        // Advice that nobody asked for should not bring an Azure subscription with it.
+        return WitnessChanges.alternatives(new CheckContext(design, evaluator.limits())).stream()
+                .sorted(Comparator.comparing(change -> !design.values().isYes(AZURE)
+                        && change.values().get(WITNESS_KIND).equals(Optional.of(Witness.Kind.CLOUD))))
+                .map(change -> add(plan, change))
+                .filter(other -> other.evaluation().isAsGoodAs(plan.evaluation()))
+                .findFirst()
+                .orElse(plan);
+    }
+
+    private DesignPlan withCurrentProcessors(DesignPlan plan) {
+        return CurrentProcessors.forAddedHosts(plan.design(), plan.changes())
+                .map(name -> Change.of(
+                        Piece.SETTING, "Order the added hosts with " + name.display() + " processors", NEW_HOSTS, name))
+                .map(change -> withCompatibilityMode(add(plan, change)))
+                .filter(other -> other.evaluation().isAsGoodAs(plan.evaluation()))
+                .orElse(plan);
+    }
+
+    private DesignPlan withCompatibilityMode(DesignPlan plan) {
+        return plan.evaluation().checks().stream()
+                .filter(check -> check.topic() == DesignTopic.CPU_COMPATIBILITY && check.isUnresolved())
+                .flatMap(check -> check.remedies().stream())
+                .filter(change -> change.kind() == ChangeKind.PROCESSOR_COMPATIBILITY)
+                .findFirst()
+                .map(change -> add(plan, change))
+                .orElse(plan);
+    }
+
+    private DesignPlan add(DesignPlan plan, Change change) {
+        return add(plan, plan.design().scenario(), change);
+    }
+
+    /// Returns the plan with one more change.
+    ///
+    /// @param built the scenario with the plan's changes applied
+    DesignPlan add(DesignPlan plan, Scenario built, Change change) {
+        InfrastructureDesign design = plan.design();
+        return new DesignPlan(
+                evaluator.evaluate(
+                        design.values().given(), Change.applyAll(built, List.of(change)), design.architecture()),
+                Stream.concat(plan.changes().stream(), Stream.of(change)).toList(),
+                plan.needsByTopic(),
+                plan.rejected());
+    }
+}

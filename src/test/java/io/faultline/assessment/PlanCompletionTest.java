@@ -1,0 +1,56 @@
+package io.faultline.assessment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.assessment.check.Change;
+import io.faultline.assessment.check.ChangeKind;
+import io.faultline.assessment.check.VerdictState;
+import io.faultline.assessment.purchase.PurchaseList;
+import io.faultline.fabric.Witness;
+import io.faultline.workshop.analysis.DesignKey;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@NullMarked
+class PlanCompletionTest {
+
+    private static final String NEEDS = "plannedHostMaintenance: yes, unplannedHostFailure: yes";
+    private static final String CLUSTER =
+            "hosts: 4, sharedStorage: yes, hostMemory: 256GB, processors: ['Intel Xeon E5-2680 v4'], vmMemory: ";
+
+    @Test
+    void aClusterWithoutAWitnessGetsOneButTheAnswerKeyStays() {
+        Assessment assessment = Assessments.assess(NEEDS, CLUSTER + "200GB, witness: no");
+
+        assertThat(assessment.recommended().design().witness()).contains(Witness.Kind.FILE_SHARE);
+        assertThat(assessment.recommended().state())
+                .isEqualTo(assessment.withoutPurchases().state());
+        assertThat(assessment.withoutPurchases().changes()).isEmpty();
+        assertThat(assessment.allDesigns()).isEqualTo(assessment.designs());
+        assertThat(DesignKey.of(assessment.recommended())).isEqualTo(DesignKey.of(assessment.withoutPurchases()));
+    }
+
+    @Test
+    void aWitnessThatMayExistIsNotReplaced() {
+        assertThat(Assessments.assess(NEEDS, CLUSTER + "200GB").recommended().changes())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "target: extend", "target: {strategy: extend, processor: Intel Xeon Gold 6434}"})
+    void addedHostsAreCurrentAndNeedCompatibilityMode(String target) {
+        String text = "format: faultline/scenario/1\nneeds: {" + NEEDS + "}\nhave: {" + CLUSTER
+                + "900GB, buy: [hosts]}\n" + target;
+        AssessedDesign design =
+                Assessments.ASSESSOR.assess(Scenario.of("test.yaml", text)).recommended();
+
+        assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
+        assertThat(design.changes()).map(Change::kind).contains(ChangeKind.PROCESSOR_COMPATIBILITY);
+        assertThat(PurchaseList.of(design.design(), design.changes()).getFirst().specification())
+                .contains("Intel")
+                .doesNotContain("E5-2680", "Broadwell");
+    }
+}
