@@ -84,3 +84,7 @@
     0b365305 [Write-EventLog Application Monitor 1000 -Message Ready] strict: exit 0 rows(string) -> exit 0
     0b365305 [Write-Warning 'Ready'] default: exit 0 rows(string) -> exit 0
     0b365305 [Write-Warning 'Ready'] strict: exit 0 rows(string) -> exit 0
+- reason: "A proposed cluster that is known to have no witness now gets one, which is also a line of the bill."
+  noticeable: yes
+  changes: |
+    0b365305 [advise ./workshop/requirements.yaml --inventory ./workshop/inventory --prove] first design's changes: memory, settings -> memory, settings, witness

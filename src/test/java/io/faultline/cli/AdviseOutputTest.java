@@ -57,10 +57,10 @@ class AdviseOutputTest {
         assertThat(advise(HOST_FAILURE, "--format", "json")).isEqualTo(advise(HOST_FAILURE));
         assertThat(advise(HOST_FAILURE).out()).doesNotContain("\"environment\"");
         assertThat(advise(HOST_FAILURE, "--format", "text").out())
-                .startsWith("Failover Clustering")
+                .startsWith("Cluster on shared storage")
                 .contains("\nDECISION\n");
         assertThat(advise(HOST_FAILURE, "--format", "markdown").out())
-                .startsWith("# Failover Clustering")
+                .startsWith("# Cluster on shared storage")
                 .doesNotContain("Open this record");
     }
 

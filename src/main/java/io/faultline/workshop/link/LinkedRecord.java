@@ -4,7 +4,6 @@ import io.faultline.proof.DesignProof;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.EarlierDesignReport;
 import io.faultline.report.Report;
-import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.workshop.analysis.DesignChoices;
 import io.faultline.workshop.analysis.ScenarioAnalysis;
 import java.time.LocalDate;
@@ -60,7 +59,7 @@ public final class LinkedRecord {
     public String title() {
         return hasEarlierDesign()
                 ? decision.design() + DesignChoices.EARLIER
-                : AssessmentSummary.of(selection.analysis().designs()).recordTitle(selection.index());
+                : selection.design().label() + ": " + selection.design().title();
     }
 
     public void edit(DecisionNotes notes) {

@@ -44,7 +44,7 @@ class RecordTest extends BrowserlessTest {
     void aRecordHasEachPartThatARoomAsksFor() {
         assertThat(markdown(selection, decision))
                 .containsSubsequence(
-                        "# Hyper-V Replica to the second site",
+                        "# Hosts with Replica",
                         "## Decision",
                         "> It is there already.",
                         "Decided by Ada, Grace on 3 December 2026.",
@@ -63,7 +63,7 @@ class RecordTest extends BrowserlessTest {
                         "## Assumptions",
                         "## Weakest points",
                         "## Options",
-                        "| Hyper-V Replica to the second site (selected) |",
+                        "| Hosts with Replica (selected) |",
                         "- <https://learn.microsoft.com/");
     }
 
@@ -185,7 +185,7 @@ class RecordTest extends BrowserlessTest {
                 .doesNotContain(selection.design().title());
 
         AnswerFixture.press(page, "Update the record");
-        assertThat(page.markdown()).startsWith("# " + selection.design().title());
+        assertThat(page.markdown()).startsWith("# " + selection.design().label());
     }
 
     private String revisit(Decision then, Decision now) {
