@@ -24,16 +24,6 @@ final class ManualLayout {
             <style>%s</style></head>
             <body class="manual">%s</body></html>
             """;
-    private static final String BODY = """
-            <a class="skip" href="#manual-text">Skip to main content</a>
-            <header class="bar"><a class="brand" href="/">%sFaultline</a><span class="sep"></span>
-            <a class="manual-home" href="/help">Manual</a>
-            <form role="search" action="/help/search"><input type="search" name="q" value="%s" maxlength="%s"
-            aria-label="Search the manual" placeholder="Search the manual"><button class="btn">Search</button></form>
-            <button id="manual-theme" class="btn quiet icon" aria-label="Switch between light and dark theme"
-            title="Switch between light and dark theme">%s</button></header>
-            <div class="manual-columns">%s<main id="manual-text" tabindex="-1">%s</main></div>
-            """;
 
     private final Manual manual;
     private final String fonts = fontFaces();
@@ -74,13 +64,22 @@ final class ManualLayout {
     }
 
     private String frame(String title, String address, String query, String content, String contents) {
-        String body = BODY.formatted(
-                Brand.MARK,
-                escape(query),
-                ManualSite.MAX_QUERY_LENGTH,
-                Lamp.ICON,
-                navigation(address) + contents,
-                content);
+        String body = """
+                <a class="skip" href="#manual-text">Skip to main content</a>
+                <header class="bar"><a class="brand" href="/">%sFaultline</a><span class="sep"></span>
+                <a class="manual-home" href="/help">Manual</a>
+                <form role="search" action="/help/search"><input type="search" name="q" value="%s" maxlength="%s"
+                aria-label="Search the manual" placeholder="Search the manual"><button class="btn">Search</button></form>
+                <button id="manual-theme" class="btn quiet icon" aria-label="Switch between light and dark theme"
+                title="Switch between light and dark theme">%s</button></header>
+                <div class="manual-columns">%s<main id="manual-text" tabindex="-1">%s</main></div>
+                """.formatted(
+                        Brand.MARK,
+                        escape(query),
+                        ManualSite.MAX_QUERY_LENGTH,
+                        Lamp.ICON,
+                        navigation(address) + contents,
+                        content);
         return DOCUMENT.formatted(escape(title), Brand.AS_ADDRESS, fonts, body);
     }
 

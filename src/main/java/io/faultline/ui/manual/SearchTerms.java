@@ -21,27 +21,19 @@ final class SearchTerms {
             "a", "an", "and", "are", "can", "do", "does", "for", "how", "i", "in", "is", "it", "my", "of", "on", "or",
             "s", "the", "to", "what", "with", "your");
     /// Maps the stems of words that users type to those of the manual's words.
-    private static final Map<String, String> SYNONYMS = Map.of(
-            "student",
-            "learner",
-            "teacher",
-            "instructor",
-            "login",
-            "signin",
-            "ssl",
-            "tl",
-            "sso",
-            "openid",
-            "oidc",
-            "openid",
-            "forgot",
-            "lost",
-            "forgotten",
-            "lost",
-            "excel",
-            "xlsx",
-            "postgr",
-            "postgresql");
+    private static final Map<String, String> SYNONYMS = Map.ofEntries(
+            Map.entry("student", "learner"),
+            Map.entry("teacher", "instructor"),
+            Map.entry("login", "signin"),
+            Map.entry("ssl", "http"),
+            Map.entry("tl", "http"),
+            Map.entry("sso", "openid"),
+            Map.entry("oidc", "openid"),
+            Map.entry("forgot", "lost"),
+            Map.entry("forgotten", "lost"),
+            Map.entry("excel", "xlsx"),
+            Map.entry("postgr", "postgresql"),
+            Map.entry("gdpr", "personal"));
 
     private SearchTerms() {}
 

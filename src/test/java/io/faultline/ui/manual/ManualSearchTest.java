@@ -19,6 +19,7 @@ class ManualSearchTest {
         "move-vmstor, cmdlets/hyper-v#move-vmstorage",
         "reset password, operations#.*(password|sign-in).*",
         "RVTools, inventory#rvtools",
+        "SSL certificate, operations#.*(https|certificate).*",
         "closed book, exams#closed-book.*",
         "moodle, lti#register-moodle"
     })
