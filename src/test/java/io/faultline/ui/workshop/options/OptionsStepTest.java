@@ -104,7 +104,8 @@ class OptionsStepTest extends FlowFixture {
                 .asString()
                 .contains("RTO");
         assertThat(browser.press("Simulated runs").texts(".runs tbody tr")).hasSize(20);
-        assertThat(browser.press("Replay run 11 in the sandbox").path()).contains("bench/");
+        browser.press("Replay run 11 in the sandbox")
+                .await(() -> assertThat(browser.path()).contains("bench/"));
     }
 
     @Test
