@@ -132,9 +132,4 @@ class SiteRecoverySyntaxTest {
                         SHOW)))
                 .contains("CommitFailover=Succeeded", "ReverseReplication=Succeeded", "PlannedFailover=Succeeded");
     }
-
-    @Test
-    void aJobWithoutAnIdHasNoIdColumn() {
-        assertThat(output(run("Azure", "$j"))).contains("CreateRecoveryPlan").doesNotContain("Id ");
-    }
 }

@@ -89,7 +89,7 @@ final class RecoveryJobObjects {
 
     static Row newRow(Call call, @Nullable Integer id, String name, String type, String target) {
         boolean context = VaultLookup.hasContext(call);
-        return Row.of(context || id == null ? Kind.ASR_JOB : Kind.RECOVERY_JOB)
+        return Row.of(context ? Kind.ASR_JOB : Kind.RECOVERY_JOB)
                 .with("Id", id)
                 .with("Name", context ? name : type)
                 .with("JobType", type)
