@@ -128,6 +128,8 @@ class RecordedExerciseIT extends Journey {
 
     private void previewFromRecording() {
         link("Change checks, points or text").click();
+        // The editor has a Preview button too.
+        assertThat(field("Instructions (optional)")).isVisible(SLOW);
         button(page, "Preview").click();
         button(page, "Replace files").click();
         assertThat(radio(page, "It was paused")).isVisible(SLOW);
