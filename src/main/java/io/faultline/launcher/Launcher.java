@@ -173,6 +173,10 @@ public final class Launcher {
         if (name.equals("cluster") || name.equals("journeys")) {
             command.add("-Dfaultline.jar=" + project.target("app").resolve("faultline.jar")); // with its startup cache
         }
+        if (name.equals("learners")) {
+            // The clients share the server's cores, and their own pauses would count as its latency.
+            command.addAll(List.of("-XX:+UseZGC", "-XX:TieredStopAtLevel=1"));
+        }
         if (name.equals("cluster")) {
             TestPrograms.findOrInstallHaproxy().ifPresent(program -> command.add("-Dfaultline.haproxy=" + program));
         }

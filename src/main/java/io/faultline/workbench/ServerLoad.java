@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ServerLoad implements LoadSignal, MeterBinder {
     /// Above this share of the processors, long work would delay the commands of an exam.
-    private static final double CPU_SHARE_IN_EXAM = 0.6;
+    private static final double CPU_SHARE_IN_EXAM = 0.3;
     private static final int FEW_PAGES = 50;
 
     private final ServerCapacity capacity = new ServerCapacity(
@@ -60,9 +60,13 @@ public final class ServerLoad implements LoadSignal, MeterBinder {
                 || (sample.exam() && sample.pages() > FEW_PAGES && sample.cpuShare() > CPU_SHARE_IN_EXAM);
     }
 
-    /// Counts a page of new work, or returns false if such pages arrive too fast for a running exam.
-    public boolean tryLoadPage() {
-        return capacity.tryLoadPage();
+    public boolean isExamRunning() {
+        return latest.exam();
+    }
+
+    /// Counts a visitor with new work, or returns false if they arrive too fast for a running exam.
+    public boolean tryAdmitVisitor() {
+        return capacity.tryAdmitVisitor();
     }
 
     @Override

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.LateRule;
+import io.faultline.course.classes.JoinCode;
 import io.faultline.course.exams.CurrentExams;
+import io.faultline.course.exams.ExamJoinLinks;
 import io.faultline.lab.Mode;
+import java.util.Random;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -31,5 +34,26 @@ class CurrentExamsTest {
         group.start(group.exam(ExamClass.HOUR), group.zoe);
         group.pass(8 * 60);
         assertThat(exams.existFor(group.zoe.person().id())).isTrue();
+    }
+
+    @Test
+    void joinLinksCannotBeUsedToGuessClassCodes() {
+        group.exam(ExamClass.HOUR);
+        var links = group.room.get(ExamJoinLinks.class);
+        String code = group.room
+                .accounts
+                .database
+                .sql()
+                .sql("select join_code from course_class")
+                .query(String.class)
+                .single();
+        assertThat(links.leadsToExam(code)).isTrue();
+        var random = new Random(73);
+        for (int guess = 0; guess < 70; guess++) {
+            assertThat(links.leadsToExam(JoinCode.draw(random).printed())).isFalse();
+        }
+        assertThat(links.leadsToExam(code)).isFalse();
+        group.pass(11);
+        assertThat(links.leadsToExam(code)).isTrue();
     }
 }

@@ -85,7 +85,7 @@ public final class WorkGate implements MeterBinder {
     public WorkPermit enter(WorkRequest request) {
         WorkPermit permit = enqueue(request);
         try {
-            permit.await(_ -> {});
+            permit.awaitQuietly();
             return permit;
         } catch (RuntimeException | Error failure) {
             permit.close();

@@ -109,12 +109,21 @@ public final class WorkPermit implements AutoCloseable {
 
     /// Waits for a slot. After the longest wait, new work is refused and all other work runs without one.
     void await(IntConsumer positions) {
+        await(POLL_NANOS, () -> positions.accept(position()));
+    }
+
+    /// Waits without reporting the position, which would cost more than the work when hundreds of pages wait.
+    void awaitQuietly() {
+        await(10 * POLL_NANOS, () -> {});
+    }
+
+    private void await(long pollNanos, Runnable waiting) {
         long longest = queue.limits().longestWait().toNanos();
         try {
-            while (!started.await(Math.min(POLL_NANOS, longest), TimeUnit.NANOSECONDS)) {
+            while (!started.await(Math.min(pollNanos, longest), TimeUnit.NANOSECONDS)) {
                 requireWanted();
                 if (gate.clock().nanos() - queuedAt < longest) {
-                    positions.accept(position());
+                    waiting.run();
                 } else if (queue.withdraw(this)) {
                     if (request.priority() == WorkPriority.NEW_WORK) {
                         throw queue.meters().refuse(Reason.WAIT_TIMEOUT);

@@ -1,6 +1,6 @@
 package io.faultline.ui.admission;
 
-import com.vaadin.flow.spring.annotation.SpringComponent;
+import com.vaadin.flow.router.QueryParameters;
 import io.faultline.coordination.gate.ServerBusyException;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -8,27 +8,27 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.regex.Pattern;
-import org.springframework.core.annotation.Order;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/// Answers a refused page load with the busy page, before Vaadin creates a session for it. It runs after the security
-/// filters, which recognize a learner who has an exam.
-@SpringComponent
-@Order(0)
+/// Answers a refused page load with the busy page, before Vaadin creates a session for it.
 final class BusyPageFilter extends OncePerRequestFilter {
     /// Files, the manual, health checks, and the steps of a sign-in that cannot be repeated.
     private static final Pattern NEVER_REFUSED =
             Pattern.compile("/(VAADIN|actuator|help|lti|oidc|demo)(/.*)?|.*\\.\\w+");
 
     private final PageAdmission admission;
+    private final boolean withCookies;
 
-    BusyPageFilter(PageAdmission admission) {
+    /// Creates a filter for either the requests with cookies or those without.
+    BusyPageFilter(PageAdmission admission, boolean withCookies) {
+        this.withCookies = withCookies;
         this.admission = admission;
     }
 
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         return !request.getMethod().equals("GET")
+                || (request.getHeader("Cookie") != null) != withCookies
                 || NEVER_REFUSED.matcher(request.getRequestURI()).matches()
                 || request.getParameter("v-r") != null;
     }
@@ -36,8 +36,8 @@ final class BusyPageFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        PageType type = PageType.of(
-                request.getRequestURI().substring(1), request.getParameterMap().keySet());
+        PageType type =
+                admission.typeOf(request.getRequestURI().substring(1), QueryParameters.full(request.getParameterMap()));
         try {
             admission.admit(admission.requestFor(type));
         } catch (ServerBusyException busy) {

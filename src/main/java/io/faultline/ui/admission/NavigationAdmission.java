@@ -56,9 +56,7 @@ final class NavigationAdmission implements VaadinServiceInitListener, VaadinRequ
     private void beforeEnter(BeforeEnterEvent event) {
         Class<?> target = event.getNavigationTarget();
         Location location = event.getLocation();
-        PageType type = PageType.of(
-                location.getPath(),
-                location.getQueryParameters().getParameters().keySet());
+        PageType type = admission.typeOf(location.getPath(), location.getQueryParameters());
         var shown = event.getUI().getInternals().getActiveRouterTargetsChain();
         // Another step of the advisor or of a workshop is not a new page.
         boolean samePage = type != PageType.PRACTICE && shown.stream().anyMatch(target::isInstance);

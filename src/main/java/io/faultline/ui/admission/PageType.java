@@ -7,6 +7,10 @@ import java.util.stream.Stream;
 enum PageType {
     /// Whoever opens it may turn out to have an exam.
     SIGN_IN,
+    /// The join page with the code of a class that has an exam.
+    EXAM_JOIN_LINK,
+    /// The join page with any other class code.
+    JOIN_LINK,
     /// The start page, which leads both to exams and to practice.
     START,
     /// A link that starts a lab or a sandbox.

@@ -25,20 +25,19 @@ public final class ServerCapacity {
     private static final Duration LATE = Duration.ofMillis(500);
     private static final Duration LATE_IN_EXAM = Duration.ofMillis(100);
     private static final int LATE_SECONDS = 5;
-    private static final int BURST_PER_CORE_IN_EXAM = 150;
-    private static final int LOADS_PER_IDLE_CORE_SECOND = 5;
+    private static final int SMALLEST_BURST_PER_CORE = 15;
 
     private final int cores;
     private final long heapBytes;
     private int lateSeconds;
-    private int pageLoadsLeft;
+    private int visitorsLeft;
     private volatile boolean exam;
     private volatile boolean overloaded;
 
     public ServerCapacity(int cores, long heapBytes) {
         this.cores = cores;
         this.heapBytes = heapBytes;
-        this.pageLoadsLeft = cores * BURST_PER_CORE_IN_EXAM;
+        this.visitorsLeft = cores * CLASS_SIZE_PER_CORE;
     }
 
     public synchronized void update(LoadSample sample) {
@@ -46,8 +45,10 @@ public final class ServerCapacity {
         boolean late = sample.pages() > Math.max(2, cores) * CLASS_SIZE_PER_CORE
                 && sample.lag().compareTo(exam ? LATE_IN_EXAM : LATE) > 0;
         lateSeconds = Math.clamp(lateSeconds + (late ? 1L : -1L), 0, LATE_SECONDS);
-        int refill = sample.cpuShare() < 0.5 ? cores * LOADS_PER_IDLE_CORE_SECOND : cores;
-        pageLoadsLeft = Math.min(pageLoadsLeft + refill, cores * BURST_PER_CORE_IN_EXAM);
+        int smallestBurst = cores * SMALLEST_BURST_PER_CORE;
+        int burst = Math.max(smallestBurst, cores * CLASS_SIZE_PER_CORE - 2 * sample.pages());
+        int refill = burst > smallestBurst || sample.cpuShare() < 0.5 ? cores : 0;
+        visitorsLeft = exam ? Math.min(visitorsLeft + refill, burst) : burst;
         int limit = pageLimit();
         if (!overloaded && (sample.pages() >= limit || sample.heapShare() >= 0.85 || lateSeconds == LATE_SECONDS)) {
             overloaded = true;
@@ -73,16 +74,16 @@ public final class ServerCapacity {
         return overloaded;
     }
 
-    /// Counts a page of new work, or returns false if it has to wait. Building pages uses all the processor time that
-    /// it gets, so during an exam a token bucket admits one class at once and further pages at a limited rate.
-    public synchronized boolean tryLoadPage() {
+    /// Counts a visitor with new work, or returns false if they have to wait. Building pages uses all the processor
+    /// time that it gets, so a token bucket protects an exam. The more pages are open, the smaller is its burst.
+    public synchronized boolean tryAdmitVisitor() {
         if (!exam) {
             return true;
         }
-        if (pageLoadsLeft == 0) {
+        if (visitorsLeft == 0) {
             return false;
         }
-        pageLoadsLeft--;
+        visitorsLeft--;
         return true;
     }
 }

@@ -65,7 +65,7 @@ public final class Learner {
     /// Joins a class, after loading the page of the given route.
     static Browser joinClass(Browser browser, String route, String code, String name)
             throws IOException, InterruptedException {
-        Page door = new Page(browser, route, message -> {});
+        Page door = new Page(browser, route.isEmpty() ? "" : route + "?code=" + code, message -> {});
         door.goTo("join", "code=" + code);
         door.fill("Your name", name);
         door.click("Join");

@@ -41,7 +41,8 @@ final class Page {
         this.browser = browser;
         this.hears = hears;
         browser.load("/" + route);
-        JsonNode config = JSON.readTree(browser.get("/?v-r=init&location=" + encoded(route) + "&query=" + SCREEN))
+        JsonNode config = JSON.readTree(
+                        browser.get("/?v-r=init&location=" + encoded(route.split("\\?", 2)[0]) + "&query=" + SCREEN))
                 .path("appConfig");
         ui = config.path("v-uiId").asInt();
         key = config.path("uidl").path("Vaadin-Security-Key").asString();

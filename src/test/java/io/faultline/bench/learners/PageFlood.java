@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /// Visitors who want a lab or a large assessment during an exam. They retry when the busy page would.
 @NullMarked
 public final class PageFlood implements AutoCloseable {
-    /// One in so many follows a link to the join page, which stays open for the exam. The others open the start page.
+    /// One in so many follows the join link of their class. The others open the start page.
     private static final int JOIN_LINK_EVERY = 4;
     private static final String SCENARIO = """
             format: faultline/scenario/1
@@ -118,9 +118,13 @@ public final class PageFlood implements AutoCloseable {
     public double secondsUntilAdmission() throws IOException, InterruptedException, TimeoutException {
         long begin = System.nanoTime();
         var browser = new Browser(server);
-        join(browser, "join", pages);
+        boolean joined = false;
         for (int tries = 0; tries < 60; tries++) {
             try {
+                if (!joined) {
+                    join(browser, "join", pages);
+                    joined = true;
+                }
                 new Learner(browser, "Visitor " + pages, "", "lab=" + Lesson.LAB).type("Get-VM");
                 return (System.nanoTime() - begin) / 1e9;
             } catch (Browser.BusyException busy) {

@@ -18,14 +18,15 @@ import io.faultline.course.exams.Exams;
 import io.faultline.lab.Mode;
 import io.faultline.ui.admission.BusyPage;
 import io.faultline.workbench.ServerLoad;
-import jakarta.servlet.Filter;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -59,7 +60,9 @@ class BusyServerFlowTest extends BrowserlessFlow {
         assertThat(learner.open(attempt).texts("command-line")).hasSize(1);
         assertThat(learner.follow("/advisor").texts("h1")).containsExactly(BusyPage.TITLE);
         assertThat(learner.open("/?free").texts("h1")).containsExactly(BusyPage.TITLE);
-        assertThatThrownBy(() -> newLearner("Bob")).isInstanceOf(ServerBusyException.class);
+        assertThat(newBrowser().open("/join?code=" + classCode()).texts("h1")).containsExactly(BusyPage.TITLE);
+        var form = newBrowser().open("/join").fill("Class code", classCode()).fill("Your name", "Bob");
+        assertThatThrownBy(() -> form.press("Join")).isInstanceOf(ServerBusyException.class);
         recover();
         assertThat(learner.open("/?free").texts("command-line")).hasSize(1);
     }
@@ -113,7 +116,8 @@ class BusyServerFlowTest extends BrowserlessFlow {
     private MockHttpServletResponse load(String path) throws Exception {
         var request = new MockHttpServletRequest("GET", path);
         var response = new MockHttpServletResponse();
-        beans.getBean("busyPageFilter", Filter.class).doFilter(request, response, (_, _) -> {});
+        FilterRegistrationBean<?> registration = beans.getBean("busyPageForNewVisitors", FilterRegistrationBean.class);
+        Objects.requireNonNull(registration.getFilter()).doFilter(request, response, (_, _) -> {});
         assertThat(request.getSession(false)).isNull();
         return response;
     }

@@ -51,15 +51,15 @@ class ServerCapacityTest {
     @Test
     void pageLoadsArePacedOnlyDuringAnExam() {
         assertThat(admittedOf(3_000)).isEqualTo(3_000);
+        capacity.update(new LoadSample(20, true, Duration.ZERO, 0.1, 1));
+        assertThat(admittedOf(3_000)).isEqualTo(260);
         capacity.update(new LoadSample(200, true, Duration.ZERO, 0.1, 1));
-        assertThat(admittedOf(3_000)).isEqualTo(300);
-        capacity.update(new LoadSample(200, true, Duration.ZERO, 0.1, 1));
-        assertThat(admittedOf(3_000)).isEqualTo(2);
+        assertThat(admittedOf(3_000)).isZero();
         capacity.update(new LoadSample(200, true, Duration.ZERO, 0.1, 0.2));
-        assertThat(admittedOf(3_000)).isEqualTo(10);
+        assertThat(admittedOf(3_000)).isEqualTo(2);
     }
 
     private long admittedOf(int loads) {
-        return IntStream.range(0, loads).filter(_ -> capacity.tryLoadPage()).count();
+        return IntStream.range(0, loads).filter(_ -> capacity.tryAdmitVisitor()).count();
     }
 }
