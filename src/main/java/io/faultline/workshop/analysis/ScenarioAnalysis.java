@@ -18,7 +18,6 @@ import io.faultline.proof.Proof;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
