@@ -169,7 +169,6 @@ public final class Grader {
 
     /// Records a hint from a stored journal. Unlike [#hint], it accepts one in an exam, as earlier releases did.
     public boolean replayHint(String step, int number) {
-
         sheet = null;
         return handedIn == null && hints.add(step, number, now);
     }
@@ -377,7 +376,6 @@ public final class Grader {
     }
 
     private Score score(List<Verdict> verdicts, Predicate<Check> counts) {
-
         int penalty = hints.penalty() + guards.penalty() + health.penalty(lab.points());
         return Score.sum(lab, verdicts, counts, penalty, guards.voidsAttempt());
     }

@@ -175,7 +175,7 @@ public final class Launcher {
         }
         if (name.equals("learners")) {
             // The clients share the server's cores, and their own pauses would count as its latency.
-            command.addAll(List.of("-XX:+UseZGC", "-XX:TieredStopAtLevel=1"));
+            command.addAll(List.of("-XX:-UseG1GC", "-XX:+UseZGC", "-XX:TieredStopAtLevel=1"));
         }
         if (name.equals("cluster")) {
             TestPrograms.findOrInstallHaproxy().ifPresent(program -> command.add("-Dfaultline.haproxy=" + program));

@@ -81,7 +81,7 @@ public enum WorkKind {
         return noun;
     }
 
-    /// Returns its name in metrics .
+    /// Returns its name in metrics.
     String tag() {
         return name().toLowerCase(Locale.ROOT);
     }

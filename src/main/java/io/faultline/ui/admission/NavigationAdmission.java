@@ -30,7 +30,7 @@ final class NavigationAdmission implements VaadinServiceInitListener, VaadinRequ
     private static final long SLOT_SECONDS = 5;
 
     /// Has no value outside a request.
-    private final transient ThreadLocal<@Nullable RequestState> currentRequest = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable RequestState> CURRENT_REQUEST = new ThreadLocal<>();
     private final transient PageAdmission admission;
     private final transient WorkGate gate;
 
@@ -73,7 +73,7 @@ final class NavigationAdmission implements VaadinServiceInitListener, VaadinRequ
     ///
     /// @param pageLoad whether [BusyPageFilter] has already counted the page
     void enter(PageType type, boolean pageLoad) {
-        RequestState state = currentRequest.get();
+        RequestState state = CURRENT_REQUEST.get();
         if (state != null && state.admitted) {
             return;
         }
@@ -95,7 +95,7 @@ final class NavigationAdmission implements VaadinServiceInitListener, VaadinRequ
     @Override
     public void requestStart(@Nullable VaadinRequest request, @Nullable VaadinResponse response) {
         release();
-        currentRequest.set(new RequestState());
+        CURRENT_REQUEST.set(new RequestState());
     }
 
     @Override
@@ -108,10 +108,10 @@ final class NavigationAdmission implements VaadinServiceInitListener, VaadinRequ
     }
 
     private void release() {
-        RequestState state = currentRequest.get();
+        RequestState state = CURRENT_REQUEST.get();
         if (state != null) {
             state.ended.complete(true);
         }
-        currentRequest.remove();
+        CURRENT_REQUEST.remove();
     }
 }

@@ -48,9 +48,8 @@ public final class PageAdmission implements SignInQueue {
     }
 
     /// Refuses a guest or a practice attempt during overload. A button calls this before it creates one, because the
-    /// page
-    /// that follows is then admitted as an open attempt.
-    public static void requireRoomForPractice() {
+    /// page that follows is then admitted as an open attempt.
+    public static void requireCapacityForPractice() {
         UI ui = UI.getCurrent();
         PageAdmission admission = ui == null ? null : ComponentUtil.getData(ui, PageAdmission.class);
         if (admission != null) {

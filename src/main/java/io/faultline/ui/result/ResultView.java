@@ -173,7 +173,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
             UI.getCurrent().navigate("", askFirst.get().parameters());
             return;
         }
-        PageAdmission.requireRoomForPractice();
+        PageAdmission.requireCapacityForPractice();
         UI.getCurrent().navigate("bench/" + workbench.open(attempt.task(), attempt.mode()));
     }
 

@@ -52,7 +52,7 @@ public final class PageTask {
             finish.run();
         } else {
             Later.show(UI.getCurrent(), result.handle((_, _) -> true), _ -> {
-                if (result.equals(running)) {
+                if (result == running) {
                     finish.run();
                 }
             });

@@ -23,12 +23,6 @@ import org.jspecify.annotations.NullMarked;
 public final class PageFlood implements AutoCloseable {
     /// One in so many follows the join link of their class. The others open the start page.
     private static final int JOIN_LINK_EVERY = 4;
-    private static final String SCENARIO = """
-            format: faultline/scenario/1
-            needs: { plannedHostMaintenance: yes, unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
-            have: { vmCount: %d, vcpus: 6000, vmMemory: 10000GB, vmStorage: 200TB, secondSite: yes, betweenSites: 10Gbit/s }
-            target: replace
-            """;
 
     private final URI server;
     private final int pages;
@@ -85,15 +79,22 @@ public final class PageFlood implements AutoCloseable {
         var page = new Page(new Browser(server), "advisor", _ -> {});
         PushSocket socket = page.listen();
         try {
-            page.goTo(
-                    "advisor",
-                    "s=" + ScenarioLink.of(ScenarioReader.read("large.yaml", SCENARIO.formatted(4_800 + number))));
+            page.goTo("advisor", "s=" + ScenarioLink.of(ScenarioReader.read("large.yaml", scenario(4_800 + number))));
             advisorPages.incrementAndGet();
             stopped.await();
             page.leave();
         } finally {
             socket.close();
         }
+    }
+
+    private static String scenario(int vms) {
+        return """
+            format: faultline/scenario/1
+            needs: { plannedHostMaintenance: yes, unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
+            have: { vmCount: %d, vcpus: 6000, vmMemory: 10000GB, vmStorage: 200TB, secondSite: yes, betweenSites: 10Gbit/s }
+            target: replace
+            """.formatted(vms);
     }
 
     private boolean retry(Duration firstDelay, Request request) {

@@ -54,7 +54,7 @@ public final class GuestEntry {
             UI.getCurrent().getPage().setLocation(path);
             return;
         }
-        PageAdmission.requireRoomForPractice();
+        PageAdmission.requireCapacityForPractice();
         switch (guests.start(Arrival.address())) {
             // The browser is always remembered, because a guest has no other way to return.
             case GuestResult.Started(var admission) -> arrival.enter(admission, Optional.of(path), true);

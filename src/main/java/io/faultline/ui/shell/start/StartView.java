@@ -150,7 +150,7 @@ public class StartView extends Div implements BeforeEnterObserver {
             add(assignments);
         }
         Runnable openSandbox = () -> {
-            PageAdmission.requireRoomForPractice();
+            PageAdmission.requireCapacityForPractice();
             UI.getCurrent().navigate("bench/" + workbench.open(FREE));
         };
         if (mine.isEmpty() && assignments.isEmpty()) {
@@ -232,7 +232,7 @@ public class StartView extends Div implements BeforeEnterObserver {
     /// Continues the open practice attempt, or starts one.
     private void practice(Lab lab, Wish wish, Consumer<String> go) {
         if (lab.isIncident()) {
-            PageAdmission.requireRoomForPractice();
+            PageAdmission.requireCapacityForPractice();
             go.accept("bench/" + incidents.start(lab.id()));
             return;
         }
@@ -255,7 +255,7 @@ public class StartView extends Div implements BeforeEnterObserver {
     }
 
     private String fresh(Lab lab, Mode mode) {
-        PageAdmission.requireRoomForPractice();
+        PageAdmission.requireCapacityForPractice();
         return "bench/" + workbench.open(new Task.OfLab(lab.id()), mode);
     }
 
