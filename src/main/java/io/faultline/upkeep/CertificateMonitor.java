@@ -63,7 +63,7 @@ public final class CertificateMonitor {
         var warnings = new ArrayList<String>();
         expiryText()
                 .ifPresent(text -> warnings.add("The server's HTTPS certificate " + text
-                        + ". Browsers refuse an expired certificate. Ask the server's administrator to renew it."));
+                        + ". Browsers refuse an expired certificate. Renewing it needs no restart."));
         refusal.ifPresent(reason ->
                 warnings.add("The new HTTPS certificate was not loaded, so the previous one stays in use. " + reason));
         return warnings;

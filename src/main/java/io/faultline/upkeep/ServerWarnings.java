@@ -45,9 +45,9 @@ public final class ServerWarnings {
                     .map(time -> "The last daily backup is from " + format(time) + ".")
                     .orElse("No daily backup was found.");
             daily.failure()
-                    .map(reason -> "Today's backup failed. " + reason)
+                    .map(reason -> "Today's backup failed. " + reason + " The server tries again every 30 minutes.")
                     .or(() -> daily.isOverdue() ? Optional.of("Today's backup is overdue.") : Optional.empty())
-                    .ifPresent(problem -> warnings.add(problem + " " + last + " Tell the server's administrator."));
+                    .ifPresent(problem -> warnings.add(problem + " " + last));
         });
         certificate.map(CertificateMonitor::warnings).ifPresent(warnings::addAll);
         return warnings;

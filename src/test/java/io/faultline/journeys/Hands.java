@@ -291,7 +291,7 @@ final class Hands {
     void handIn() {
         act(JoinIT.button(page, "Submit"));
         assertThat(JoinIT.button(page, "Keep working")).isFocused();
-        act(JoinIT.button(page, "Submit lab"));
+        act(JoinIT.button(page, "Submit lab").or(JoinIT.button(page, "Submit exam")));
         page.waitForURL(Pattern.compile("/result/\\d+$"));
     }
 

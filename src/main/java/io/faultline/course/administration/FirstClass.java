@@ -1,7 +1,6 @@
 package io.faultline.course.administration;
 
 import io.faultline.account.FirstInstructor;
-import io.faultline.course.classes.CourseClass;
 import io.faultline.course.store.CourseTables;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
@@ -14,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Makes a course with one class on first start, so that a stranger can join within a minute, and prints its code.
-/// A join code is written on blackboards: it is no secret, and each start prints it while the class is open.
+/// A join code is written on blackboards: it is no secret, and each start prints it while it admits anyone.
 @Component
 @Order(20)
 final class FirstClass implements ApplicationRunner {
@@ -49,7 +48,7 @@ final class FirstClass implements ApplicationRunner {
                             tables.addClass(course.id(), "First class", tables.freshCode(random), clock.instant())));
         }
         tables.classesTaughtBy(owner).stream()
-                .filter(CourseClass::isOpen)
+                .filter(one -> one.isOpen() && !one.rosterOnly())
                 .findFirst()
                 .ifPresent(first -> LOG.info("Learners join “{}” with the class code {}", first.name(), first.code()));
     }

@@ -34,6 +34,11 @@ public record Dates(Instant opensAt, Optional<Instant> dueAt, Optional<Instant> 
         return new Dates(opensAt, dueAt.map(due -> due.plus(more)), closesAt.map(close -> close.plus(more)));
     }
 
+    /// Returns whether there is any time between the due date and the closing date.
+    public boolean allowsLateWork() {
+        return dueAt.filter(due -> !isClosed(due)).isPresent();
+    }
+
     public boolean isOpen(Instant now) {
         return !now.isBefore(opensAt) && !isClosed(now);
     }

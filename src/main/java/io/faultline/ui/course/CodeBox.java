@@ -33,7 +33,7 @@ final class CodeBox extends Div {
             add(reopen);
             return;
         }
-        var says = new Span("Class code");
+        var says = new Span(one.rosterOnly() ? "Class code (roster only)" : "Class code");
         says.addClassNames("dim", "xs");
         var code = new Span(one.code().printed());
         code.addClassName("join-code");

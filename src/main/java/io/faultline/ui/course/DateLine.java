@@ -42,7 +42,7 @@ public record DateLine(List<Mark> marks, List<Part> parts, double now, String wo
 
     public static DateLine of(Dates dates, LateRule late, LocalTimes times, Instant now) {
         var instants = new ArrayList<Instant>(List.of(dates.opensAt()));
-        dates.dueAt().ifPresent(instants::add);
+        dates.dueAt().filter(_ -> dates.allowsLateWork()).ifPresent(instants::add);
         dates.closesAt().ifPresent(instants::add);
         boolean endless = dates.closesAt().isEmpty();
         if (endless) {
@@ -53,11 +53,11 @@ public record DateLine(List<Mark> marks, List<Part> parts, double now, String wo
         var parts = new ArrayList<Part>();
         marks.add(new Mark(0, "opens", times.words(dates.opensAt(), now)));
         int at = 0;
-        if (dates.dueAt().isPresent()) {
+        if (dates.allowsLateWork()) {
             parts.add(new Part(0, places.get(++at), Kind.IN_TIME, "on time"));
             marks.add(new Mark(places.get(at), "due", times.words(dates.dueAt().get(), now)));
         }
-        var kind = dates.dueAt().isEmpty()
+        var kind = !dates.allowsLateWork()
                 ? (endless ? Kind.ENDLESS : Kind.IN_TIME)
                 : late instanceof LateRule.NotAccepted ? Kind.VAIN : Kind.LATE;
         parts.add(new Part(places.get(at), places.get(at + 1), kind, words(kind, late)));

@@ -1,6 +1,7 @@
 package io.faultline.ui.course;
 
 import com.vaadin.flow.component.HasElement;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.router.BeforeEnterEvent;
@@ -42,7 +43,8 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
 
     DeskLayout(Courses courses, ClassLifecycle lifecycle, Visitor visitor, Desk desk, Optional<ServerWarnings> server) {
         warnings = new ServerWarningBanner(
-                () -> server.map(ServerWarnings::current).orElse(List.of()));
+                () -> server.map(ServerWarnings::current).orElse(List.of()),
+                visitor.person().filter(Person::isAdministrator).isPresent());
         this.courses = courses;
         this.lifecycle = lifecycle;
         this.visitor = visitor;
@@ -65,6 +67,25 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
         setClassName("wide", Wide.class.isAssignableFrom(event.getNavigationTarget()));
         var around = new Around(
                 courses.classes(), chosen.map(one -> courses.access(one.id())), ClassTabs.segment(event.getLocation()));
+        draw(around);
+    }
+
+    /// Updates the head of the class after a page has changed one of its settings.
+    public static void refreshHead() {
+        for (HasElement target : UI.getCurrent().getActiveRouterTargetsChain()) {
+            if (target instanceof DeskLayout layout && layout.drawn != null) {
+                Around old = layout.drawn;
+                layout.draw(new Around(
+                        layout.courses.classes(),
+                        old.chosen()
+                                .map(access -> layout.courses.access(
+                                        access.courseClass().id())),
+                        old.tab()));
+            }
+        }
+    }
+
+    private void draw(Around around) {
         if (around.equals(drawn)) {
             return;
         }
@@ -73,7 +94,7 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
         list.add(new ClassList(
                 courses,
                 around.classes(),
-                chosen.orElse(null),
+                around.chosen().map(ClassAccess::courseClass).orElse(null),
                 visitor.person().filter(Person::isAdministrator).isPresent()));
         head.removeAll();
         around.chosen().ifPresent(access -> head.add(new ClassHead(courses, lifecycle, access, around.tab())));

@@ -13,7 +13,9 @@ import io.faultline.units.Plural;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The terms of an assignment in words: for the instructor who sets them and for the learner whom they bind.
 public final class GivenWords {
@@ -108,6 +110,18 @@ public final class GivenWords {
             case LateRule.PerDay(double percent) ->
                 percent == 0 ? "no late penalty" : "late penalty " + plain(percent) + "% per day";
         };
+    }
+
+    /// Lists what an exam closes, if it closes anything besides the other attempts at its own lab.
+    public static Optional<String> closedInExam(boolean otherLabs, boolean sandbox, boolean advisor) {
+        return Stream.of(
+                        otherLabs
+                                ? "other labs and results, the simulation notes, the Glossary page, most of the manual"
+                                : "",
+                        sandbox ? "the sandbox" : "",
+                        advisor ? "the advisor and workshops" : "")
+                .filter(part -> !part.isEmpty())
+                .reduce((first, second) -> first + ", " + second);
     }
 
     public static String seeds(SeedKind kind) {

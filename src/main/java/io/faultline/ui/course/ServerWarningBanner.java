@@ -1,6 +1,9 @@
 package io.faultline.ui.course;
 
 import com.vaadin.flow.component.AttachEvent;
+import com.vaadin.flow.component.Text;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.shared.Registration;
@@ -10,9 +13,11 @@ import java.util.function.Supplier;
 /// Shows an instructor the problems of the server with its disk space, backups and certificate.
 final class ServerWarningBanner extends Div {
     private final Supplier<List<String>> warnings;
+    private final boolean administrator;
     private List<String> shown = List.of();
 
-    ServerWarningBanner(Supplier<List<String>> warnings) {
+    ServerWarningBanner(Supplier<List<String>> warnings, boolean administrator) {
+        this.administrator = administrator;
         this.warnings = warnings;
         addClassName("server-warnings");
         getElement().setAttribute("role", "status");
@@ -34,7 +39,10 @@ final class ServerWarningBanner extends Div {
             shown = current;
             removeAll();
             for (String warning : current) {
-                var message = new Div(new Paragraph(warning));
+                var help = new Anchor("/help/operations#monitoring", "What to do (new tab)", AnchorTarget.BLANK);
+                help.setRouterIgnore(true);
+                var text = new Text(warning + (administrator ? " " : " Tell the server's administrator. "));
+                var message = new Div(new Paragraph(text, help));
                 message.addClassNames("told", "error");
                 add(message);
             }

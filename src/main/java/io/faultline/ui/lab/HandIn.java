@@ -1,9 +1,11 @@
 package io.faultline.ui.lab;
 
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.verdict.HealthRule;
@@ -65,7 +67,12 @@ final class HandIn extends NativeButton {
         if (sheet != null && !sheet.handedIn()) {
             var summary = new SubmitSummary(
                     attempt.lab().orElse(lab), sheet, health, Telling.of(attempt, false), commandsQueued);
-            new Question("Submit this attempt?", summary, "Keep working", "Submit lab", this::handIn)
+            summary.add(new Paragraph("You cannot change the attempt after you submit it. You will get a receipt"
+                    + (Telling.of(attempt, true).ticks()
+                            ? " and can view your result."
+                            : ". Your score is hidden until your instructor releases the grades.")));
+            String action = attempt.mode() == Mode.EXAM ? "Submit exam" : "Submit lab";
+            new Question("Submit this attempt?", summary, "Keep working", action, this::handIn)
                     .primary()
                     .open();
         }

@@ -8,12 +8,11 @@ import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
-import io.faultline.ui.lab.words.Moments;
+import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.verdict.Points;
 import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.Notice;
-import io.faultline.workbench.model.Receipt;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -89,19 +88,12 @@ final class Notices extends Div implements Pane {
 
     private Div handedIn() {
         String receipt = attempt.handedIn()
-                .map(one -> at(one) + ", receipt " + one.code())
+                .map(one -> " " + LocalTimes.ofBrowser().inFull(one.at()) + ", receipt " + one.code())
                 .orElse("");
         Div line = new Div(new Span("Submitted" + receipt + ". This attempt is now read-only."));
         line.addClassNames("told", "ours");
         line.getElement().setAttribute("role", "status");
         return line;
-    }
-
-    /// Where there is no fabric, no time passes.
-    private String at(Receipt receipt) {
-        return attempt.lab().filter(lab -> !lab.hasFabric()).isPresent()
-                ? ""
-                : " at " + Moments.timeOfDay(receipt.time(), attempt.startsAt());
     }
 
     private Div line(Notice notice) {

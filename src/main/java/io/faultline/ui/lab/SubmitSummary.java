@@ -67,8 +67,6 @@ final class SubmitSummary extends Div {
         if (commandsQueued) {
             add(new Paragraph("Commands are still queued in the console. If you submit now, they will not run."));
         }
-        add(new Paragraph(
-                "You cannot change the attempt after you submit it. You will get a receipt and can view your result."));
     }
 
     private void addTests(List<TestResult> tests) {

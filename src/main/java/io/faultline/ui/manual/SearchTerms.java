@@ -18,8 +18,8 @@ final class SearchTerms {
     private static final Pattern ENDING =
             Pattern.compile("(?<=...)(?:(?<=([gmnpt]))\\1)?(?:ing|ed)$|(?<=...)(?:e|(?<=...t)ion)$");
     private static final Set<String> STOP_WORDS = Set.of(
-            "a", "an", "and", "are", "can", "do", "does", "for", "how", "i", "in", "is", "it", "my", "of", "on", "or",
-            "s", "the", "to", "what", "with", "your");
+            "a", "an", "and", "are", "can", "do", "does", "for", "how", "i", "in", "is", "it", "know", "my", "of", "on",
+            "or", "s", "the", "to", "what", "with", "your");
     /// Maps the stems of words that users type to those of the manual's words.
     private static final Map<String, String> SYNONYMS = Map.ofEntries(
             Map.entry("student", "learner"),

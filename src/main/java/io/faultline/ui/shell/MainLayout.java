@@ -10,6 +10,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.AfterNavigationEvent;
 import com.vaadin.flow.router.AfterNavigationObserver;
+import com.vaadin.flow.router.HasErrorParameter;
 import com.vaadin.flow.router.NavigationTrigger;
 import com.vaadin.flow.router.RouterLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
@@ -21,6 +22,7 @@ import io.faultline.database.DemoFolder;
 import io.faultline.ui.manual.link.ManualLink;
 import io.faultline.ui.messages.HelpButton;
 import io.faultline.ui.shell.signin.AccountView;
+import io.faultline.workbench.Workbench;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,13 +41,23 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
               heading.focus({preventScroll: true});
             }, 100)""";
 
+    private final transient Workbench workbench;
+    private final boolean learner;
     private final Navigation navigation;
     private final ManualLink manual = new ManualLink();
     private final Main content = new Main();
     private final Div head = new Div();
     private final Div act = new Div();
 
-    MainLayout(Visitor visitor, Optional<DemoFolder> demo, LearnerInboxes inboxes, HelpRequests requests) {
+    MainLayout(
+            Visitor visitor,
+            Optional<DemoFolder> demo,
+            LearnerInboxes inboxes,
+            HelpRequests requests,
+            Workbench workbench) {
+        this.workbench = workbench;
+        learner =
+                visitor.person().filter(person -> person.role() == Role.LEARNER).isPresent();
         addClassName("shell");
         navigation = new Navigation(visitor);
         content.setId(CONTENT);
@@ -53,7 +65,7 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
         head.addClassNames("bar-head", "grow");
         act.addClassName("bar-act");
         Header bar = bar(visitor, demo.isPresent());
-        if (visitor.person().filter(person -> person.role() == Role.LEARNER).isPresent()) {
+        if (learner) {
             var help = new HelpButton(inboxes, requests, banner -> addComponentAtIndex(indexOf(content), banner));
             bar.addComponentAtIndex(bar.indexOf(navigation) + 1, help);
             // Shortens a long name instead of widening the page, without one more style sheet to load.
@@ -96,6 +108,12 @@ public class MainLayout extends Div implements RouterLayout, AfterNavigationObse
         // A page can belong to another section than its route suggests.
         navigation.mark(event.getActiveChain().getFirst().getElement().getProperty("section", first));
         manual.follow(event);
+        // Other error pages must not need the database.
+        HasElement page = event.getActiveChain().getFirst();
+        if (learner && (page instanceof RestrictedView || !(page instanceof HasErrorParameter<?>))) {
+            navigation.setReferencesVisible(
+                    workbench.restrictions().references().isEmpty());
+        }
         if (event.getLocationChangeEvent().getTrigger() != NavigationTrigger.PAGE_LOAD) {
             getElement().executeJs(TO_HEADING);
         }

@@ -44,6 +44,12 @@ final class Navigation extends Nav {
         places.forEach(place -> add(place.link()));
     }
 
+    void setReferencesVisible(boolean visible) {
+        places.stream()
+                .filter(place -> place.isAt("ledger") || place.isAt("glossary"))
+                .forEach(place -> place.link().setVisible(visible));
+    }
+
     void mark(String segment) {
         for (var place : places) {
             if (place.isAt(segment)) {

@@ -47,6 +47,15 @@ public record Restrictions(
         return openExams.stream().flatMap(exam -> exam.closes(lab).stream()).findFirst();
     }
 
+    /// Returns why a closed-book exam closes the simulation notes and the glossary, if so.
+    public Optional<String> references() {
+        return openExams.stream()
+                .filter(OpenExam::closesOtherLabs)
+                .findFirst()
+                .map(exam -> "The simulation notes and the glossary are closed until you submit the exam “"
+                        + exam.title() + "”.");
+    }
+
     /// Returns why the person cannot see one of their attempts, if so. Open exams never close each other.
     public Optional<String> ofAttempt(Opening attempt, boolean assigned) {
         if (openExams.stream().anyMatch(exam -> exam.attempt().equals(attempt.id()))) {

@@ -20,4 +20,15 @@ document.addEventListener('DOMContentLoaded', () => {
   };
   window.addEventListener('focus', checkAccess);
   document.addEventListener('visibilitychange', checkAccess);
+
+  // A window beside the exam can be read without ever getting the focus, so input checks too, at most every 5 s.
+  let lastInputCheck = -Infinity;
+  const checkOnInput = () => {
+    if (performance.now() - lastInputCheck < 5000) return;
+    lastInputCheck = performance.now();
+    checkAccess();
+  };
+  for (const type of ['pointerdown', 'keydown', 'wheel', 'scroll']) {
+    document.addEventListener(type, checkOnInput, { capture: true, passive: true });
+  }
 });

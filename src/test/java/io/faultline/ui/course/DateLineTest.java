@@ -71,6 +71,13 @@ class DateLineTest {
         assertThat(line.marks()).extracting(DateLine.Mark::word).containsExactly("opens", "closes");
     }
 
+    @Test
+    void noPenaltyIsNamedWhenTheAssignmentClosesAtItsDueDate() {
+        var line = line(Dates.of(OPENS, DUE, DUE), new LateRule.PerDay(10), OPENS);
+        assertThat(line.words()).isEqualTo("opens Fri 20 Nov, 09:00, closes Wed 25 Nov, 09:00");
+        assertThat(line.parts()).extracting(DateLine.Part::kind).containsExactly(Kind.IN_TIME);
+    }
+
     private static DateLine line(Dates dates, LateRule late, Instant now) {
         return DateLine.of(dates, late, BERLIN, now);
     }

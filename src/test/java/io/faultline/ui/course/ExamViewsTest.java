@@ -7,6 +7,7 @@ import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.Application;
 import io.faultline.account.FirstInstructor;
@@ -84,6 +85,7 @@ class ExamViewsTest extends SpringBrowserlessTest {
                         .single())
                 .click();
         assertThat(courses.classes()).anyMatch(each -> each.id().equals(one.id()) && each.rosterOnly());
+        assertThat(find(Span.class).all()).extracting(Span::getText).contains("Class code (roster only)");
         field("Time limit").setValue("0");
         click("Create assignment");
         assertThat(assignments.of(one.id())).hasSize(1);

@@ -35,14 +35,19 @@ class GradedWorkFlowTest extends BrowserlessFlow {
         assign(Mode.CHALLENGE);
         SimulatedBrowser learner = newLearner("Rita Retry");
         assertThat(learner.texts("h2")).startsWith("Your assignments", "Practice", "Labs");
+        assertThat(learner.text()).as("without a due date").doesNotContain("late work");
 
         start(learner);
-        submit(learner);
+        String attempt = learner.path();
+        submit(learner, "Submit lab");
 
         assertThat(learner.text())
                 .contains("hidden while you have a graded attempt left")
                 .doesNotContain("Why it matters");
         assertThat(learner.texts(".rules-say")).isEmpty();
+        learner.open(attempt)
+                .await(() -> assertThat(learner.text())
+                        .containsPattern("Submitted \\w+ \\d+ \\w+ \\d{4}, \\d\\d:\\d\\d, receipt"));
     }
 
     @Test
@@ -63,7 +68,7 @@ class GradedWorkFlowTest extends BrowserlessFlow {
         }
         assertThat(learner.open("/").texts("button")).doesNotContain("Open the sandbox");
 
-        submit(learner.open(attempt));
+        submit(learner.open(attempt), "Submit exam");
         assertThat(learner.open(editor).texts("button")).contains("Start environment");
     }
 
@@ -86,7 +91,7 @@ class GradedWorkFlowTest extends BrowserlessFlow {
                 "/workshops/1/options")) {
             assertThat(learner.open(path).text()).as(path).contains("Not available right now");
         }
-        submit(learner.open(attempt));
+        submit(learner.open(attempt), "Submit exam");
         assertThat(learner.open("/advisor").texts("h1")).containsExactly("Requirements");
     }
 
@@ -112,10 +117,10 @@ class GradedWorkFlowTest extends BrowserlessFlow {
         }
     }
 
-    private static void submit(SimulatedBrowser learner) {
+    private static void submit(SimulatedBrowser learner, String button) {
         learner.await(() -> assertThat(learner.texts(".bench-map h2")).isNotEmpty());
         learner.press("Submit")
-                .press("Submit lab")
+                .press(button)
                 .await(() -> assertThat(learner.texts(".result-head")).isNotEmpty());
     }
 }

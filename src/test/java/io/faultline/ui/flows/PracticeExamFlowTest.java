@@ -86,7 +86,7 @@ class PracticeExamFlowTest extends BrowserlessFlow {
 
     private static void submit(SimulatedBrowser learner) {
         learner.press("Submit")
-                .press("Submit lab")
+                .press("Submit exam")
                 .await(() -> assertThat(learner.path()).matches("/result/\\d+"));
         learner.await(() -> assertThat(learner.texts(".result-head")).isNotEmpty());
     }

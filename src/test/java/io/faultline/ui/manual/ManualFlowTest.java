@@ -65,15 +65,30 @@ class ManualFlowTest extends BrowserlessFlow {
                 .isEqualTo(HttpStatus.OK);
 
         learner.await(() -> assertThat(learner.texts(".bench-map h2")).isNotEmpty());
-        learner.press("Submit")
-                .press("Submit lab")
+        String exam = learner.path();
+        assertThat(learner.attributes("nav a", "href")).doesNotContain("/ledger", "/glossary");
+        assertThat(learner.open("/").attributes("a", "href")).doesNotContain("/ledger", "/glossary");
+        for (String path : List.of("/ledger?text=heartbeat", "/glossary")) {
+            assertThat(learner.open(path).text()).contains("glossary are closed until you submit the exam “Final”");
+            assertThat(learner.texts(".ledger, .glossary")).isEmpty();
+        }
+        learner.open(exam)
+                .await(() -> assertThat(learner.texts(".bench-map h2")).isNotEmpty());
+        assertThat(learner.press("Submit").text())
+                .contains("hidden until your instructor")
+                .doesNotContain("view your result");
+        learner.press("Submit exam")
                 .await(() -> assertThat(learner.texts(".result-head")).isNotEmpty());
         assertThat(request(learner, "/cmdlets").getStatusCode()).isEqualTo(HttpStatus.OK);
+        assertThat(learner.attributes("nav a", "href")).contains("/ledger", "/glossary");
+        assertThat(learner.open("/glossary").texts(".glossary")).isNotEmpty();
     }
 
     @Test
     void anOpenBookExamKeepsTheManual() {
-        assertThat(request(startExam(LAB, true), "/cmdlets").getStatusCode()).isEqualTo(HttpStatus.OK);
+        SimulatedBrowser learner = startExam(LAB, true);
+        assertThat(request(learner, "/cmdlets").getStatusCode()).isEqualTo(HttpStatus.OK);
+        assertThat(learner.follow("/glossary").texts(".glossary")).isNotEmpty();
     }
 
     @Test

@@ -21,6 +21,9 @@ class ManualSearchTest {
         "RVTools, inventory#rvtools",
         "SSL certificate, operations#.*(https|certificate).*",
         "closed book, exams#closed-book.*",
+        "create a self-signed certificate, operations#create-a-self-signed-certificate",
+        "how do I know if the backup failed, operations#.*failed.*",
+        "can students use the glossary in a closed-book exam, exams#closed-book.*",
         "moodle, lti#register-moodle"
     })
     void theBestSectionComesFirst(String query, String address) {

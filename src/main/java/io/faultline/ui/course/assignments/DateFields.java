@@ -13,8 +13,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// Three dates and the line that pictures them, in the zone of the one who sets them.
@@ -96,7 +98,9 @@ final class DateFields extends Div {
 
     private String clock(Instant at) {
         var writing = FormField.writing();
-        return "Enter dates such as " + writing.shown(EXAMPLE) + " and times such as " + writing.timeExample()
+        return "Enter dates such as "
+                + DateTimeFormatter.ofPattern("d MMM yyyy", Locale.ENGLISH).format(EXAMPLE) + " or "
+                + writing.shown(EXAMPLE) + ", and times such as " + writing.timeExample()
                 + ". Times are in your time zone: " + times.zoneWords(at) + ".";
     }
 

@@ -10,6 +10,7 @@ import io.faultline.course.classes.CourseClass;
 import io.faultline.course.enrollment.RosterMembers;
 import io.faultline.course.guests.GuestAccess;
 import io.faultline.ui.course.Desk;
+import io.faultline.ui.course.DeskLayout;
 
 /// Shows how people outside the roster can reach an exam or other labs, with a switch for each way.
 @SpringComponent
@@ -31,9 +32,9 @@ final class OutsideAccess {
     Div createPane(CourseClass courseClass) {
         var heading = new Span("Open to outsiders");
         heading.setId("outside-access-heading");
-        var note =
-                new Span("These two switches take effect at once. The advisor, the glossary and the simulation notes "
-                        + "are always open to a signed-out browser, and other classes keep their own join settings.");
+        var note = new Span("These two switches take effect at once, and stay as you set them after the exam. "
+                + "The manual, the advisor, the glossary and the simulation notes "
+                + "are always open to a signed-out browser, and other classes keep their own join settings.");
         note.addClassNames("dim", "s");
         var pane = new Div(heading, joining(courseClass), guestAccess(), note);
         pane.addClassName("outside-access");
@@ -46,7 +47,10 @@ final class OutsideAccess {
                 new Checkbox("Anyone with the class code can join", courseClass.isOpen() && !courseClass.rosterOnly());
         box.setHelperText("Whoever joins can start this exam, including a learner under a second name.");
         box.setReadOnly(!courseClass.isOpen() || !desk.allows(courseClass, ClassPermission.MANAGE));
-        box.addValueChangeListener(change -> members.setRosterOnly(courseClass.id(), !change.getValue()));
+        box.addValueChangeListener(change -> {
+            members.setRosterOnly(courseClass.id(), !change.getValue());
+            DeskLayout.refreshHead();
+        });
         return box;
     }
 

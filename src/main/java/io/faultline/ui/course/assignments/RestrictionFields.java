@@ -5,6 +5,7 @@ import io.faultline.course.exams.ExamSettings;
 import io.faultline.lab.Mode;
 import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.lab.reader.DecisionLab;
+import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.form.FieldOption;
 import io.faultline.ui.form.FieldSpec;
 import io.faultline.ui.form.FormFields;
@@ -53,11 +54,10 @@ final class RestrictionFields {
                 .visibleWhen(this::isExam);
         withhold = FormFields.checkBox("withhold", "Withhold the lab from practice until grades are released")
                 .defaultFrom(values -> stored.map(ExamSettings::withholdLab).orElseGet(() -> isExam(values)))
-                .helpFrom(
-                        values -> (isIncident(values)
-                                        ? "Closes practice incidents and their debriefs in every topic. "
-                                        : "")
-                                + "Applies to this class and to all guests: at once, or in a copied class when its term starts.");
+                .helpFrom(values ->
+                        (isIncident(values) ? "Closes practice incidents and their debriefs in every topic. " : "")
+                                + "From when you save, this class and all guests cannot practice the lab. "
+                                + "If the class is a copy of another, this starts when its first assignment opens.");
     }
 
     /// Returns the fields, given the other assignments of the class and those that withhold their lab.
@@ -105,7 +105,7 @@ final class RestrictionFields {
                 "Closed book",
                 describe(ExamSettings.defaults(Mode.EXAM).withOpenBook(false, lab.apply(values)))
                         + (DecisionLab.is(lab.apply(values))
-                                ? " The advisor stays open, because a scenario needs it."
+                                ? " The advisor stays open, because learners answer this exam in it."
                                 : "")));
         options.add(FieldOption.of(
                 Access.OPEN_BOOK,
@@ -121,12 +121,9 @@ final class RestrictionFields {
     }
 
     private static String describe(ExamSettings settings) {
-        return Stream.of(
-                        settings.closeOtherAttempts() ? "other labs and results" : "",
-                        settings.closeSandbox() ? "the sandbox" : "",
-                        settings.closeAdvisor() ? "the advisor and workshops" : "")
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining(", ", "Closed until the learner submits: ", "."));
+        return GivenWords.closedInExam(settings.closeOtherAttempts(), settings.closeSandbox(), settings.closeAdvisor())
+                .map(closed -> "Closed until the learner submits: " + closed + ".")
+                .orElse("");
     }
 
     private String describeOverlap(FormValues values, List<Assignment> others, List<Assignment> withholding) {

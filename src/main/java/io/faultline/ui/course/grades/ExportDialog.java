@@ -148,6 +148,10 @@ final class ExportDialog extends Dialog {
         action.removeAll();
         action.add(link);
         link.focus();
+        // After a warning, the instructor decides whether to download.
+        if (notices.getComponentCount() == 0) {
+            link.getElement().callJsFunction("click");
+        }
     }
 
     private static Anchor download(GradeExport file) {

@@ -29,15 +29,11 @@ final class ExamBriefing {
                     .ifPresent(left -> facts.add("The exam closes in " + GivenWords.exactTime(left)
                             + ", so you will not have the full time."));
         });
-        if (given.exam().closesOtherAttempts()) {
-            facts.add("Your other labs, assignments and results are closed until you submit.");
-        }
-        if (given.exam().closesAdvisor()) {
-            facts.add("The advisor and workshops are closed to you until you submit.");
-        }
-        if (given.exam().closesSandbox()) {
-            facts.add("The sandbox is closed to you until you submit.");
-        }
+        GivenWords.closedInExam(
+                        given.exam().closesOtherAttempts(),
+                        given.exam().closesSandbox(),
+                        given.exam().closesAdvisor())
+                .ifPresent(closed -> facts.add("Closed until you submit: " + closed + "."));
         boolean timed = given.exam().timeLimit().isPresent();
         String score = given.released()
                 ? ModeWords.SCORE_AFTER_SUBMISSION

@@ -59,7 +59,7 @@ final class YourCard extends Article {
                 .orElse("");
         due.addClassName("due");
         var terms = new Paragraph(given.mode().shown().toLowerCase(Locale.ROOT) + limit + " · " + state.left() + " · "
-                + GivenWords.late(given.late()) + " · " + given.className());
+                + (given.dates().allowsLateWork() ? GivenWords.late(given.late()) + " · " : "") + given.className());
         terms.addClassNames("dim", "s");
         var about = new Div(new H3(given.title()), terms);
         about.addClassName("about");

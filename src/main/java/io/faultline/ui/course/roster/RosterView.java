@@ -117,6 +117,7 @@ class RosterView extends Div implements BeforeEnterObserver {
         rosterOnly.setReadOnly(actions.isEmpty());
         rosterOnly.addValueChangeListener(event -> {
             services.members().setRosterOnly(one.id(), event.getValue());
+            DeskLayout.refreshHead();
             Said.done(
                     event.getValue()
                             ? "New learners now need a personal sign-in code."

@@ -49,10 +49,11 @@ final class PlaceCard extends Article {
                                                 + "technology, with reasons."),
                                 "advice"),
                         place(
-                                "ledger",
-                                "Simulation notes",
-                                "What is simulated, simplified or not simulated, with sources.",
-                                "ledger"))
+                                        "ledger",
+                                        "Simulation notes",
+                                        "What is simulated, simplified or not simulated, with sources.",
+                                        "ledger")
+                                .filter(_ -> visitor.restrictions().references().isEmpty()))
                 .flatMap(found -> found)
                 .toList();
     }

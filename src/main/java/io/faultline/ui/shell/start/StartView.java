@@ -62,6 +62,7 @@ public class StartView extends Div implements BeforeEnterObserver {
     private final Standings standings;
     private final Incidents incidents;
     private final List<FirstPagePart> parts;
+    private final transient StartPageBanner serverWarnings;
     private final AssignedLabs assigned;
     private final GuestEntry guests;
     private final InstantSource clock;
@@ -73,6 +74,7 @@ public class StartView extends Div implements BeforeEnterObserver {
             Standings standings,
             Incidents incidents,
             List<FirstPagePart> parts,
+            StartPageBanner serverWarnings,
             AssignedLabs assigned,
             GuestEntry guests,
             InstantSource clock) {
@@ -82,6 +84,7 @@ public class StartView extends Div implements BeforeEnterObserver {
         this.standings = standings;
         this.incidents = incidents;
         this.parts = parts;
+        this.serverWarnings = serverWarnings;
         this.assigned = assigned;
         this.guests = guests;
         this.clock = clock;
@@ -139,6 +142,7 @@ public class StartView extends Div implements BeforeEnterObserver {
                 startAsGuest,
                 visitor.isIn() || startAsGuest.isPresent() ? workbench.restrictions() : Restrictions.NONE);
         var path = labs.path();
+        visitor.person().flatMap(serverWarnings::createFor).ifPresent(this::add);
         guests.expiryNotice().map(this::guestBanner).ifPresent(this::add);
         List<Component> assignments = visitor.isIn()
                 ? parts.stream().flatMap(part -> part.forVisitor().stream()).toList()

@@ -215,7 +215,7 @@ class GradesViewTest extends SpringBrowserlessTest {
         assertThat(page("grades")).contains("10.00%", "10 of 100", receipt).doesNotContain("40 of 100");
 
         // An open grades page would reload from a background thread, which the mock browser does not support.
-        page("glossary");
+        page("account");
         Attempt sitting = start(timed);
         for (String path : List.of("result/" + submitted.id(), "grades", "result/" + submitted.id() + "/grade")) {
             assertThat(page(path))

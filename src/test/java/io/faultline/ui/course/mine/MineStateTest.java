@@ -74,7 +74,7 @@ class MineStateTest {
         assertThat(ExamBriefing.of(given, Optional.empty(), NOW))
                 .contains(
                         "You have 1 min 30 s from",
-                        "results are closed until you submit",
+                        "Closed until you submit: other labs and results, the simulation notes",
                         "hidden until your instructor releases the grades");
     }
 
