@@ -165,7 +165,7 @@ class RecordAnswerTest {
         assertThat(markdown).contains("says Zoë O'Byron today.");
 
         var record = SubmittedRecord.parse(markdown).orElseThrow();
-        assertThat(record.design()).isEqualTo(designs.getFirst().title());
+        assertThat(record.design()).isEqualTo("Hosts with Replica");
         assertThat(record.rationale()).containsExactly(reason, "Decided by cost.");
         assertThat(record.objections()).containsExactly("Hopper: too slow.", "## Decision");
         assertThat(record.additions()).isEmpty();
