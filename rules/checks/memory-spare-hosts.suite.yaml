@@ -5,6 +5,12 @@ reports:
       - DesignPolicy: {}
       - MemoryCapacity: { situation: spareHostsDown, hostsSized: yes, vmsSized: yes, requiredBytes: 1512GB, availableBytes: 1512GB, statedSufficient: unknown, incompleteInventory: yes }
     state: passed
+  - case: a stretch cluster whose second site is not sized
+    facts:
+      - DesignPolicy: {}
+      - MemoryCapacity: { situation: spareHostsDown, primaryHostsSized: yes, vmsSized: yes, statedSufficient: unknown }
+    state: question
+    says: 'at the second site'
   - case: 1 GB too much
     facts:
       - DesignPolicy: {}

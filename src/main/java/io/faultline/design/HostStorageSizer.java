@@ -2,6 +2,7 @@ package io.faultline.design;
 
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 
 import io.faultline.advisor.Need;
@@ -103,16 +104,31 @@ final class HostStorageSizer {
                 : 0;
         // Differences that come from assumed VMs are not worth ordering, unless equal hosts cost much more.
         boolean equal = !primary && !design.hasActualVms() && all.getAverage() >= SIMILAR_SHARE * (double) all.getMax();
+        List<Integer> owners = primary ? List.of() : ownersOfLocalStorage(hosts);
+        boolean extended = values.isProposed(SECOND_SITE_STORAGE);
+        long ownersNeed = Math.max(1, owners.stream().mapToLong(this::required).sum());
         return hosts.stream().map(host -> {
             long required = required(host);
             double perByte = 1.0 / (double) Math.max(1, all.getSum());
             long stated = drives + (long) ((double) siteOwned * (double) required * perByte);
+            boolean added = !owners.isEmpty() && !owners.contains(host);
+            if (added) {
+                stated = 0;
+            } else if (!owners.isEmpty()) {
+                // Local drives cannot be pooled, so an order must not count on the free space of another host.
+                // Without an order, a condition of the design asks for the room on each host.
+                stated = extended
+                        ? siteOwned / owners.size()
+                        : (long) ((double) siteOwned * (double) required / (double) ownersNeed);
+            }
             long basis = stated == 0 && (equal || (double) required >= SIMILAR_SHARE * (double) all.getMax())
                     ? all.getMax()
                     : required;
-            long share = (long) ((double) siteBytes * (double) basis * perByte);
+            long share = siteStated && !extended && !owners.isEmpty()
+                    ? stated
+                    : (long) ((double) siteBytes * (double) basis * perByte);
             long size;
-            if (siteStated && (known || share >= required + logs[host])) {
+            if (siteStated && !added && (known || share >= required + logs[host])) {
                 size = share;
             } else if (drives >= required) {
                 size = drives;
@@ -124,9 +140,21 @@ final class HostStorageSizer {
                     used[host],
                     required,
                     stated,
-                    stated + VendorUnits.roundUp(size - stated, VendorUnits.TERABYTE),
+                    stated + VendorUnits.roundUp(Math.max(0, size - stated), VendorUnits.TERABYTE),
                     known);
         });
+    }
+
+    /// Returns the hosts that have the stated storage of the second site; none if it is shared or they are unknown.
+    private List<Integer> ownersOfLocalStorage(List<Integer> hosts) {
+        boolean local = design.layout().second().cluster().isEmpty()
+                && !design.topology().stretched()
+                && !design.technologies().contains(Technology.STORAGE_REPLICA);
+        return local && values.given().has(SECOND_SITE_STORAGE)
+                ? hosts.stream()
+                        .limit(InputBounds.of(values.given(), SECOND_SITE_HOSTS).figure())
+                        .toList()
+                : List.of();
     }
 
     private long required(int host) {

@@ -42,11 +42,28 @@ final class FigureText {
             for (DesignFact fact : facts) {
                 RecordComponent component = COMPONENTS.get(fact.getClass()).get(match.group(1));
                 if (component != null) {
-                    return Matcher.quoteReplacement(format(component.getName(), read(component, fact)));
+                    Object value = read(component, fact);
+                    if (value instanceof Double percent
+                            && component.getName().endsWith("Percent")
+                            && !isNearLimit(percent, facts)) {
+                        value = Math.round(percent * 10) / 10.0;
+                    }
+                    return Matcher.quoteReplacement(format(component.getName(), value));
                 }
             }
             return Matcher.quoteReplacement(match.group());
         });
+    }
+
+    /// Returns whether a percentage is near a limit in the facts, or a multiple of 5 that a rule's text may name.
+    private static boolean isNearLimit(double percent, List<DesignFact> facts) {
+        long whole = Math.round(percent);
+        return whole % 5 == 0
+                || facts.stream()
+                        .anyMatch(fact -> COMPONENTS.get(fact.getClass()).values().stream()
+                                .anyMatch(other -> other.getName().endsWith("Percent")
+                                        && read(other, fact) instanceof Number limit
+                                        && limit.doubleValue() == (double) whole));
     }
 
     /// Returns `Label: value` for each figure with a selected name.

@@ -24,7 +24,10 @@ public record MemoryCapacity(
         long perHostBytes,
 
         @Figure(value = "Capacity / demand with planning values", sparse = true)
-        double plannedMargin)
+        double plannedMargin,
+
+        @Figure(value = "Primary host sizes specified", traced = false)
+        boolean primaryHostsSized)
         implements DesignFact {
 
     /// Creates the fact with the figures of fact model 4.
@@ -57,6 +60,7 @@ public record MemoryCapacity(
                 incompleteInventory,
                 statedSufficient,
                 0,
-                0);
+                0,
+                hostsSized);
     }
 }

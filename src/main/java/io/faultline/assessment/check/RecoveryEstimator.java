@@ -9,7 +9,6 @@ import static io.faultline.advisor.ScenarioField.RESTORE_RATE;
 import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Need;
@@ -178,7 +177,7 @@ public final class RecoveryEstimator {
             return of(kind == Workload.Kind.WEB ? Duration.ZERO : lag(), failover);
         }
         // The others keep quorum after the loss of a site only with a witness in a third location.
-        boolean keepsQuorum = !requirement.usesSecondSite() || values.isYes(WITNESS_APART);
+        boolean keepsQuorum = !requirement.usesSecondSite() || WitnessChanges.hasThirdLocation(context, kind);
         boolean exchange = kind == Workload.Kind.EXCHANGE;
         Duration lost = exchange ? lag() : loss;
         return keepsQuorum && (synchronous || exchange) ? of(lost, failover) : of(lost, decision(), failover);

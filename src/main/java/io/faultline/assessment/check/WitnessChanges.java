@@ -7,10 +7,12 @@ import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
 import io.faultline.advisor.Piece;
+import io.faultline.advisor.Workload;
 import io.faultline.design.StorageLayout;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Proposes a witness that the cluster supports and the policy allows.
@@ -27,6 +29,15 @@ public final class WitnessChanges {
                 .filter(kind -> isPossible(kind, context) && isAllowed(kind, context))
                 .map(kind -> change(kind, context))
                 .toList();
+    }
+
+    /// Returns whether an application that spans both sites has a third location for its own witness. A file share
+    /// that is proposed for a cluster at one site may be at that site, and Exchange cannot use a cloud witness.
+    static boolean hasThirdLocation(CheckContext context, Workload.Kind application) {
+        boolean cloud = context.design.witness().equals(Optional.of(Witness.Kind.CLOUD));
+        return context.values.isYes(WITNESS_APART)
+                && (!context.values.isProposed(WITNESS_APART)
+                        || (cloud ? application != Workload.Kind.EXCHANGE : context.topology.stretched()));
     }
 
     private static boolean isPossible(Witness.Kind kind, CheckContext context) {

@@ -147,7 +147,8 @@ final class MemoryFigures {
                         && !context.design.memory(_ -> true).complete(),
                 primary ? context.values.stated().spareMemoryForOneHost() : secondSiteSuffices(reserve),
                 perHost,
-                margin);
+                margin,
+                isSized(true));
     }
 
     /// Returns a host size in whole GB on which any placement succeeds; 0 unless the hosts are counted and alike.

@@ -5,21 +5,59 @@ import static io.faultline.advisor.ScenarioField.PROCESSORS;
 import static io.faultline.advisor.ScenarioField.RDMA;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
+import io.faultline.design.InfrastructureDesign;
 import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Describes a new host for an order, and names each part that the design leaves open.
 record HostSpecification(SiteHosts site, DesignHost host) {
 
     String text() {
-        return describe(site.sockets(host).or(this::listedSockets), processor());
+        Optional<Integer> sockets = site.sockets(host).or(this::listedSockets);
+        return describe(
+                sockets,
+                processor()
+                        .map(name -> fits(name, socketCount(sockets, site.cores(host)))
+                                ? name
+                                : ProcessorName.of(name.processor())));
+    }
+
+    /// A model has a fixed number of cores, so that of the owned hosts suits only a host with as many per socket.
+    private boolean fits(ProcessorName name, int sockets) {
+        InfrastructureDesign design = site.design();
+        Holdings given = design.values().given();
+        Optional<ProcessorName> chosen = design.scenario().target().values().get(NEW_HOSTS);
+        if (site.cores(host) == 0 || (site.primary() && chosen.equals(Optional.of(name)))) {
+            return true;
+        }
+        Optional<Integer> ownedSockets = given.get(ScenarioField.HOST_SOCKETS)
+                .or(() -> Optional.of(design.layout().readings().sockets()).filter(count -> count > 0));
+        Stream<Integer> ownedCores = design.scenario().actual().hosts().isEmpty()
+                ? given.get(ScenarioField.HOST_CORES).stream()
+                : design.scenario().actual().hosts().stream()
+                        .filter(owned -> owned.processor().optional().equals(Optional.of(name.processor())))
+                        .flatMap(owned -> owned.cores().optional().stream());
+        return ownedCores
+                .map(cores -> cores / socketCount(ownedSockets, cores))
+                .distinct()
+                .toList()
+                .equals(List.of(site.cores(host) / sockets));
+    }
+
+    private static int socketCount(Optional<Integer> known, int cores) {
+        // Processors of fewer than 8 cores would need more licenses than the bill lists.
+        return known.filter(count -> cores % count == 0)
+                .orElse(cores >= 16 && cores % 4 == 0 ? HostPurchases.SOCKETS : 1);
     }
 
     /// Returns the text in the key of the price. Stored prices do not depend on the sockets of an inventory,
@@ -57,8 +95,7 @@ record HostSpecification(SiteHosts site, DesignHost host) {
             return sockets.map(count -> Plural.of(count, "socket") + ", cores not specified")
                     .orElse("Sockets and cores not specified");
         }
-        // Processors of fewer than 8 cores would need more licenses than the bill lists.
-        int count = sockets.orElse(cores >= 16 && cores % 4 == 0 ? HostPurchases.SOCKETS : 1);
+        int count = socketCount(known, cores);
         return Plural.of(count, "socket") + (sockets.isPresent() ? "" : " (assumed)") + " × "
                 + Plural.of(cores / count, "core");
     }

@@ -1,8 +1,12 @@
 package io.faultline.assessment.purchase;
 
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.assessment.check.Phrases;
+import io.faultline.design.DesignValues;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.InputBounds;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,7 +37,8 @@ record LocalStorageNote(StoragePurchases storage) {
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .forEach((size, alike) -> amounts.add(size + " on " + storage.names(alike)));
-        String detail = "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space.";
+        String detail = "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."
+                + (primary ? "" : equalShares(hosts));
         String total =
                 Units.size(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
         if (!primary && design.layout().stoppedDiskBytes() > 0) {
@@ -46,10 +51,38 @@ record LocalStorageNote(StoragePurchases storage) {
                 detail));
     }
 
+    /// The scenario states only the total of the site, so this says what follows if its hosts are alike.
+    private String equalShares(List<HostStorage> hosts) {
+        DesignValues values = storage.site().design().values();
+        long owners =
+                InputBounds.of(values.given(), ScenarioField.SECOND_SITE_HOSTS).figure();
+        long total = InputBounds.of(values.given(), ScenarioField.SECOND_SITE_STORAGE)
+                .figure();
+        if (owners < 2 || total == 0) {
+            return "";
+        }
+        long share = total / owners;
+        if (values.isProposed(ScenarioField.SECOND_SITE_STORAGE)) {
+            return " The purchases assume that each existing host has " + Units.size(share) + " today.";
+        }
+        List<String> shortages = hosts.stream()
+                .filter(host -> host.requiredBytes() - share >= 1L << 30)
+                .map(host -> storage.names(List.of(host)) + " lacks "
+                        + HostStorage.formatRequired(host.requiredBytes() - share))
+                .toList();
+        return shortages.isEmpty()
+                ? ""
+                : " If each existing host has " + Units.size(share) + ", " + Phrases.list(shortages)
+                        + ": move drives or replicas, or add drives, which are not on the bill.";
+    }
+
     /// Returns whether an equal share of the stated storage holds twice what any host needs.
     private boolean hasAmpleRoom(List<HostStorage> hosts) {
         long share = hosts.stream().mapToLong(HostStorage::statedBytes).sum()
-                / storage.site().all().size();
+                / (storage.site().owned().isEmpty()
+                                ? storage.site().all()
+                                : storage.site().owned())
+                        .size();
         return hosts.stream().allMatch(host -> host.requiredBytes() <= share / 2);
     }
 }

@@ -54,6 +54,7 @@ public final class PurchaseNotes {
         List<SiteHosts> sites = Stream.of(true, false)
                 .map(primary -> SiteHosts.of(design, changes, primary))
                 .toList();
+        ApplicationWitnessNote.of(design).ifPresent(result.notes::add);
         result.addVolumes();
         sites.forEach(site -> new LocalStorageNote(new StoragePurchases(site, storage))
                 .create()

@@ -78,8 +78,7 @@ public final class Purchases {
                 1,
                 link.bitsPerSecond(),
                 LinkSizing.format(link.bitsPerSecond()) + " " + link.route(),
-                "Upload speed" + (values.count(ScenarioField.GROWTH_PERCENT) > 0 ? " with growth" : "")
-                        + ", rounded up to a speed that is commonly sold."));
+                LinkPurchaseNote.of(design, link)));
     }
 
     private void addStorage() {

@@ -53,7 +53,9 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
         return hosts()
                 .filter(host -> isOrdered(host) && host.sizeBytes() > host.statedBytes())
                 .collect(Collectors.groupingBy(
-                        host -> shared ? 0 : terabytes(host), LinkedHashMap::new, Collectors.toList()))
+                        host -> shared ? List.of() : List.of(terabytes(host), host.statedBytes() > 0),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .values()
                 .stream()
                 .map(alike -> line(alike, shared, pricedAs))
