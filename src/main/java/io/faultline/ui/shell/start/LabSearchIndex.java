@@ -23,6 +23,7 @@ final class LabSearchIndex {
     private static final Pattern WORD_PART = Pattern.compile("[\\p{L}\\p{N}]+");
     private static final Pattern CMDLET = Pattern.compile("\\b[A-Z][a-z]+-[A-Z][A-Za-z0-9]+");
     private static final Pattern CODE = Pattern.compile("<code[^>]*>[^<]*");
+    private static final Pattern TWO_SITES = Pattern.compile("\\bsites?\\b|hyper-v replica|stretch cluster");
     private static final Map<String, List<String>> ABBREVIATIONS = Map.ofEntries(
             Map.entry("asr", List.of("azure site recovery")),
             Map.entry("cau", List.of("cluster-aware updating")),
@@ -40,6 +41,9 @@ final class LabSearchIndex {
             Map.entry("vhd", List.of("virtual hard disk")),
             Map.entry("vhdx", List.of("virtual hard disk")),
             Map.entry("wsfc", List.of("failover cluster")));
+    private static final Set<String> STOP_WORDS = Set.of(
+            "a", "an", "and", "can", "do", "does", "for", "how", "i", "in", "is", "my", "no", "not", "of", "on", "or",
+            "the", "to", "what", "why", "with");
 
     private final Set<String> description;
     private final Map<String, Set<String>> tags = new LinkedHashMap<>();
@@ -86,6 +90,33 @@ final class LabSearchIndex {
         return Optional.of(List.copyOf(reasons));
     }
 
+    /// Matches the lab against at least `required` words of a query, or against every word if that is 0.
+    Optional<List<String>> match(String query, int required) {
+        if (required == 0) {
+            return match(query);
+        }
+        List<String> words = findMatchingWords(query);
+        return words.size() < required ? Optional.empty() : match(String.join(" ", words));
+    }
+
+    /// Returns the most words of a query that one lab matches, or 0 if a lab matches the whole query.
+    static int countPartialMatch(List<LabSearchIndex> labs, String query) {
+        return labs.stream().anyMatch(lab -> lab.match(query).isPresent())
+                ? 0
+                : labs.stream()
+                        .mapToInt(lab -> lab.findMatchingWords(query).size())
+                        .max()
+                        .orElse(0);
+    }
+
+    /// Returns the words of a query that this lab matches, without words such as "the" that name no subject.
+    private List<String> findMatchingWords(String query) {
+        return find(WORD, query.toLowerCase(Locale.ROOT))
+                .distinct()
+                .filter(word -> !STOP_WORDS.contains(word) && match(word).isPresent())
+                .toList();
+    }
+
     /// Of the tags with this word, returns the one that has the most words of the query.
     private Optional<String> findTag(String word, List<String> query) {
         return tags.entrySet().stream()
@@ -125,6 +156,9 @@ final class LabSearchIndex {
                 words.add(abbreviation);
             }
         });
+        if (TWO_SITES.matcher(lowercase).find()) {
+            words.addAll(List.of("secondary", "remote", "offsite", "multisite", "site", "datacenter"));
+        }
         return words;
     }
 

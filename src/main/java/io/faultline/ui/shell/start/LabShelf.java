@@ -93,15 +93,16 @@ final class LabShelf extends Section {
         return new Entry(item, card, new ListItem(card), index::obtain);
     }
 
-    /// Shows the labs that match every word of the query.
+    /// Shows the labs that match every word of the query or, if none does, those that match the most words.
     private void search(String query) {
+        int partial = query.isBlank() ? 0 : LabSearchIndex.countPartialMatch(indexes(), query);
         List<LearningPath.Item> found = new ArrayList<>();
         for (Group group : sections) {
             int before = found.size();
             for (Entry entry : group.entries()) {
                 Optional<List<String>> match = query.isBlank()
                         ? Optional.of(List.of())
-                        : entry.index().get().match(query);
+                        : entry.index().get().match(query, partial);
                 entry.row().setVisible(match.isPresent());
                 match.ifPresent(reasons -> {
                     entry.card().showMatches(reasons);
@@ -116,13 +117,22 @@ final class LabShelf extends Section {
         count.setText(
                 query.isBlank()
                         ? summary
-                        : labs(found.size()) + " found" + (passes.isEmpty() ? "" : ". Passed" + passes));
+                        : labs(found.size())
+                                + (partial > 0 ? " found with some of these words" : " found")
+                                + (passes.isEmpty() ? "" : ". Passed" + passes));
         nothing.setVisible(found.isEmpty());
         nothing.setText(
                 sections.isEmpty()
                         ? "No labs are available yet. You can still use the sandbox."
-                        : "No lab matches your search. Try fewer words, a feature (S2D), a cmdlet (Move-VM), an"
+                        : "No lab matches your search. Try another word, a feature (S2D), a cmdlet (Move-VM), an"
                                 + " event ID (1135) or an exam (AZ-802).");
+    }
+
+    private List<LabSearchIndex> indexes() {
+        return sections.stream()
+                .flatMap(group -> group.entries().stream())
+                .map(entry -> entry.index().get())
+                .toList();
     }
 
     /// Returns true for the only section, for the labs of a class, and for the first section until a lab is begun.

@@ -27,6 +27,8 @@ class LabSearchIndexTest {
         "beginner, build-it-and-prove-it, on-call",
         "DR, the-site-is-gone, the-slow-drive",
         "SET, team-the-uplinks, last-man-standing",
+        "second site, the-site-is-gone, no-san",
+        "remote datacenter, set-up-hyper-v-replica, no-san",
         "N+1, one-host-too-many, no-san"
     })
     void aQueryFindsTheLabsOnItsSubject(String query, String found, String notFound) {
@@ -57,6 +59,23 @@ class LabSearchIndexTest {
         assertThat(search("Set-ClusterQuorum", false)).isEmpty();
         assertThat(search("1135", false)).isEmpty();
         assertThat(search("witness", false)).contains("two-nodes-one-missing-vote");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "how do I configure a witness, configure witness",
+        "quorum mainframe, quorum",
+        "the mainframe, mainframe",
+        "site RPO, site RPO"
+    })
+    void withoutAFullMatchTheLabsWithTheMostWordsAreFound(String query, String equivalent) {
+        var labs = LabShelfTest.PATH.items().stream()
+                .map(item -> new LabSearchIndex(item, true))
+                .toList();
+        int required = LabSearchIndex.countPartialMatch(labs, query);
+
+        assertThat(labs)
+                .allSatisfy(lab -> assertThat(lab.match(query, required)).isEqualTo(lab.match(equivalent)));
     }
 
     private static List<String> search(String query, boolean includeContent) {
