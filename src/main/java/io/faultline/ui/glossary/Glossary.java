@@ -17,17 +17,18 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The terms of `glossary.yaml`, and a search for them in text.
-final class Glossary {
-    record Term(String name, String definition) {}
+public final class Glossary {
+    public record Term(String name, String definition) {}
 
     /// An occurrence of a term, from `start` to before `end`.
     record Occurrence(Term term, int start, int end) {}
 
     private static final String FILE = "glossary.yaml";
 
-    static final Glossary SHIPPED = Yaml.read(FILE, readFile(), Glossary::new);
+    public static final Glossary SHIPPED = Yaml.read(FILE, readFile(), Glossary::new);
 
     private final List<Term> terms = new ArrayList<>();
     private final Map<String, Term> byForm = new HashMap<>();
@@ -54,8 +55,16 @@ final class Glossary {
         anyForm = Pattern.compile("(?<![\\w.-])(" + forms + ")s?(?![\\w-])", Pattern.CASE_INSENSITIVE);
     }
 
-    List<Term> terms() {
+    public List<Term> terms() {
         return List.copyOf(terms);
+    }
+
+    /// Returns the name of a term, followed by its other forms in lowercase.
+    public List<String> namesOf(Term term) {
+        Stream<String> others = byForm.keySet().stream()
+                .filter(form -> term.equals(byForm.get(form)) && !form.equals(key(term.name())))
+                .sorted();
+        return Stream.concat(Stream.of(term.name()), others).toList();
     }
 
     List<Occurrence> find(String text) {

@@ -8,13 +8,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/// Finds sections of the manual. It ranks them by BM25, and prefers a match in the heading and the exact phrase.
+/// Finds sections of the manual, glossary terms and labs. It ranks them by BM25, and prefers a match in the heading,
+/// words that share a paragraph, and the exact phrase. No word of a query is required.
 final class ManualSearch {
-    private static final int MAX_TERMS = 12;
     private static final int MIN_PREFIX = 3;
     private static final double SATURATION = 1.2;
     private static final double LENGTH_INFLUENCE = 0.4;
@@ -22,26 +22,23 @@ final class ManualSearch {
     private static final double TITLE_WEIGHT = 0.3;
     private static final double PHRASE_FACTOR = 1.6;
     private static final double EXACT_HEADING_FACTOR = 2;
+    private static final double DIAGNOSIS_FACTOR = 2.5;
     /// Favors the page that the index names for a subject.
     private static final double INDEX_FACTOR = 1.25;
-    /// The cmdlet reference has most of the headings, and would otherwise crowd out the guides.
-    private static final double REFERENCE_FACTOR = 0.4;
+    /// A result with less than this share of the best score is left out.
+    private static final double MIN_SCORE_SHARE = 0.1;
 
-    record Passage(String text, List<String> terms) {}
+    /// A result with its best passage, which is empty if it has only a heading.
+    ///
+    /// @param definition whether it defines the very term that the query asks about
+    record Hit(SearchDocument document, String passage, double score, boolean definition) {}
 
-    record Hit(ManualPage page, ManualPage.Section section, List<Passage> passages) {
-        /// Returns the first passage that has the most of these terms.
-        Optional<String> findBestPassage(Set<String> terms) {
-            return passages.stream()
-                    .max(Comparator.comparingLong(passage -> passage.terms().stream()
-                            .filter(terms::contains)
-                            .distinct()
-                            .count()))
-                    .map(Passage::text);
-        }
+    private record Passage(String text, List<String> terms) {}
 
-        String address() {
-            return page.address() + (section.level() == 1 ? "" : "#" + section.id());
+    /// A word of the query, with the indexed terms that it stands for and its inverse document frequency.
+    private record Word(Set<String> terms, double rarity) {
+        boolean isIn(List<String> text) {
+            return !Collections.disjoint(terms, text);
         }
     }
 
@@ -52,17 +49,20 @@ final class ManualSearch {
     record Result(List<Hit> hits, Set<String> terms, boolean partial) {}
 
     private record Indexed(
-            Hit hit, List<String> title, List<String> description, List<String> heading, List<String> text) {}
+            SearchDocument document,
+            List<Passage> passages,
+            List<List<String>> names,
+            List<String> title,
+            List<String> description,
+            List<String> heading,
+            List<String> text) {}
 
     private final List<Indexed> sections = new ArrayList<>();
     /// For each term, its weight in each section that has it, by position in `sections`.
     private final NavigableMap<String, Map<Integer, Double>> weights = new TreeMap<>();
 
     ManualSearch(Manual manual) {
-        for (ManualPage page : manual.pages()) {
-            manual.findEntry(page.address())
-                    .ifPresent(entry -> page.sections().forEach(section -> sections.add(read(entry, page, section))));
-        }
+        SearchDocument.collect(manual).forEach(document -> sections.add(read(document)));
         double meanLength = sections.stream()
                 .mapToInt(section -> section.text().size())
                 .average()
@@ -72,9 +72,10 @@ final class ManualSearch {
         }
     }
 
-    Result search(String query) {
-        List<String> terms = SearchTerms.of(query).stream().limit(MAX_TERMS).toList();
-        List<String> distinct = terms.stream().distinct().toList();
+    Result search(String text) {
+        SearchQuery query = SearchQuery.parse(text);
+        List<String> distinct = query.terms().stream().distinct().toList();
+        List<Word> words = new ArrayList<>();
         Map<Integer, Double> scores = new TreeMap<>();
         Map<Integer, Integer> matches = new HashMap<>();
         Set<String> matched = new HashSet<>();
@@ -85,35 +86,60 @@ final class ManualSearch {
                 postings.forEach((position, weight) -> found.merge(position, weight, Math::max));
             });
             double rarity = Math.log(1 + (sections.size() / (found.size() + 0.5)));
+            words.add(new Word(expand(term).keySet(), rarity));
             found.forEach((position, weight) -> {
                 scores.merge(position, rarity * weight, Double::sum);
                 matches.merge(position, 1, Integer::sum);
             });
         }
         int most = matches.values().stream().max(Integer::compare).orElse(0);
-        // A whole question usually has one word that its answer lacks.
-        int required = most > 2 ? most - 1 : most;
-        scores.keySet().removeIf(position -> matches.getOrDefault(position, 0) < required);
-        scores.replaceAll((position, score) -> score * boost(sections.get(position), terms, query));
-        List<Hit> hits = scores.entrySet().stream()
-                .sorted(Map.Entry.<Integer, Double>comparingByValue().reversed())
-                .map(score -> sections.get(score.getKey()).hit())
+        List<Hit> ranked = scores.entrySet().stream()
+                .map(score -> rank(sections.get(score.getKey()), score.getValue(), query, words))
+                .sorted(Comparator.comparing(Hit::definition)
+                        .thenComparingDouble(Hit::score)
+                        .reversed())
+                .toList();
+        List<Hit> hits = ranked.stream()
+                .filter(hit ->
+                        hit.score() >= MIN_SCORE_SHARE * ranked.getFirst().score())
                 .toList();
         return new Result(hits, matched, most < distinct.size());
     }
 
-    private static Indexed read(Manual.IndexEntry entry, ManualPage page, ManualPage.Section section) {
-        List<Passage> passages = section.passages().stream()
+    private static Hit rank(Indexed section, double score, SearchQuery query, List<Word> words) {
+        Passage best = section.passages().stream()
+                .max(Comparator.comparingDouble(passage -> coverage(words, word -> word.isIn(passage.terms()))))
+                .orElseGet(() -> new Passage("", List.of()));
+        double together = coverage(
+                words, word -> word.isIn(best.terms()) || word.isIn(section.heading()) || word.isIn(section.title()));
+        boolean definition = section.document().kind() == SearchDocument.Kind.DEFINITION
+                && query.asksForDefinition()
+                && section.names().contains(query.terms());
+        return new Hit(section.document(), best.text(), score * together * boost(section, query), definition);
+    }
+
+    /// Returns the share of the query that is present, in which rare words count more.
+    private static double coverage(List<Word> words, Predicate<Word> present) {
+        return words.stream().filter(present).mapToDouble(Word::rarity).sum()
+                / words.stream().mapToDouble(Word::rarity).sum();
+    }
+
+    private static Indexed read(SearchDocument document) {
+        List<Passage> passages = document.passages().stream()
                 .map(text -> new Passage(
                         text, SearchTerms.of(text).stream().map(String::intern).toList()))
                 .toList();
-        List<String> heading = SearchTerms.of(section.heading());
+        List<List<String>> names =
+                document.names().stream().map(SearchTerms::of).distinct().toList();
+        List<String> heading = names.stream().flatMap(List::stream).toList();
         List<String> text = new ArrayList<>(heading);
         passages.forEach(passage -> text.addAll(passage.terms()));
         return new Indexed(
-                new Hit(page, section, passages),
-                SearchTerms.of(page.title() + " " + entry.label()),
-                SearchTerms.of(entry.description()),
+                document,
+                passages,
+                names,
+                SearchTerms.of(document.pageTitle()),
+                SearchTerms.of(document.pageDescription()),
                 heading,
                 text);
     }
@@ -137,15 +163,17 @@ final class ManualSearch {
                 weights.computeIfAbsent(term, _ -> new HashMap<>()).put(position, weight));
     }
 
-    private static double boost(Indexed section, List<String> terms, String query) {
-        boolean namesCmdlet = query.contains("-") && section.heading().equals(terms);
-        boolean reference = section.hit().page().address().startsWith("/help/cmdlets") && !namesCmdlet;
+    private static double boost(Indexed section, SearchQuery query) {
+        List<String> terms = query.terms();
+        boolean named = section.names().contains(terms);
+        double kind = query.weigh(section.document().kind(), named);
         double phrase = Collections.indexOfSubList(section.text(), terms) >= 0 ? PHRASE_FACTOR : 1;
-        if (reference) {
-            return phrase * REFERENCE_FACTOR;
+        if (kind < 1) {
+            return phrase * kind;
         }
         return phrase
-                * (section.heading().equals(terms) ? EXACT_HEADING_FACTOR : 1)
+                * (query.asksForDiagnosisIn(section.document()) ? DIAGNOSIS_FACTOR : 1)
+                * (named ? EXACT_HEADING_FACTOR : 1)
                 * (section.description().containsAll(terms) ? INDEX_FACTOR : 1);
     }
 }

@@ -81,10 +81,7 @@ final class ManualSite {
         }
         ManualSearch.Result result = search.obtain().search(query);
         String page = layout.results(
-                "Results for “" + query + "”",
-                query,
-                SearchResults.summary(result),
-                SearchResults.list(manual, result));
+                "Results for “" + query + "”", query, SearchResults.summary(result), SearchResults.list(result));
         return html(HttpStatus.OK, encode(page));
     }
 
@@ -106,7 +103,7 @@ final class ManualSite {
                         : "These sections may have what you need.");
         return html(
                 HttpStatus.NOT_FOUND,
-                encode(layout.results("Page not found", words, summary, SearchResults.list(manual, result))));
+                encode(layout.results("Page not found", words, summary, SearchResults.list(result))));
     }
 
     private static ResponseEntity<byte[]> attachment(String address, byte[] content) {

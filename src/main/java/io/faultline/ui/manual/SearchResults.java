@@ -26,21 +26,21 @@ final class SearchResults {
                         : "");
     }
 
-    static String list(Manual manual, ManualSearch.Result result) {
+    static String list(ManualSearch.Result result) {
         Element body = ManualMarkdown.parseHtml("");
         Element list = body.appendElement("ol").addClass("manual-results");
         result.hits().stream().limit(MAX_RESULTS).forEach(hit -> {
             Element item = list.appendElement("li");
             item.appendElement("h2")
                     .appendElement("a")
-                    .attr("href", hit.address())
-                    .text(hit.section().heading());
-            manual.findEntry(hit.page().address())
-                    .ifPresent(entry -> item.appendElement("p")
-                            .addClass("manual-place")
-                            .text(entry.part() + " › " + entry.label()));
-            hit.findBestPassage(result.terms())
-                    .ifPresent(best -> appendExcerpt(item.appendElement("p"), best, result.terms()));
+                    .attr("href", hit.document().address())
+                    .text(hit.document().heading());
+            item.appendElement("p").addClass("manual-place").text(hit.document().place());
+            if (hit.document().kind() == SearchDocument.Kind.DEFINITION) {
+                item.appendElement("p").text(hit.passage());
+            } else if (!hit.passage().isEmpty()) {
+                appendExcerpt(item.appendElement("p"), hit.passage(), result.terms());
+            }
         });
         return body.html();
     }

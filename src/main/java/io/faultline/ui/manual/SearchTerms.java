@@ -18,12 +18,18 @@ final class SearchTerms {
     private static final Pattern ENDING =
             Pattern.compile("(?<=...)(?:(?<=([gmnpt]))\\1)?(?:ing|ed)$|(?<=...)(?:e|(?<=...t)ion)$");
     private static final Set<String> STOP_WORDS = Set.of(
-            "a", "an", "and", "are", "can", "do", "does", "for", "how", "i", "in", "is", "it", "know", "my", "of", "on",
-            "or", "s", "the", "to", "what", "with", "your");
+            "a", "an", "and", "are", "can", "do", "does", "for", "how", "i", "in", "is", "it", "my", "of", "on", "or",
+            "s", "the", "to", "what", "with", "your", "why", "where", "when", "which", "who", "did", "if", "should",
+            "would", "could", "be", "was", "me", "we", "our", "you", "this", "that", "there", "t", "v", "whats", "know",
+            "want", "please");
     /// Maps the stems of words that users type to those of the manual's words.
     private static final Map<String, String> SYNONYMS = Map.ofEntries(
             Map.entry("student", "learner"),
             Map.entry("teacher", "instructor"),
+            Map.entry("replicat", "replica"),
+            Map.entry("secondari", "second"),
+            Map.entry("failur", "fail"),
+            Map.entry("put", "plac"),
             Map.entry("login", "signin"),
             Map.entry("ssl", "http"),
             Map.entry("tl", "http"),

@@ -31,7 +31,7 @@ class ManualSearchTest {
         List<String> links = results.select(".manual-results a").eachAttr("href");
 
         assertThat(links.getFirst()).as("%s", links).matches("/help/" + address);
-        assertThat(links).allMatch(ServedManual::resolves);
+        assertThat(links).filteredOn(link -> link.startsWith("/help")).allMatch(ServedManual::resolves);
         assertThat(results.select(".manual-results li:first-child mark")).isNotEmpty();
     }
 
