@@ -87,9 +87,9 @@ checks:
     points: 20
     why: "Reverse replication needs the original host to be a Replica server, too."
     acceptance:
-      - title: After a planned failover, each VM replicates back to Lyon.
-        forEach: "['ERP01', 'SQL01']"
-        script:
+      - title: After a planned failover, ERP01 replicates back to Lyon.
+        forEach: "['ERP01']"
+        script: &plannedFailover
           - *inLyon
           - *inTurin
           - Stop-VM {{item}} -ComputerName {{replications[item].from}}
@@ -100,8 +100,16 @@ checks:
           - Set-VMReplication -VMName {{item}} -ComputerName {{replications[item].to}} -Reverse
           - Start-VM {{item}} -ComputerName {{at('test').replications[item].to}}
           - +16m
-        condition: "replications[item].from in ['HV11', 'HV12'] && replications[item].primaryOnline && replications[item].state == 'Replicating'"
-        fail: "The planned failover did not leave {{item}} running in Turin and replicating to Lyon."
+        condition: &reversed "replications[item].from in ['HV11', 'HV12'] && replications[item].primaryOnline && replications[item].state == 'Replicating'"
+        fail: &failedStage >-
+          {{item}} {{replications[item].from in ['HV11', 'HV12']
+          ? (replications[item].primaryOnline ? 'ran in Turin, but its reversed replication to Lyon was not working' : 'failed over, but did not start in Turin')
+          : (replications[item].failedOver ? 'failed over to Turin, but reversing its replication was refused' : 'did not fail over, because the planned failover was refused')}}.
+      - title: After a planned failover, SQL01 replicates back to Lyon.
+        forEach: "['SQL01']"
+        script: *plannedFailover
+        condition: *reversed
+        fail: *failedStage
 
 hints:
   build:

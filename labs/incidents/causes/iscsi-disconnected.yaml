@@ -31,4 +31,4 @@ explanation: >-
   which is slower.
 prevention: >-
   Connect with -IsPersistent $true, so that the session returns after a restart, and check the CSV state before you resume a node.
-lab: redirected
+lab: build-it-and-prove-it

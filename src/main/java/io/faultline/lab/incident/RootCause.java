@@ -6,7 +6,7 @@ import java.util.List;
 ///
 /// @param vm the affected VM
 /// @param repair the commands that remove this cause
-/// @param lab the ID of the lab that teaches it
+/// @param lab the ID of a lab on the same subject
 public record RootCause(
         String id,
         String title,

@@ -34,8 +34,8 @@ final class RootCauseCards extends Div {
                     labeled("Prevention: ", new Text(cause.prevention())));
             path.items().stream()
                     .filter(item -> item.lab().id().equals(cause.lab()))
-                    .forEach(item -> card.add(
-                            labeled("Lab that teaches this: ", new Anchor("/?lab=" + cause.lab(), item.title()))));
+                    .forEach(item ->
+                            card.add(labeled("Related lab: ", new Anchor("/?lab=" + cause.lab(), item.title()))));
             add(card);
         }
         Map<String, Set<String>> findings = new LinkedHashMap<>();

@@ -27,6 +27,7 @@ class BuildLabMessagesTest {
             host | wrong-two-unclustered-vms-per-host | +1s | (Off on HV01)
             host | golden | Set-VMNetworkAdapterVlan -VMName APP02 -ComputerName HV02 -Access -VlanId 20 | APP01 (OK), APP02 (unreachable on VLAN 20)
             site | wrong-host-too-small | +1s | ERP01 (failed over, but did not start on HV1
+            site | wrong-one-direction | +1s | SQL01 failed over to Turin, but reversing its replication was refused.
             site | wrong-no-network | +1s | unreachable for users: ERP01, SQL01.
             site | wrong-undersized-replicas | +1s | less than 16 GB of memory: ERP01
             """)

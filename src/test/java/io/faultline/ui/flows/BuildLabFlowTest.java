@@ -21,8 +21,9 @@ class BuildLabFlowTest extends BrowserlessFlow {
         learner.await(() ->
                 assertThat(learner.text()).contains("Graded at submission").doesNotContain(SYMPTOM));
 
+        assertThat(learner.texts("a")).contains("Glossary (new tab)");
         learner.press("Run tests")
-                .await(() -> assertThat(learner.text()).contains("Last run: 0 of 4 passed.", SYMPTOM));
+                .await(() -> assertThat(learner.text()).contains("Last run: 0 of 3 requirements met.", SYMPTOM));
         learner.press("Submit")
                 .await(() -> assertThat(learner.texts(".hand-in"))
                         .singleElement()
@@ -45,5 +46,6 @@ class BuildLabFlowTest extends BrowserlessFlow {
 
         learner.await(() -> assertThat(learner.text()).contains("the tests run only when you submit"));
         assertThat(learner.texts("button")).doesNotContain("Run tests");
+        assertThat(learner.texts("a")).doesNotContain("Glossary (new tab)");
     }
 }

@@ -127,6 +127,7 @@ class IncidentPageFlowTest extends BrowserlessFlow {
 
         assertThat(learner.press("Show solution").text()).contains("earns 0 points", "20% of the points");
         awaitText(learner.press("Give up and show solution"), "Root cause");
+        assertThat(learner.text()).contains("Related lab:");
 
         String grade = learner.path() + "/grade";
         assertThat(learner.attributes(".debrief a", "href")).contains(grade);

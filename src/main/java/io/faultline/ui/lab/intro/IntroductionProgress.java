@@ -9,6 +9,7 @@ import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HostEvent.HostPowerLost;
 import io.faultline.fabric.event.MigrationEvent.LiveMigrationCompleted;
 import io.faultline.fabric.event.VmEvent.VmHeartbeatOk;
+import io.faultline.fabric.event.VmEvent.VmStarted;
 import io.faultline.fabric.host.DownReason;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
@@ -32,6 +33,7 @@ record IntroductionProgress(String migration, String powerLoss, List<String> rec
         String powerLoss = "";
         List<String> recovery = new ArrayList<>();
         SimTime lostAt = SimTime.ZERO;
+        SimTime startedAt = SimTime.ZERO;
         boolean failedOver = false;
         boolean recovered = false;
         for (Recorded<Event> entry : events) {
@@ -49,7 +51,11 @@ record IntroductionProgress(String migration, String powerLoss, List<String> rec
                 recovered = false;
             } else if (!powerLoss.isEmpty() && !recovered) {
                 String after = "After " + Math.round(entry.at().seconds() - lostAt.seconds()) + " s: ";
-                explain(event).ifPresent(sentence -> recovery.add(after + sentence));
+                if (event instanceof VmStarted started && isOurs(started.vm())) {
+                    startedAt = entry.at();
+                }
+                explain(event, Math.round(entry.at().seconds() - startedAt.seconds()))
+                        .ifPresent(sentence -> recovery.add(after + sentence));
                 failedOver |= event instanceof RoleFailedOver role && isOurs(role.vm());
                 recovered = event instanceof VmHeartbeatOk online && isOurs(online.vm());
             }
@@ -57,7 +63,7 @@ record IntroductionProgress(String migration, String powerLoss, List<String> rec
         return new IntroductionProgress(migration, powerLoss, List.copyOf(recovery), recovered);
     }
 
-    private static Optional<String> explain(Event event) {
+    private static Optional<String> explain(Event event, long bootSeconds) {
         return Optional.ofNullable(
                 switch (event) {
                     case NodeIsolated isolated ->
@@ -73,7 +79,8 @@ record IntroductionProgress(String migration, String powerLoss, List<String> rec
                     case QuorumLost _ -> "the cluster lost quorum. It cannot start VMs until enough votes return.";
                     case VmHeartbeatOk online
                     when isOurs(online.vm()) ->
-                        VM + " had restarted and was online. The contents of its memory were lost.";
+                        VM + " had restarted and was online. Booting took the last " + bootSeconds
+                                + " s. The contents of its memory were lost.";
                     default -> null;
                 });
     }

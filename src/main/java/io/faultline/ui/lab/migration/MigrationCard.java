@@ -1,9 +1,13 @@
 package io.faultline.ui.lab.migration;
 
 import com.vaadin.flow.component.html.Span;
+import io.faultline.fabric.event.ClusterEvent;
+import io.faultline.fabric.event.ClusterEvent.RoleFailedOver;
 import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.HostEvent;
 import io.faultline.fabric.event.MigrationEvent;
 import io.faultline.fabric.event.NetworkEvent;
+import io.faultline.fabric.event.RoleEvent;
 import io.faultline.fabric.migration.Migration;
 import io.faultline.fabric.migration.MigrationPhase;
 import io.faultline.fabric.state.FabricState;
@@ -68,6 +72,25 @@ public final class MigrationCard extends TransferCard<MigrationStory> {
             }
         }
         return false;
+    }
+
+    /// A successful migration says nothing about a VM that has crashed or failed over since.
+    @Override
+    boolean isOutdated(Glance glance, MigrationStory story) {
+        var end = story.end();
+        return end != null
+                && end.event() instanceof MigrationEvent.LiveMigrationCompleted
+                && glance.events().reversed().stream()
+                        .takeWhile(entry -> entry.seq() > end.seq())
+                        .anyMatch(entry -> switch (entry.event()) {
+                            case HostEvent.HostPowerLost e -> e.vms().contains(story.vm());
+                            case HostEvent.HostCrashed e -> e.vms().contains(story.vm());
+                            case HostEvent.HostHung e -> e.vms().contains(story.vm());
+                            case ClusterEvent.QuorumLost e -> e.stopped().contains(story.vm());
+                            case RoleEvent.GuestCrashed e -> e.vm().equals(story.vm());
+                            case RoleFailedOver e -> e.vm().equals(story.vm());
+                            default -> false;
+                        });
     }
 
     @Override

@@ -68,6 +68,11 @@ abstract class TransferCard<S> extends Section implements Pane {
         return false;
     }
 
+    /// Returns whether the report would mislead because of what has happened to the VM since.
+    boolean isOutdated(Glance glance, S story) {
+        return false;
+    }
+
     abstract void render(Glance glance, S story);
 
     @Override
@@ -76,7 +81,8 @@ abstract class TransferCard<S> extends Section implements Pane {
                 bench.selected().filter(thing -> thing.kind().equals("vm")).map(Thing::name);
         Optional<S> story = findLatest(glance, vm)
                 .or(() -> findLatest(glance, Optional.empty())
-                        .filter(any -> isInProgress(any) || bench.selected().isEmpty()));
+                        .filter(any -> isInProgress(any) || bench.selected().isEmpty()))
+                .filter(found -> !isOutdated(glance, found));
         setVisible(story.isPresent() && idOf(story.get()) != dismissed);
         shown = story.orElse(null);
         toggle.collapseByDefault(story.map(this::endOf)

@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.ui.lab.intro.Introduction;
 import io.faultline.ui.lab.pane.Bench;
@@ -177,6 +178,9 @@ public final class LabText extends Div implements Pane {
         article.add(turnedTo);
         bench.stepAction(step).ifPresent(turnedTo::placeRetryButton);
         article.add(rules);
+        if (attempt.mode() != Mode.EXAM) {
+            article.add(new GlossaryLink());
+        }
         article.getElement().setAttribute("aria-labelledby", StepTabs.id(index));
         tabs.choose(index);
         bench.turned(step);

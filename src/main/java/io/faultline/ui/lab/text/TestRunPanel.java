@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.grading.AcceptanceReport;
 import io.faultline.grading.TestResult;
 import io.faultline.ui.shell.Later;
+import io.faultline.units.Plural;
 import io.faultline.workbench.Attempt;
 import java.util.List;
 import java.util.Optional;
@@ -52,13 +53,24 @@ final class TestRunPanel extends Div {
     }
 
     private void summarize(AcceptanceReport report) {
-        long passed = report.tests().stream().filter(TestResult::hasPassed).count();
-        status.add(new Paragraph("Last run: " + passed + " of " + report.tests().size() + " passed."
+        status.add(new Paragraph("Last run: " + countRequirements(report.tests())
                 + (report.isSolved() ? " Submit to get your points." : "")));
         report.damage().forEach(damage -> status.add(new Paragraph("Damage: " + damage.text())));
         report.violations().forEach(text -> status.add(new Paragraph("Violated constraint: " + text)));
         if (report.operationRunning()) {
-            status.add(new Paragraph("An operation was still running. The tests waited for it on the copy."));
+            status.add(new Paragraph("A replication, migration, VM start, update or storage job is unfinished."
+                    + " The tests let it finish on the copy first, and so does grading."));
         }
+    }
+
+    /// Counts checks, because a check earns its points only if all its tests pass.
+    static String countRequirements(List<TestResult> tests) {
+        long all = tests.stream().map(TestResult::check).distinct().count();
+        long unmet = tests.stream()
+                .filter(test -> !test.hasPassed())
+                .map(TestResult::check)
+                .distinct()
+                .count();
+        return (all - unmet) + " of " + Plural.of((int) all, "requirement") + " met.";
     }
 }

@@ -20,7 +20,12 @@ class IntroductionProgressTest {
         assertThat(progress.migration()).startsWith("WEB01 moved from HV01 to HV02");
         assertThat(progress.powerLoss()).startsWith("HV02 lost power");
         assertThat(String.join("\n", progress.recovery()))
-                .containsSubsequence("marked it Isolated", "marked Down", "failed over to HV01", "was online");
+                .containsSubsequence(
+                        "marked it Isolated",
+                        "marked Down",
+                        "failed over to HV01",
+                        "was online",
+                        "Booting took the last 5 s.");
         assertThat(progress.recovered()).isTrue();
     }
 
