@@ -45,6 +45,8 @@ final class StepText extends Div {
     private final HintsRead hints;
     private final TermMarker terms = new TermMarker();
     private final Paragraph waits = new Paragraph();
+    private final Paragraph hiddenCommands =
+            new Paragraph("Some commands appear only after you have answered the questions in the earlier steps.");
     private String waitsFor = "";
     private @Nullable Component retryParagraph;
     private Optional<TestRunPanel> testPanel = Optional.empty();
@@ -74,7 +76,9 @@ final class StepText extends Div {
         addClassName("step-text");
         waits.addClassNames("told", "ours");
         waits.setVisible(false);
-        add(new H2(step.title()), waits);
+        hiddenCommands.addClassNames("told", "ours");
+        hiddenCommands.setVisible(false);
+        add(new H2(step.title()), waits, hiddenCommands);
         if (step.hidden()) {
             add(new Paragraph("In an exam, this step appears when the questions in the earlier steps have been answered"
                     + " and the events that you predicted have happened."));
@@ -221,12 +225,15 @@ final class StepText extends Div {
         if (!needed.isEmpty() && !creditsEarlyWork) {
             early = typed.size();
         }
+        OpenChoices choices = OpenChoices.of(lab, blockingSteps(sheet), sheet);
+        runs.forEach(run -> run.place().setVisible(run.readOnly() || !choices.areNamedIn(run.text())));
+        hiddenCommands.setVisible(runs.stream().anyMatch(run -> !run.place().isVisible()));
         List<String> since = typed.subList(early, typed.size());
         runs.forEach(run -> run.line()
                 .show(
                         Collections.frequency(typed, run.text()) >= run.time()
                                 && (early == 0 || since.contains(run.text())),
-                        isHeld(run, sheet)));
+                        isHeld(run, sheet) || !run.place().isVisible()));
         OptionalInt now = now(sheet, telling);
         Placed next = next(now, isDone(sheet));
         Placed inSight = next != null ? next : lastOf(now);

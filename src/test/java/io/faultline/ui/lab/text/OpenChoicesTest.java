@@ -1,0 +1,41 @@
+package io.faultline.ui.lab.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.vaadin.flow.component.Component;
+import io.faultline.lab.Mode;
+import io.faultline.lab.reader.LabLibrary;
+import io.faultline.testing.PlayedLab;
+import io.faultline.testing.Screens;
+import io.faultline.ui.lab.pane.QuietBench;
+import io.faultline.ui.verdict.Telling;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@NullMarked
+class OpenChoicesTest {
+    @ParameterizedTest
+    @CsvSource({"single, Invoke-Fault, which-uplink, NIC1", "protect, NotMonitoredInCluster, which-vm, APP01"})
+    void aLaterCommandAppearsOnceTheQuestionIsAnswered(String step, String command, String check, String answer) {
+        PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("team-the-uplinks"), Mode.GUIDED);
+        var text = new StepText(
+                played.step(step).inMode(Mode.GUIDED), played.lab(), Mode.GUIDED, new QuietBench(), LocalTime.NOON);
+        text.show(played.sheet(), List.of(), Telling.ALL);
+        assertThat(visibleText(text)).contains("Some commands appear").doesNotContain(command);
+
+        played.answer(check, answer);
+        text.show(played.sheet(), List.of(), Telling.ALL);
+        assertThat(visibleText(text)).contains(command).doesNotContain("Some commands appear");
+    }
+
+    private static String visibleText(StepText text) {
+        return text.getChildren()
+                .filter(Component::isVisible)
+                .map(Screens::text)
+                .collect(Collectors.joining());
+    }
+}
