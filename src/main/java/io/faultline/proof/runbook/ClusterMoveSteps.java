@@ -49,11 +49,51 @@ public final class ClusterMoveSteps {
                         (state, vm) -> RunbookContext.hasCopy(state, vm, cluster.nodes(), Vm::isRunning));
     }
 
-    boolean isRebalanced(HostId node) {
+    private boolean balances() {
         return cluster.version().isAtLeast(WindowsVersion.WS2016)
-                && cluster.settings().get(ClusterProperty.AUTO_BALANCER_MODE) != 0
+                && cluster.settings().get(ClusterProperty.AUTO_BALANCER_MODE) != 0;
+    }
+
+    private boolean isRebalanced(HostId node) {
+        return balances()
                 && 100 * context.target().memoryUsed(node)
                         > BALANCER_PERCENT * context.target().host(node).memoryBytes();
+    }
+
+    /// Returns whether the other nodes are so full without this one that load balancing fills it when it rejoins.
+    boolean isFilledOnReturn(HostId node) {
+        long used =
+                cluster.nodes().stream().mapToLong(context.target()::memoryUsed).sum();
+        long remaining = cluster.nodes().stream()
+                .filter(other -> !other.equals(node))
+                .mapToLong(other -> context.target().host(other).memoryBytes())
+                .sum();
+        return (balances() && 100 * used > BALANCER_PERCENT * remaining)
+                || cluster.nodes().stream().anyMatch(this::isRebalanced);
+    }
+
+    StepPlan suspendBalancing() {
+        StepPlan step = common.step("Turn off VM load balancing")
+                .note(
+                        "It runs every 30 minutes and would fill the repaired node with other VMs. Note the value that is shown.")
+                .run("(Get-Cluster -Name $cluster).AutoBalancerMode");
+        return ClusterSteps.awaitMigrations(setBalancerMode(step, 0));
+    }
+
+    StepPlan resumeBalancing() {
+        return setBalancerMode(
+                common.step("Turn VM load balancing back on")
+                        .note("If you noted another value, use that. Also run this step if you abandon the procedure."),
+                cluster.settings().get(ClusterProperty.AUTO_BALANCER_MODE));
+    }
+
+    private StepPlan setBalancerMode(StepPlan step, int mode) {
+        return step.confirm()
+                .run("(Get-Cluster -Name $cluster).AutoBalancerMode = " + mode)
+                .expect(
+                        "AutoBalancerMode is " + mode + ".",
+                        state ->
+                                state.cluster(cluster.id()).settings().get(ClusterProperty.AUTO_BALANCER_MODE) == mode);
     }
 
     public StepPlan moveTo(String title, VmBatch batch, HostId node) {

@@ -127,7 +127,9 @@ final class ClusterProcedures {
         steps.add(common.awaitHealthy()
                 .after("Power returns.", "Repair-Fault -PowerLoss " + PowerShellText.list(repaired)));
         for (HostId node : repaired) {
-            if (repaired.size() == 1 && moves.isRebalanced(node)) {
+            boolean filled = repaired.size() == 1 && moves.isFilledOnReturn(node);
+            if (filled) {
+                steps.add(moves.suspendBalancing());
                 List<Vm> others = cluster.nodes().stream()
                         .filter(other -> !other.equals(node))
                         .flatMap(other -> context.vmsOn(other).stream())
@@ -135,6 +137,9 @@ final class ClusterProcedures {
                 context.batches(others).forEach(batch -> steps.add(moves.makeRoom(batch, node)));
             }
             context.batches(context.vmsOn(node)).forEach(batch -> steps.add(moves.moveBack(batch, node)));
+            if (filled) {
+                steps.add(moves.resumeBalancing());
+            }
         }
         context.batches(context.vms()).forEach(batch -> steps.add(context.awaitVms(batch, cluster.nodes())));
         steps.addAll(ReplicationSteps.repair(context, cluster.nodes(), context.vms()));

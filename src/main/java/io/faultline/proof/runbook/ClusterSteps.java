@@ -49,18 +49,20 @@ public final class ClusterSteps {
                 || context.design().storage().kind() == StorageLayout.Kind.POOL) {
             step.note("Also check that all volumes are healthy and synchronized. This storage is not simulated.");
         }
-        return step.run("$hosts = (" + NODES + ").Name")
-                .waitUntil(
-                        "migrations to end",
-                        "-not (Get-VM -ComputerName $hosts | Where-Object OperationalStatus -contains 'MigratingVirtualMachine')",
-                        30,
-                        COPY_LIMIT)
+        return awaitMigrations(step)
                 .expect(
                         "Every node is Up and no VM is migrating." + (pooled ? " Every virtual disk is healthy." : ""),
                         "Nodes",
                         cluster.nodes(),
                         (state, node) ->
                                 state.takesRoles(node) && state.migrations().isEmpty());
+    }
+
+    static StepPlan awaitMigrations(StepPlan step) {
+        String migrating =
+                "Get-VM -ComputerName $hosts | Where-Object OperationalStatus -contains 'MigratingVirtualMachine'";
+        return step.run("$hosts = (" + NODES + ").Name")
+                .waitUntil("migrations to end", "-not (" + migrating + ")", 30, COPY_LIMIT);
     }
 
     /// Several nodes are all paused first, so that no VM moves from one of them to another.
