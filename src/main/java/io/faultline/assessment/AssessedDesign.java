@@ -13,6 +13,7 @@ import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.DesignFinding;
+import io.faultline.assessment.check.UntypedVms;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.sizing.ArchitectureName;
 import io.faultline.assessment.sizing.HostConfiguration;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A design with its required changes and a verdict on every requirement.
 ///
@@ -87,7 +89,12 @@ public record AssessedDesign(
 
     /// Returns the checks of all requirements that ended in one way, by topic.
     public List<Check> checks(CheckOutcome outcome) {
-        return Check.select(requirements.stream().flatMap(verdict -> verdict.trace().stream()), outcome).stream()
+        Stream<Check> untyped =
+                outcome == CheckOutcome.NOT_CHECKED ? new UntypedVms(design).notChecked().stream() : Stream.empty();
+        return Check.select(
+                        Stream.concat(requirements.stream().flatMap(verdict -> verdict.trace().stream()), untyped),
+                        outcome)
+                .stream()
                 .sorted(Comparator.comparing(Check::topic))
                 .toList();
     }

@@ -60,7 +60,7 @@ record DesignVariants(ArchitecturePlanner planner, Proposal original) {
                                                 && other.order().baseline().newSecondSite()
                                         ? " per site"
                                         : "")
-                                + "." + remark,
+                                + smallerPart(other.ranked().plan().design(), List.of(aims)) + "." + remark,
                         List.of(aims)));
     }
 
@@ -102,5 +102,22 @@ record DesignVariants(ArchitecturePlanner planner, Proposal original) {
         return design.values().isStated(HOST_MEMORY)
                 ? new HostSizes(design, true).describe()
                 : Plural.of(design.get(HOSTS), "host");
+    }
+
+    /// Says what is smaller about hosts that have as much memory as the original ones.
+    private String smallerPart(InfrastructureDesign other, List<DesignAim> aims) {
+        InfrastructureDesign first = original.ranked().plan().design();
+        if (!aims.contains(DesignAim.SMALLER_HOSTS) || other.get(HOST_MEMORY) < first.get(HOST_MEMORY)) {
+            return "";
+        }
+        int cores = other.hosts().getFirst().cores();
+        int before = first.hosts().getFirst().cores();
+        if (cores < before) {
+            return ", each with " + cores + " cores instead of " + before;
+        }
+        return other.values().find(ScenarioField.CAPACITY_DRIVE_SIZE).orElse(0L)
+                        < first.values().find(ScenarioField.CAPACITY_DRIVE_SIZE).orElse(0L)
+                ? ", each with smaller drives"
+                : "";
     }
 }

@@ -60,6 +60,7 @@ import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
+import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -108,7 +109,7 @@ public final class SimulationCoverage {
             omissions.add(new Omission(
                     "workloads",
                     "Workload types and application-level replication",
-                    String.valueOf(design.scenario().workloads().size()),
+                    "set for " + Plural.of(design.scenario().workloads().size(), "VM group"),
                     "Applications are not simulated; only their VM count, memory and write rate are."));
         }
         return omissions;

@@ -176,6 +176,10 @@ public final class AdviceSummary {
             if (holds && fact instanceof QuorumVotes votes) {
                 return votes.requiredVotes() + " of " + votes.totalVotes() + " votes required, "
                         + (votes.witness().isEmpty() ? "without the recommended witness" : "with a " + votes.witness())
+                        + (votes.totalVotes()
+                                        < votes.voters() + (votes.witness().isEmpty() ? 0 : 1)
+                                ? " (dynamic quorum removes one vote)"
+                                : "")
                         + ". Kept if "
                         + (votes.protectsSite() ? "a site fails" : votes.tolerance()) + "."
                         + (design.design().storage().pool().isPresent()
@@ -233,7 +237,8 @@ public final class AdviceSummary {
 
     private String result(RequirementVerdict verdict) {
         Demand demand = verdict.demand();
-        return WorstCaseResult.of(verdict, List.of()).stateIn(design).title() + ". "
+        VerdictState state = WorstCaseResult.of(verdict, List.of()).stateIn(design);
+        return state.title() + (state == VerdictState.MET_IF ? " " + VerdictText.proviso(verdict) : "") + ". "
                 + verdict.expected()
                         .map(expected -> expected.phases().isEmpty()
                                 ? "No interruption."

@@ -4,9 +4,11 @@ import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
+import io.faultline.advisor.facts.InitialReplication;
 import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.RecoveryEstimate;
+import io.faultline.assessment.check.UntypedVms;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
@@ -14,6 +16,7 @@ import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.summary.DesignDrawbacks;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.units.Plural;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +72,22 @@ record DesignRisks(AssessedDesign assessed) {
                     + (design.values().isStated(ScenarioField.SECOND_SITE_HOSTS) ? "" : " (assumed)")
                     + ": after a site failure, every recovered VM depends on it.");
         }
+        risks.addAll(new UntypedVms(design).risks());
+        longInitialReplications().forEach(risks::add);
         return risks;
+    }
+
+    /// A copy that exceeds its time window has a rule's warning instead.
+    private Stream<String> longInitialReplications() {
+        return assessed.facts().stream()
+                .filter(InitialReplication.class::isInstance)
+                .map(InitialReplication.class::cast)
+                .filter(copy -> !copy.seeded()
+                        && copy.copySeconds() >= Duration.ofDays(1).toSeconds()
+                        && copy.copySeconds() <= copy.windowSeconds())
+                .map(copy -> "Initial replication takes " + (copy.complete() ? "up to " : "at least ")
+                        + Times.words(copy.copySeconds()) + " on the " + copy.name()
+                        + ". A VM cannot fail over until its copy has finished.");
     }
 
     Stream<String> manualRecoveries() {

@@ -11,6 +11,7 @@ import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.VerdictText;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +75,9 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
                 .filter(text -> !shared.contains(text))
                 .collect(Collectors.toCollection(ArrayList::new));
         if (own.size() < option.changes().size()) {
-            own.add((option.changes().size() - own.size()) + " as in the selected design");
+            int common = option.changes().size() - own.size();
+            own.add((own.isEmpty() ? "" : "and ") + Plural.of(common, "change")
+                    + " that the selected design also requires");
         }
         String changes = own.isEmpty() ? none : String.join("; ", own);
         return new TableRow(

@@ -7,6 +7,7 @@ import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.report.summary.DesignCondition;
 import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
@@ -47,6 +48,21 @@ record WorstCaseTable(AssessedDesign design, Optional<EnvironmentFindings> findi
                                 ? " “Today” shows the existing hosts under Hyper-V, not vSphere."
                                 : ""))
                 .strip());
+        out.prose(provisos());
+    }
+
+    /// Says on what each Met if depends. Requirements that depend on the same share a sentence.
+    private String provisos() {
+        Map<String, List<String>> needs = new LinkedHashMap<>();
+        design.requirements().stream()
+                .filter(verdict -> worstCase(verdict).stateIn(design) == VerdictState.MET_IF)
+                .collect(Collectors.groupingBy(RequirementVerdict::need, LinkedHashMap::new, Collectors.toList()))
+                .forEach((need, verdicts) -> needs.computeIfAbsent(
+                                DesignCondition.clause(verdicts), _ -> new ArrayList<>())
+                        .add(ScenarioTerms.title(need)));
+        return needs.entrySet().stream()
+                .map(entry -> String.join(", ", entry.getValue()) + ": Met if " + entry.getKey())
+                .collect(Collectors.joining(" "));
     }
 
     private String origin() {

@@ -28,7 +28,7 @@ public record DesignLimits(
         @Figure("Warning level for free memory") long lowMemoryPercent,
         @Figure("Days of warning") long supportWarningDays,
 
-        @Figure(value = "Margin required of a planning value", sparse = true)
+        @Figure(value = "Safety factor applied when a figure is missing", sparse = true)
         long planningFactor)
         implements DesignFact {
 

@@ -144,7 +144,7 @@ final class FailureEvaluator {
         Optional<String> doubt = target == Target.MET ? doubt(vm, tier, demand.need()) : Optional.empty();
         if (doubt.isPresent()) {
             target = Target.UNCONFIRMED;
-            notes.add("Not confirmed: " + doubt.get());
+            notes.add("The VMs that returned in this run may not always do so in time. " + doubt.get());
         }
         if (vm.recovery().isEmpty()
                 && subject.vm(vm.vm())

@@ -1,5 +1,6 @@
 package io.faultline.proof.runbook;
 
+import io.faultline.advisor.facts.InitialReplication;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.proof.runbook.RunbookContext.VmBatch;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
 /// The steps that resume replication and wait for it, during setup and after a failure.
 public final class ReplicationSteps {
 
-    private static final Duration COPY_LIMIT = Duration.ofDays(3);
+    private static final Duration SHORTEST_COPY_LIMIT = Duration.ofDays(3);
 
     private ReplicationSteps() {}
 
@@ -69,7 +70,7 @@ public final class ReplicationSteps {
                 .run("$start = Get-Date")
                 .forEach(VmLoop.continuing(batch.vms())
                         .group("Replicated")
-                        .run(SessionFunctions.waitUntil("replication", current, COPY_LIMIT)
+                        .run(SessionFunctions.waitUntil("replication", current, copyLimit(context))
                                 + " -Since $start -PollSeconds 120"))
                 .expect(
                         "Each VM has replicated since the step began, and its replica is at most two cycles behind.",
@@ -81,5 +82,20 @@ public final class ReplicationSteps {
                                 found -> found.isReplicating()
                                         && hosts.contains(
                                                 state.vm(found.primary()).owner())));
+    }
+
+    /// Allows twice the calculated time of a full copy over the network, in whole days.
+    private static Duration copyLimit(RunbookContext context) {
+        long seconds = context.assessed().facts().stream()
+                .mapToLong(fact -> fact instanceof InitialReplication copy
+                                && !copy.azure()
+                                && copy.copySeconds() <= copy.windowSeconds()
+                        ? copy.copySeconds()
+                        : 0)
+                .max()
+                .orElse(0);
+        return Duration.ofDays(Math.max(
+                SHORTEST_COPY_LIMIT.toDays(),
+                Math.ceilDiv(2 * seconds, Duration.ofDays(1).toSeconds())));
     }
 }

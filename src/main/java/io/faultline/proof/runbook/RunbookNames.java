@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /// Gives a runbook the customer's names, and says where it cannot.
 public final class RunbookNames {
 
+    /// The share of a new witness, with a name that nobody takes for one of their own servers.
+    public static final String WITNESS_SHARE = "\\\\YOUR-SERVER\\Witness";
+
     private static final int LONGEST = 64;
 
     /// Control and format characters, line breaks and broken Unicode, none of which survives copying and pasting.

@@ -3,6 +3,7 @@ package io.faultline.proof.runbook;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.check.UntypedVms;
 import io.faultline.assessment.check.VerdictState;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.proof.DesignBlueprint;
@@ -48,6 +49,13 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
         procedures.addAll(manualProcedures(context));
         procedures.removeIf(procedure -> procedure.steps().isEmpty());
         procedures.replaceAll(procedure -> procedure.withSession(context));
+        if (procedures.stream()
+                .filter(procedure -> procedure.kind() == Kind.SETUP)
+                .flatMap(procedure -> procedure.steps().stream())
+                .anyMatch(step -> step.script().contains(RunbookNames.WITNESS_SHARE))) {
+            notes.add("Replace the placeholder " + RunbookNames.WITNESS_SHARE
+                    + " with a file share on a server that is neither a node nor a VM of the cluster.");
+        }
         return new RunbookPlan(List.copyOf(notes), start.toYaml(), procedures);
     }
 
@@ -74,6 +82,7 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
                 "Emergencies come first, but all procedures depend on the setup at the end, which was simulated first. "
                         + "Simulated times leave out manual steps and typing, and are not worst cases.");
         notes.addAll(RunbookNames.notes(context));
+        notes.addAll(new UntypedVms(context.design()).risks());
         if (context.assessed().state().compareTo(VerdictState.UNKNOWN) >= 0) {
             notes.add(
                     "Some requirements of this design are Unknown or Not met. A step that passed does not change those verdicts.");

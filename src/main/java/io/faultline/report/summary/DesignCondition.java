@@ -7,6 +7,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Times;
 import io.faultline.assessment.AssessedDesign;
+import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.check.Phrases;
@@ -67,6 +68,18 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
                 .get(ScenarioField.RESILIENCY)
                 .map(type -> "Create the volumes as " + type + ".")
                 .map(text -> new DesignCondition(text, text, List.of()));
+    }
+
+    /// Returns the words that complete "Met if" with the changes and limits on which some verdicts depend.
+    public static String clause(List<RequirementVerdict> verdicts) {
+        Stream<String> changes = verdicts.stream()
+                .flatMap(verdict -> verdict.conditions().stream())
+                .map(DesignCondition::summarize)
+                .map(text -> Character.toLowerCase(text.charAt(0)) + text.substring(1));
+        Stream<String> limits = verdicts.stream()
+                .flatMap(verdict -> verdict.limits().stream())
+                .map(limit -> "confirm that " + limit.condition());
+        return Stream.concat(changes, limits).distinct().collect(Collectors.joining("; ", "you ", "."));
     }
 
     /// Returns the advice to add a witness to a cluster that meets its requirements without one.

@@ -137,6 +137,14 @@ public final class VerdictText {
                 .toList();
     }
 
+    /// Returns the words that complete "Met if", for a place where the changes and conditions are listed nearby.
+    public static String proviso(RequirementVerdict verdict) {
+        if (verdict.limits().isEmpty()) {
+            return "the changes are made";
+        }
+        return verdict.conditions().isEmpty() ? "the conditions hold" : "the changes are made and the conditions hold";
+    }
+
     public static String topic(TopicVerdict verdict) {
         return verdict.state().map(VerdictState::title).orElse("Not applicable");
     }

@@ -41,7 +41,7 @@ final class CustomerEnvironment {
         Holdings owned = hardware.owned();
         owned.get(WINDOWS).ifPresent(version -> blueprint.put("windows", version));
         blueprint.putList("sites", "Site1");
-        blueprint.putList("witnessShares", "\\\\FS1\\Witness");
+        blueprint.putList("witnessShares", RunbookNames.WITNESS_SHARE);
         blueprint.at("defaults").at("host").putList("switches", "LAN");
         for (String name : List.of("Network1", "Network2")) {
             blueprint

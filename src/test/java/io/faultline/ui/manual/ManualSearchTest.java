@@ -19,6 +19,8 @@ class ManualSearchTest {
         "move-vmstor, cmdlets/hyper-v#move-vmstorage",
         "reset password, operations#.*(password|sign-in).*",
         "RVTools, inventory#rvtools",
+        "Exchange with Hyper-V Replica, scope#exchange.*",
+        "where to put the witness, advisor#where-to-put-the-witness",
         "SSL certificate, operations#.*(https|certificate).*",
         "closed book, exams#closed-book.*",
         "create a self-signed certificate, operations#create-a-self-signed-certificate",

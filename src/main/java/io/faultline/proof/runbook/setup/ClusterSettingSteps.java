@@ -12,6 +12,7 @@ import io.faultline.fabric.cluster.ClusterProperty;
 import io.faultline.proof.runbook.ClusterSteps;
 import io.faultline.proof.runbook.PowerShellText;
 import io.faultline.proof.runbook.RunbookContext;
+import io.faultline.proof.runbook.RunbookNames;
 import io.faultline.proof.runbook.StartingPoint;
 import io.faultline.proof.runbook.StepPlan;
 import java.time.Duration;
@@ -29,6 +30,9 @@ record ClusterSettingSteps(RunbookContext context, BlueprintTree start, Cluster 
         Witness witness = cluster.quorum().witness();
         if (witness != null && (isNew || today.requires(ChangeKind.WITNESS))) {
             start.cluster(cluster).remove("witness");
+            if (witness.kind() == Witness.Kind.FILE_SHARE) {
+                start.at("witnessShares").append().setScalar(RunbookNames.WITNESS_SHARE);
+            }
             // A new cluster gets its disks with the volumes, which is still before any VM arrives.
             sequence.add(
                     isNew && witness.kind() == Witness.Kind.DISK ? ChangeKind.VOLUMES : ChangeKind.WITNESS,
@@ -99,7 +103,7 @@ record ClusterSettingSteps(RunbookContext context, BlueprintTree start, Cluster 
             case FILE_SHARE ->
                 step.note("Replace the placeholder in $share with a share to which the cluster can write.")
                         .note("It must not depend on the cluster, or on one site of a stretch cluster.")
-                        .set("share", witness.name())
+                        .set("share", RunbookNames.WITNESS_SHARE)
                         .confirm()
                         .run("Set-ClusterQuorum -Cluster $cluster -FileShareWitness $share");
             case DISK ->

@@ -63,6 +63,17 @@ public final class SetupProcedures {
         new SettingSteps(context, start).addTo(sequence);
         context.cluster().ifPresent(cluster -> new ClusterSettingSteps(context, start, cluster).addTo(sequence));
         new DeploymentSteps(context, start).addTo(sequence);
+        if (context.design().topology().nodes() > 1
+                && context.cluster().isPresent()
+                && context.design().witness().isEmpty()) {
+            sequence.add(
+                    ChangeKind.WITNESS,
+                    StepPlan.manual(
+                            "Add a quorum witness if there is none",
+                            "Cluster " + context.cluster().orElseThrow().id(),
+                            "Check with Get-ClusterQuorum, and add one with Set-ClusterQuorum. Microsoft recommends a witness; the simulation does not count on it.",
+                            "The witness is online."));
+        }
         if (context.today().requires(ChangeKind.REPLICA_REPAIR)) {
             sequence.add(ChangeKind.REPLICA_REPAIR, ExistingReplicaSteps.repair(context, start));
         }

@@ -10,6 +10,7 @@ import io.faultline.assessment.RequirementVerdict;
 import io.faultline.assessment.architecture.ArchitectureChoice;
 import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.Phrases;
+import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
 import io.faultline.report.text.ArchitectureText;
@@ -98,11 +99,15 @@ final class RequirementResults extends Div {
                 .filter(_ -> verdict.isSimulated())
                 .map(runs -> "Calculation and " + Plural.of(runs.runs(), "simulated run"))
                 .orElse("Calculated");
+        var outcome = new Div(result.state().title());
+        if (result.state() == VerdictState.MET_IF) {
+            outcome.add(Controls.hint(VerdictText.proviso(verdict)));
+        }
         Controls.addRow(
                 table,
                 new Div(Pieces.span("subject", title), Controls.hint(result.technology())),
                 VerdictText.target(verdict),
                 new Div(new Span(RecommendationPanel.figure(result)), Controls.hint(basis)),
-                StatusIcon.of(result.state()).line(new Div(result.state().title()), new TraceButton(verdict, rules)));
+                StatusIcon.of(result.state()).line(outcome, new TraceButton(verdict, rules)));
     }
 }
