@@ -58,7 +58,7 @@ record WorstCaseTable(AssessedDesign design, Optional<EnvironmentFindings> findi
                 .filter(verdict -> worstCase(verdict).stateIn(design) == VerdictState.MET_IF)
                 .collect(Collectors.groupingBy(RequirementVerdict::need, LinkedHashMap::new, Collectors.toList()))
                 .forEach((need, verdicts) -> needs.computeIfAbsent(
-                                DesignCondition.clause(verdicts), _ -> new ArrayList<>())
+                                DesignCondition.clause(verdicts, design.design().scenario()), _ -> new ArrayList<>())
                         .add(ScenarioTerms.title(need)));
         return needs.entrySet().stream()
                 .map(entry -> String.join(", ", entry.getValue()) + ": Met if " + entry.getKey())

@@ -71,9 +71,10 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
     }
 
     /// Returns the words that complete "Met if" with the changes and limits on which some verdicts depend.
-    public static String clause(List<RequirementVerdict> verdicts) {
+    public static String clause(List<RequirementVerdict> verdicts, Scenario scenario) {
         Stream<String> changes = verdicts.stream()
                 .flatMap(verdict -> verdict.conditions().stream())
+                .filter(change -> !isRequested(change, scenario))
                 .map(DesignCondition::summarize)
                 .map(text -> Character.toLowerCase(text.charAt(0)) + text.substring(1));
         Stream<String> limits = verdicts.stream()
