@@ -115,8 +115,9 @@ record DesignVariants(ArchitecturePlanner planner, Proposal original) {
         if (cores < before) {
             return ", each with " + cores + " cores instead of " + before;
         }
-        return other.values().find(ScenarioField.CAPACITY_DRIVE_SIZE).orElse(0L)
-                        < first.values().find(ScenarioField.CAPACITY_DRIVE_SIZE).orElse(0L)
+        var drive = other.values().find(ScenarioField.CAPACITY_DRIVE_SIZE);
+        var driveBefore = first.values().find(ScenarioField.CAPACITY_DRIVE_SIZE);
+        return drive.isPresent() && driveBefore.isPresent() && drive.get() < driveBefore.get()
                 ? ", each with smaller drives"
                 : "";
     }

@@ -21,7 +21,7 @@ class ManualQuestionsTest {
         "does growth apply to write rate, assessment#capacity",
         "seed initial replication, runbooks#setup",
         "change IP address after failover, vmnetworkadapterfailoverconfiguration",
-        "where to put the witness, assessment#witnesses",
+        "where to put the witness, advisor#where-to-put-the-witness",
         "write a lab, /help/labs",
         "changes in 0.4.0, #changes-in-040"
     })

@@ -82,7 +82,8 @@ class AdvisorAnswerTest extends FlowFixture {
                 .fill("Rationale", "Nobody is there at night.")
                 .fill("Decided by", "Ada and Grace");
 
-        assertThat(browser.texts("h1").getFirst()).contains("3 hosts of 384 GB");
+        assertThat(browser.texts("h1").getFirst()).isEqualTo("S2D cluster, smaller hosts");
+        assertThat(browser.text()).contains("3 hosts of 384 GB");
         assertThat(new String(FileTransfers.download(browser, "Save as Markdown"), StandardCharsets.UTF_8))
                 .contains(
                         "> Nobody is there at night.",
