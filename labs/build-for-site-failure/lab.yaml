@@ -101,7 +101,7 @@ checks:
           - Start-VM {{item}} -ComputerName {{at('test').replications[item].to}}
           - +16m
         condition: &reversed "replications[item].from in ['HV11', 'HV12'] && replications[item].primaryOnline && replications[item].state == 'Replicating'"
-        fail: &failedStage >-
+        fail: >-
           {{item}} {{replications[item].from in ['HV11', 'HV12']
           ? (replications[item].primaryOnline ? 'ran in Turin, but its reversed replication to Lyon was not working' : 'failed over, but did not start in Turin')
           : (replications[item].failedOver ? 'failed over to Turin, but reversing its replication was refused' : 'did not fail over, because the planned failover was refused')}}.
@@ -109,7 +109,10 @@ checks:
         forEach: "['SQL01']"
         script: *plannedFailover
         condition: *reversed
-        fail: *failedStage
+        fail: >-
+          {{item}} {{replications[item].from in ['HV11', 'HV12']
+          ? (replications[item].primaryOnline ? 'ran in Turin, but its reversed replication to Lyon was not working' : 'failed over, but did not start in Turin')
+          : (replications[item].failedOver ? 'failed over to Turin, but reversing its replication was refused' : 'did not fail over, because the planned failover was refused')}}.
 
 hints:
   build:
