@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+
 /// The VMs of an inventory that have no workload type, so that no rule for an application has judged them.
 ///
 /// Their names give hints only, and never change a design or a verdict.
-
 @NullMarked
 public record UntypedVms(InfrastructureDesign design) {
 

@@ -6,12 +6,12 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RecoveryEstimate.Phase;
-/// Asks for the witness of each application whose RTO counts on an automatic failover to the second site.
 import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.design.InfrastructureDesign;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
+/// Asks for the witness of each application whose RTO counts on an automatic failover to the second site.
 @NullMarked
 final class ApplicationWitnessNote {
     private ApplicationWitnessNote() {}

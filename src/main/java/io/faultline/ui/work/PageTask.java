@@ -33,6 +33,7 @@ public final class PageTask {
     /// @param work starts the work and shows that it is running; it is called again for each retry
     /// @param showBusy receives the message to show until the retry
     /// @param ended receives the future once it has a result or has failed, unless it was refused or cancelled
+    @SuppressWarnings("ReferenceEquality") // only the latest run may show its result
     public <T> void start(
             Supplier<CompletableFuture<T>> work, Consumer<String> showBusy, Consumer<CompletableFuture<T>> ended) {
         cancel();

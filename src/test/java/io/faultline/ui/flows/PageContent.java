@@ -80,6 +80,9 @@ record PageContent(Element root) {
             Optional<?> view = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(frames, "whole"));
             return view.map(Object::toString).orElse("");
         }
+        if (element.getTag().equals("vaadin-notification") && element.getProperty("text") != null) {
+            return element.getProperty("text");
+        }
         if (element.hasProperty("innerHTML")) {
             return Jsoup.parse(element.getProperty("innerHTML")).text();
         }

@@ -71,6 +71,6 @@ final class TestRunPanel extends Div {
                 .map(TestResult::check)
                 .distinct()
                 .count();
-        return (all - unmet) + " of " + Plural.of((int) all, "requirement") + " met.";
+        return (all - unmet) + " of " + Plural.of(all, "requirement") + " met.";
     }
 }

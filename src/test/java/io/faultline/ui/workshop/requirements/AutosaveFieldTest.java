@@ -66,7 +66,7 @@ class AutosaveFieldTest extends RequirementsFixture {
     void anEditorInAFieldLearnsOfTheValueThatTypingWouldReplace() {
         SimulatedBrowser browser = workshop(scenario("needs: { unplannedHostFailure: yes }"), FlowStep.REQUIREMENTS)
                 .press("All questions");
-        type(browser, "vmCount", "12");
+        focus(browser, type(browser, "vmCount", "12"));
         assertThat(browser.text()).doesNotContain("Another editor");
 
         editElsewhere(browser, latest -> latest.with("vmCount", "9"));
