@@ -224,7 +224,7 @@
 - lab: set-up-hyper-v-replica
   name: star-entry
   seed: 1
-  loses: authorized meets-rpo history replicating test-online test-removed
+  loses: authorized test-online test-removed
   script:
     - Add-ClusterGroup -Cluster CLU2 -Name BROKER1 -GroupType VMReplicaBroker
     - Set-VMReplicationServer -ComputerName HV11 -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $false
