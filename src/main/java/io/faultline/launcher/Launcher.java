@@ -166,7 +166,9 @@ public final class Launcher {
             return 1;
         }
         var command = new ArrayList<>(List.of(Programs.jdkTool("java"), "@src/dist/server.options"));
-        TestPrograms.findBrowser().ifPresent(browser -> command.add("-Dfaultline.chromium=" + browser));
+        Optional<Path> browser =
+                name.equals("journeys") ? TestPrograms.findOrInstallBrowser() : TestPrograms.findBrowser();
+        browser.ifPresent(program -> command.add("-Dfaultline.chromium=" + program));
         if (name.equals("cluster") || arguments.contains("--postgresql")) {
             TestPrograms.findOrInstallPostgres().ifPresent(folder -> command.add("-Dfaultline.postgresql=" + folder));
         }

@@ -6,6 +6,7 @@ import io.faultline.workbench.AttemptsToKeep;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.opentest4j.TestAbortedException;
 
 /// Measurements against the goals, `./faultline bench VERB`. None of them is a test: they take long, and a
 /// busy machine bends them.
@@ -21,7 +22,7 @@ public final class Bench {
     public static void main(String[] args) {
         try {
             System.exit(exitCode(() -> run(args)));
-        } catch (MissingProgramException missing) {
+        } catch (MissingProgramException | TestAbortedException missing) {
             System.err.println(missing.getMessage());
             System.exit(2);
         } catch (Exception failure) {

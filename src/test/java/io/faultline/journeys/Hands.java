@@ -36,8 +36,13 @@ final class Hands {
     private static final String ASKING = "() => document.querySelector('command-line').asking";
     private static final String ENTRIES =
             "() => Object.keys(document.querySelector('command-line').view.entries).join()";
-    private static final String CLOCK = "() => Math.floor(document.querySelector('time-controls').now / 1e6)";
-    private static final String PLAYING = "() => document.querySelector('time-controls').view.playing";
+    private static final String CLOCK = """
+            () => Math.floor(document.querySelector('time-controls')
+                ? document.querySelector('time-controls').now / 1e6
+                : Date.parse(`1970-01-01T${document.querySelector('.clock-controls [role=timer]').textContent}Z`) / 1e3)""";
+    private static final String PLAYING = """
+            () => document.querySelector('time-controls')?.view.playing
+                ?? document.querySelector('.clock-controls > button').textContent === 'Pause'""";
     private static final Pattern GIVE = Pattern.compile("Save prediction|Change prediction|Submit answer|Save");
 
     private final Page page;
@@ -72,6 +77,7 @@ final class Hands {
     void follow(Way way, Runnable look) {
         if (way.lab().hasFabric()) {
             assertThat(page.locator(".bench-map :is(fabric-map, .list-twin, storage-pool, replica-grounds):visible")
+                            .or(page.locator(".incident-status"))
                             .first())
                     .containsText(Pattern.compile("HV01|No VMs are replicated"));
             stopTheClock();
@@ -93,7 +99,15 @@ final class Hands {
     }
 
     private SimTime now(Way way) {
+        if (isIncidentPage()) {
+            long seconds = Math.floorMod(clock() - way.lab().startsAt().toSecondOfDay(), 24 * 3_600L);
+            return new SimTime(seconds * 1_000_000);
+        }
         return way.lab().hasFabric() ? new SimTime(((Number) page.evaluate(MICROS)).longValue()) : SimTime.ZERO;
+    }
+
+    private boolean isIncidentPage() {
+        return page.locator(".clock-controls").count() > 0;
     }
 
     /// To the next step, as soon as the page offers it.
@@ -150,6 +164,8 @@ final class Hands {
                 assertThat(page.getByLabel("Command line")).isFocused();
                 press("Enter");
                 page.waitForFunction("before => (" + ENTRIES + ")() !== before", entries);
+            } else if (isIncidentPage()) {
+                letPass(Duration.ofSeconds(10)); // it has no Step button
             } else {
                 leaveConsole();
                 step((String) page.evaluate(DUE));
@@ -267,7 +283,8 @@ final class Hands {
         for (long left = end - clock(); left > 0; left = end - clock()) {
             int speed = left > 75 ? 60 : left > 5 || length.toSeconds() > 30 ? 10 : 1;
             long start = clock();
-            act(page.getByLabel(speed + " times real time", new Page.GetByLabelOptions().setExact(true)));
+            act(page.getByLabel(speed + " times real time", new Page.GetByLabelOptions().setExact(true))
+                    .or(JoinIT.button(page, "×" + speed)));
             page.waitForFunction("start => (%s)() || (%s)() > start".formatted(PLAYING, CLOCK), (double) start);
             page.waitForFunction(
                     "end => !(%s)() || (%s)() >= end".formatted(PLAYING, CLOCK),
@@ -277,7 +294,7 @@ final class Hands {
         stopTheClock();
     }
 
-    /// Returns the simulated seconds since the attempt began, as the running clock shows them.
+    /// Returns the simulated seconds since the attempt began, or since midnight on an incident page.
     private long clock() {
         return ((Number) page.evaluate(CLOCK)).longValue();
     }
