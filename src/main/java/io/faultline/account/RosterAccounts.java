@@ -78,11 +78,10 @@ public final class RosterAccounts {
         });
     }
 
-    /// Returns whether this is still the learner's recovery phrase. It is not rate limited: do not pass typed text.
-    public boolean hasPhrase(PersonId learner, ReturnKey phrase) {
-        return people.find(learner)
-                .map(Account::secretHash)
-                .filter(hash -> !hash.isEmpty() && secrets.matches(phrase.printed(), hash))
+    /// Returns false if the learner's sessions have been ended since the admission, as a new phrase or code does.
+    public boolean isStillValid(Admission admission) {
+        return people.find(admission.person().id())
+                .filter(account -> account.revocations() == admission.revocations())
                 .isPresent();
     }
 

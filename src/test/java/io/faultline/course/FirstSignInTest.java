@@ -109,13 +109,11 @@ class FirstSignInTest {
     void aNewCodeEndsThePhraseEvenWhileItIsStillOnTheScreen() {
         var thief = accept(imported("Zoë").getFirst());
         Person zoe = thief.admission().person();
-        assertThat(room.joining.mayStillEnter(thief.admission(), thief.phrase()))
-                .isTrue();
+        assertThat(room.joining.mayStillEnter(thief.admission())).isTrue();
 
         NewLearner again = members.issueCode(id, zoe.id());
 
-        assertThat(room.joining.mayStillEnter(thief.admission(), thief.phrase()))
-                .isFalse();
+        assertThat(room.joining.mayStillEnter(thief.admission())).isFalse();
         assertThat(signedIn("Zoë", thief.phrase())).isEmpty();
         assertThat(signedIn("Zoë", accept(again).phrase())).contains(zoe);
     }
@@ -185,7 +183,7 @@ class FirstSignInTest {
         assertThat(room.joining.comeBack(classCode, "Zoë", zoe.phrase().printed(), HERE))
                 .isEqualTo(
                         new SignInResult.Unreadable("You have been removed from this class. Contact your instructor."));
-        assertThat(room.joining.mayStillEnter(zoe.admission(), zoe.phrase())).isFalse();
+        assertThat(room.joining.mayStillEnter(zoe.admission())).isFalse();
         assertThat(use(codes.getLast())).isInstanceOf(FirstSignInResult.Refused.class);
         assertThat(members.remove(id, learner)).isInstanceOf(RosterChange.Refused.class);
 
@@ -220,7 +218,7 @@ class FirstSignInTest {
 
         assertThat(signedIn("Zoë", zoe.phrase())).isEmpty();
         assertThat(use(codes.getLast())).isInstanceOf(FirstSignInResult.Refused.class);
-        assertThat(room.joining.mayStillEnter(zoe.admission(), zoe.phrase())).isFalse();
+        assertThat(room.joining.mayStillEnter(zoe.admission())).isFalse();
     }
 
     @Test

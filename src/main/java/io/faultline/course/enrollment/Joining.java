@@ -7,7 +7,6 @@ import io.faultline.account.Guesses;
 import io.faultline.account.RosterAccounts;
 import io.faultline.account.SignInResult;
 import io.faultline.account.access.ForAnyone;
-import io.faultline.account.credentials.ReturnKey;
 import io.faultline.account.credentials.SignInCode;
 import io.faultline.account.person.Person;
 import io.faultline.course.access.Audit;
@@ -152,9 +151,8 @@ public class Joining {
     /// Returns whether a learner who was just shown a phrase may still enter. That page can stay open while the
     /// instructor removes the learner or issues a new code.
     @ForAnyone
-    public boolean mayStillEnter(Admission admission, ReturnKey phrase) {
-        return classToEnter(admission.person()).isPresent()
-                && codes.hasPhrase(admission.person().id(), phrase);
+    public boolean mayStillEnter(Admission admission) {
+        return classToEnter(admission.person()).isPresent() && codes.isStillValid(admission);
     }
 
     private Optional<CourseClass> classToEnter(Person learner) {

@@ -154,7 +154,7 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
     private void showPhrase(JoinResult.Joined joined) {
         show(new KeyPage(joined.admission().person(), joined.key(), Optional.empty(), remember -> {
             VaadinSession.getCurrent().setAttribute(JoinResult.Joined.class, null);
-            if (joining.mayStillEnter(joined.admission(), joined.key())) {
+            if (joining.mayStillEnter(joined.admission())) {
                 arrival.proceed(joined.admission(), wished(), remember);
             } else {
                 refuse("Your account was removed or reset while this page was open. Contact your instructor.");
