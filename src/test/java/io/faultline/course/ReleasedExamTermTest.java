@@ -12,6 +12,7 @@ import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.FirstSignInResult;
 import io.faultline.course.export.ExportShape;
+import io.faultline.database.DataFolder;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.report.ReportMarkdown;
 import io.faultline.ui.course.mine.LearnerTexts;
@@ -34,8 +35,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.apache.commons.csv.CSVFormat;
-import org.flywaydb.core.Flyway;
-import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,10 +52,9 @@ class ReleasedExamTermTest {
     @Test
     void theTermOpensWhole(@TempDir Path folder) throws IOException {
         Files.copy(DATA.resolve("term.mv.db"), folder.resolve("faultline.mv.db"));
-        var source = JdbcConnectionPool.create("jdbc:h2:file:" + folder.resolve("faultline"), "sa", "");
+        var source = new DataFolder(folder).open();
         var accounts = new AccountRoom(new Database(source));
         try {
-            Flyway.configure().dataSource(source).load().migrate();
             accounts.clock.set(Instant.parse("2026-12-28T08:00:00Z"));
             var room = new CourseRoom(LabLibrary.shipped(), accounts, new GivenAttempts(accounts.database.sql()));
             assertLearners(room);

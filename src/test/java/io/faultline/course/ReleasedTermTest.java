@@ -13,6 +13,7 @@ import io.faultline.course.exams.ExamPolicy;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.Exams;
 import io.faultline.course.grades.GradeRow;
+import io.faultline.database.DataFolder;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Receipt;
@@ -28,8 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
-import org.flywaydb.core.Flyway;
-import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,10 +52,9 @@ class ReleasedTermTest {
     @Test
     void theTermOpensWithItsPeopleGradesAndAudit(@TempDir Path folder) throws IOException {
         Files.copy(DATA.resolve("term.mv.db"), folder.resolve("faultline.mv.db"));
-        var source = JdbcConnectionPool.create("jdbc:h2:file:" + folder.resolve("faultline"), "sa", "");
+        var source = new DataFolder(folder).open();
         var accounts = new AccountRoom(new Database(source));
         try {
-            Flyway.configure().dataSource(source).load().migrate();
             accounts.clock.set(Instant.parse("2026-12-26T08:00:00Z"));
             var room = new CourseRoom(LabLibrary.shipped(), accounts);
             assertEverybodySignsIn(room);
@@ -73,9 +71,8 @@ class ReleasedTermTest {
     @Test
     void aClassThatAnEarlierReleaseCopiedWithholdsNothingBeforeItsTerm(@TempDir Path folder) throws IOException {
         Files.copy(Path.of("src/test/resources/released/d2f01924/data/term.mv.db"), folder.resolve("faultline.mv.db"));
-        var source = JdbcConnectionPool.create("jdbc:h2:file:" + folder.resolve("faultline"), "sa", "");
+        var source = new DataFolder(folder).open();
         try {
-            Flyway.configure().dataSource(source).load().migrate();
             var accounts = new AccountRoom(new Database(source));
             var policy = accounts.wiring().get(ExamPolicy.class);
 

@@ -10,6 +10,7 @@ import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditCheck;
 import io.faultline.course.classes.JoinCode;
 import io.faultline.course.grades.GradeRow;
+import io.faultline.database.DataFolder;
 import io.faultline.lab.reader.LabLibrary;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -23,8 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.flywaydb.core.Flyway;
-import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,10 +35,9 @@ class ReleasedTermDeletionTest {
     @Test
     void learnersAndTheClassAreErasedAndTheChainStaysIntact(@TempDir Path folder) throws Exception {
         Files.copy(Path.of("src/test/resources/released/2caa9699/data/term.mv.db"), folder.resolve("faultline.mv.db"));
-        var source = JdbcConnectionPool.create("jdbc:h2:file:" + folder.resolve("faultline"), "sa", "");
+        var source = new DataFolder(folder).open();
         var accounts = new AccountRoom(new Database(source));
         try {
-            Flyway.configure().dataSource(source).load().migrate();
             accounts.clock.set(Instant.parse("2026-12-26T08:00:00Z"));
             var room = new CourseRoom(LabLibrary.shipped(), accounts);
             room.atTheDesk();

@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.database.DataFolder;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Mark;
@@ -78,7 +79,7 @@ class ReleasedDataTest {
 
     private void assertAttemptsResume(String name) throws IOException {
         Files.copy(RELEASED.resolve(name + ".mv.db"), folder.resolve("faultline.mv.db"));
-        try (TestBench bench = TestBench.on("jdbc:h2:file:" + folder.resolve("faultline"))) {
+        try (TestBench bench = TestBench.on(new DataFolder(folder).url())) {
             bench.keepsRevisions();
             goOn(bench, name);
             bench.restart();

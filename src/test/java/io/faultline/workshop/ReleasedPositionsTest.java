@@ -7,14 +7,13 @@ import io.faultline.account.Database;
 import io.faultline.advisor.Advisor;
 import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.TestGates;
+import io.faultline.database.DataFolder;
 import io.faultline.workshop.analysis.AnalysisQueue;
 import io.faultline.workshop.analysis.DesignCalculator;
 import io.faultline.workshop.analysis.DesignChoices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.flywaydb.core.Flyway;
-import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,10 +30,9 @@ class ReleasedPositionsTest {
     })
     void oldChoicesAreFoundAndNewOnesStoreAKey(String release, int positions, String title, @TempDir Path folder)
             throws IOException {
-        Files.copy(Path.of("src/test/resources/released", release, "data/term.mv.db"), folder.resolve("term.mv.db"));
-        var source = JdbcConnectionPool.create("jdbc:h2:file:" + folder.resolve("term"), "sa", "");
+        Files.copy(Path.of("src/test/resources/released", release, "data/term.mv.db"), folder.resolve("faultline.mv.db"));
+        var source = new DataFolder(folder).open();
         try {
-            Flyway.configure().dataSource(source).load().migrate();
             var accounts = new AccountRoom(new Database(source));
             var services = new WorkshopServicesFixture(accounts);
             var participants = new ParticipantRepository(accounts.database.sql());
