@@ -60,6 +60,11 @@ public final class ServerLoad implements LoadSignal, MeterBinder {
                 || (sample.exam() && sample.pages() > FEW_PAGES && sample.cpuShare() > CPU_SHARE_IN_EXAM);
     }
 
+    @Override
+    public boolean isNearOverload() {
+        return capacity.isNearOverload();
+    }
+
     public boolean isExamRunning() {
         return latest.exam();
     }

@@ -30,7 +30,8 @@ class ReleasedPositionsTest {
     })
     void oldChoicesAreFoundAndNewOnesStoreAKey(String release, int positions, String title, @TempDir Path folder)
             throws IOException {
-        Files.copy(Path.of("src/test/resources/released", release, "data/term.mv.db"), folder.resolve("faultline.mv.db"));
+        Files.copy(
+                Path.of("src/test/resources/released", release, "data/term.mv.db"), folder.resolve("faultline.mv.db"));
         var source = new DataFolder(folder).open();
         try {
             var accounts = new AccountRoom(new Database(source));

@@ -1,6 +1,6 @@
 package io.faultline.coordination.gate;
 
-/// Tells the [WorkGate] how loaded the server is. Both methods are called often, from any thread, and must not block.
+/// Tells the [WorkGate] how loaded the server is. Its methods are called often, from any thread, and must not block.
 public interface LoadSignal {
 
     LoadSignal IDLE = new LoadSignal() {
@@ -20,4 +20,9 @@ public interface LoadSignal {
 
     /// Returns whether labs are late at the moment, so that long work slows down.
     boolean isLagging();
+
+    /// Returns whether a well-filled server is falling behind, so that new learners join more slowly.
+    default boolean isNearOverload() {
+        return false;
+    }
 }

@@ -32,6 +32,7 @@ public final class WorkGate implements MeterBinder {
     private static final int PAUSE_FACTOR = 9;
 
     private static final long PAUSE_NANOS = 50_000_000L;
+    private static final long LONGEST_THROTTLE_NANOS = 1_000_000_000L;
 
     private final Map<WorkKind, WorkQueue> queues = new EnumMap<>(WorkKind.class);
     private final WorkClock clock;
@@ -91,6 +92,18 @@ public final class WorkGate implements MeterBinder {
             permit.close();
             throw failure;
         }
+    }
+
+    /// Waits for a slot, which the caller must close. Near overload, new work then waits up to a second longer, and so
+    /// does the queue behind it. Otherwise the cost of a crowd's arrival would get it refused by a server that has
+    /// the capacity for its labs.
+    public WorkPermit enterThrottled(WorkRequest request) {
+        WorkPermit permit = enter(request);
+        long left = request.priority() == WorkPriority.NEW_WORK ? LONGEST_THROTTLE_NANOS : 0;
+        for (; left > 0 && load.isNearOverload(); left -= PAUSE_NANOS) {
+            clock.pause(PAUSE_NANOS);
+        }
+        return permit;
     }
 
     /// Waits for a slot and runs the work on the calling thread.

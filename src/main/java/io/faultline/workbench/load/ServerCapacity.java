@@ -7,10 +7,10 @@ import org.slf4j.LoggerFactory;
 /// Decides from one [LoadSample] per second whether the server has room for new work. Thread-safe.
 ///
 /// ```text
-///            pages at the limit, heap 85 % full, or 5 more late than punctual seconds
+///            pages at the limit, heap 85 % full, or 20 more late than punctual seconds (5 in an exam)
 ///   NORMAL ───────────────────────────────────────────────────────────────────────────► OVERLOADED
 ///          ◄───────────────────────────────────────────────────────────────────────────
-///            pages below 95 % of the limit, heap below 75 %, and the late seconds made up
+///            pages below 95 % of the limit, heap below 75 %, and up to 5 late seconds made up
 /// ```
 public final class ServerCapacity {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCapacity.class);
@@ -23,8 +23,11 @@ public final class ServerCapacity {
     /// Up to this size, lag comes from a cold start or from another process, and refusing pages would not help.
     private static final int CLASS_SIZE_PER_CORE = 150;
     private static final Duration LATE = Duration.ofMillis(500);
-    private static final Duration LATE_IN_EXAM = Duration.ofMillis(100);
-    private static final int LATE_SECONDS = 5;
+    private static final Duration NOTICEABLE_LAG = Duration.ofMillis(100);
+    /// Outlasts a concurrent garbage collection, which can delay the labs of a full server for about ten seconds.
+    private static final int LATE_SECONDS = 20;
+    private static final int LATE_SECONDS_IN_EXAM = 5;
+    private static final int RECOVERY_SECONDS = 5;
     private static final int SMALLEST_BURST_PER_CORE = 15;
 
     private final int cores;
@@ -33,6 +36,7 @@ public final class ServerCapacity {
     private int visitorsLeft;
     private volatile boolean exam;
     private volatile boolean overloaded;
+    private volatile boolean nearOverload;
 
     public ServerCapacity(int cores, long heapBytes) {
         this.cores = cores;
@@ -42,15 +46,18 @@ public final class ServerCapacity {
 
     public synchronized void update(LoadSample sample) {
         exam = sample.exam();
-        boolean late = sample.pages() > Math.max(2, cores) * CLASS_SIZE_PER_CORE
-                && sample.lag().compareTo(exam ? LATE_IN_EXAM : LATE) > 0;
-        lateSeconds = Math.clamp(lateSeconds + (late ? 1L : -1L), 0, LATE_SECONDS);
+        boolean behind = sample.pages() > Math.max(2, cores) * CLASS_SIZE_PER_CORE
+                && sample.lag().compareTo(NOTICEABLE_LAG) > 0;
+        boolean late = behind && (exam || sample.lag().compareTo(LATE) > 0);
+        int lateLimit = exam ? LATE_SECONDS_IN_EXAM : LATE_SECONDS;
+        lateSeconds = Math.clamp(lateSeconds + (late ? 1L : -1L), 0, overloaded ? RECOVERY_SECONDS : lateLimit);
+        nearOverload = behind || lateSeconds > 0;
         int smallestBurst = cores * SMALLEST_BURST_PER_CORE;
         int burst = Math.max(smallestBurst, cores * CLASS_SIZE_PER_CORE - 2 * sample.pages());
         int refill = burst > smallestBurst || sample.cpuShare() < 0.5 ? cores : 0;
         visitorsLeft = exam ? Math.min(visitorsLeft + refill, burst) : burst;
         int limit = pageLimit();
-        if (!overloaded && (sample.pages() >= limit || sample.heapShare() >= 0.85 || lateSeconds == LATE_SECONDS)) {
+        if (!overloaded && (sample.pages() >= limit || sample.heapShare() >= 0.85 || lateSeconds == lateLimit)) {
             overloaded = true;
             LOG.warn(
                     "The server is busy and refuses new work: {} of {} lab pages, heap {} % full, lag {} ms",
@@ -72,6 +79,11 @@ public final class ServerCapacity {
 
     public boolean isOverloaded() {
         return overloaded;
+    }
+
+    /// Returns whether labs are falling behind, or have late seconds to make up.
+    public boolean isNearOverload() {
+        return nearOverload;
     }
 
     /// Counts a visitor with new work, or returns false if they have to wait. Building pages uses all the processor

@@ -47,6 +47,32 @@ class RunningWorkTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"NEW_WORK, 0, 0", "NEW_WORK, 300, 300", "NEW_WORK, 9000, 1000", "OPEN_ATTEMPT, 300, 0", "EXAM, 300, 0"})
+    void onlyNewWorkWaitsForLabsToCatchUp(WorkPriority priority, long behindMillis, long waitMillis) {
+        gate.setLoadSignal(new LoadSignal() {
+            @Override
+            public boolean isOverloaded() {
+                return false;
+            }
+
+            @Override
+            public boolean isLagging() {
+                return true;
+            }
+
+            @Override
+            public boolean isNearOverload() {
+                return now.get() < behindMillis * SECOND / 1000;
+            }
+        });
+
+        try (var _ = gate.enterThrottled(REQUEST.withPriority(priority))) {
+            assertThat(now).hasValue(waitMillis * SECOND / 1000);
+            assertThat(gate.countUnfinished(REQUEST.kind())).isOne();
+        }
+    }
+
     @Test
     void cancelledWorkStopsAtItsCheckpointAndFreesItsSlot() {
         var running = new CompletableFuture<Boolean>();

@@ -31,6 +31,24 @@ class ServerCapacityTest {
     @Test
     void oneClassOnASlowServerIsNormalLoad() {
         assertThat(overloadedAfter(60, 300, true, 5_000, 0.3)).isFalse();
+        assertThat(capacity.isNearOverload()).isFalse();
+    }
+
+    @Test
+    void slightLagIsNearOverloadWithoutRefusingWork() {
+        assertThat(overloadedAfter(60, 900, false, 101, 0.3)).isFalse();
+        assertThat(capacity.isNearOverload()).isTrue();
+        assertThat(overloadedAfter(1, 900, false, 100, 0.3)).isFalse();
+        assertThat(capacity.isNearOverload()).isFalse();
+    }
+
+    @Test
+    void theServerStaysNearOverloadUntilLateSecondsAreMadeUp() {
+        assertThat(overloadedAfter(3, 900, false, 900, 0.3)).isFalse();
+        assertThat(overloadedAfter(2, 900, false, 0, 0.3)).isFalse();
+        assertThat(capacity.isNearOverload()).isTrue();
+        assertThat(overloadedAfter(1, 900, false, 0, 0.3)).isFalse();
+        assertThat(capacity.isNearOverload()).isFalse();
     }
 
     @Test
@@ -39,6 +57,22 @@ class ServerCapacityTest {
         assertThat(overloadedAfter(60, 600, false, 900, 0.3)).isTrue();
         assertThat(overloadedAfter(4, 600, false, 0, 0.3)).isTrue();
         assertThat(overloadedAfter(1, 600, false, 0, 0.3)).isFalse();
+    }
+
+    @Test
+    void theLagOfRepeatedGarbageCollectionsRefusesNobody() {
+        for (int cycle = 0; cycle < 10; cycle++) {
+            assertThat(overloadedAfter(10, 950, false, 1_000, 0.3)).isFalse();
+            assertThat(overloadedAfter(20, 950, false, 50, 0.3)).isFalse();
+        }
+        assertThat(overloadedAfter(19, 950, false, 1_000, 0.3)).isFalse();
+        assertThat(overloadedAfter(1, 950, false, 1_000, 0.3)).isTrue();
+    }
+
+    @Test
+    void anExamToleratesOnlyFiveLateSeconds() {
+        assertThat(overloadedAfter(4, 600, true, 101, 0.3)).isFalse();
+        assertThat(overloadedAfter(1, 600, true, 101, 0.3)).isTrue();
     }
 
     @Test
