@@ -357,6 +357,17 @@ class ArchitectureChoiceTest {
                 .allMatch(other -> other.reason().result() == CheckOutcome.FAILED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"yes", "no"})
+    void anExistingStretchClusterGetsNoSiteRecoveryOnTop(String plannedMove) {
+        String needs = "unplannedHostFailure: yes, siteDisaster: yes, plannedSiteMove: " + plannedMove;
+        String have = "hosts: 4, secondSite: yes, stretched: yes, copiedDisks: no, azure: yes, " + OFFICE + 6;
+
+        assertThat(assess(needs, have, "").recommended().design().technologies())
+                .contains(Technology.STRETCHED_CLUSTER)
+                .doesNotContain(Technology.AZURE_SITE_RECOVERY);
+    }
+
     static Scenario file(String name, String rest) throws IOException {
         return Scenario.of(name, Files.readString(CASES.resolve(name + ".yaml")) + rest);
     }

@@ -57,7 +57,7 @@ public final class VerdictProperties {
             List.of(HOST_CORES, SECOND_SITE_HOST_CORES, CAPACITY_DRIVES, CONCURRENT_VM_STARTS);
 
     /// Hosts and pools can also be too large for their Windows Server version.
-    private static final List<String> MAXIMUM_SIZES = List.of("DPL-016", "PO-006", "PO-007");
+    private static final List<String> MAXIMUM_SIZES = List.of("DPL-016", "DPR-007", "DPR-008", "PO-006", "PO-007");
 
     private final List<String> violations = new ArrayList<>();
     private final List<String> displaced = new ArrayList<>();

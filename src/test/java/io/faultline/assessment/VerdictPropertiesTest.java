@@ -35,8 +35,10 @@ class VerdictPropertiesTest {
     }
 
     /// Seed 163 extends a single-node cluster with a pool. In seed 300, a cheaper design needs one more setting.
+    /// In seed 402, more drives would exceed the raw capacity that Windows Server 2016 supports.
+    /// Seed 135 has a stretch cluster that needs both a planned move and protection from a site failure.
     @ParameterizedTest
-    @ValueSource(longs = {163, 300})
+    @ValueSource(longs = {135, 163, 300, 402})
     void aDesignIsStillOfferedAfterItsChanges(long seed) {
         VerdictProperties properties = new VerdictProperties();
         properties.check(seed, RandomScenarios.small(seed));

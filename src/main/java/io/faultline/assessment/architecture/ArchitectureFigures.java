@@ -138,8 +138,9 @@ public record ArchitectureFigures(Scenario given, CheckContext context) {
         boolean protectsSite = context.any(requirement -> requirement.need() == Need.SITE_DISASTER);
         boolean hasPool =
                 ExistingPool.isStatedAtAnySite(given) || given.actual().clusterStorage() == ClusterStorage.POOL;
-        if (have.stretched() == Told.YES
-                && (!context.topology.stretched() || (protectsSite && !context.any(Requirement::spansSites)))) {
+        boolean clusterProtectsSite =
+                context.any(requirement -> requirement.need() == Need.SITE_DISASTER && requirement.spansSites());
+        if (have.stretched() == Told.YES && (!context.topology.stretched() || (protectsSite && !clusterProtectsSite))) {
             return "stretch cluster";
         }
         if (keepsHosts
