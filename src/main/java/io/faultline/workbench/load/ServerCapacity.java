@@ -24,7 +24,7 @@ public final class ServerCapacity {
     private static final int CLASS_SIZE_PER_CORE = 150;
     private static final Duration LATE = Duration.ofMillis(500);
     private static final Duration NOTICEABLE_LAG = Duration.ofMillis(100);
-    /// Outlasts a concurrent garbage collection, which can delay the labs of a full server for about ten seconds.
+    /// Outlasts a concurrent garbage collection, which can delay the labs of a full server for over five seconds.
     private static final int LATE_SECONDS = 20;
     private static final int LATE_SECONDS_IN_EXAM = 5;
     private static final int RECOVERY_SECONDS = 5;
