@@ -20,12 +20,34 @@ public enum MarkingRules {
     FOURTH,
     /// As [#FOURTH], but a health check at submission deducts points for damage, and the lab's setup is hidden.
     FIFTH,
-    /// As [#FIFTH], but the console no longer accepts the legacy forms that give another result on Windows.
+    /// As [#FIFTH], but a task can be skipped and costs only its own points, damage has three levels, an exam withholds
+    /// explanations, and the console no longer accepts the legacy forms that give another result on Windows.
     SIXTH;
 
     /// Returns whether the console keeps the results of legacy forms, such as a Replica Broker without resources.
     public boolean keepsLegacyCommands() {
         return compareTo(SIXTH) < 0;
+    }
+
+    /// Returns whether damage costs by its level, and one cause costs once.
+    public boolean gradesDamageByLevel() {
+        return compareTo(SIXTH) >= 0;
+    }
+
+    /// Returns whether an acceptance check earns a share of its points for the tests that pass.
+    public boolean sharesAcceptancePoints() {
+        return compareTo(SIXTH) >= 0;
+    }
+
+    /// Returns whether an exam shows only the situation, the tasks and the questions.
+    public boolean withholdsExplanations() {
+        return compareTo(SIXTH) >= 0;
+    }
+
+    /// Returns whether a prediction is final once it is saved, and is graded like any other question. It can then have
+    /// no points.
+    public boolean hasFinalPredictions() {
+        return compareTo(SIXTH) >= 0;
     }
 
     /// Returns whether a submission gets a health check.

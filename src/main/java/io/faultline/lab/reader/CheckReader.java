@@ -160,7 +160,7 @@ final class CheckReader {
         return new Check(
                 id(node),
                 step,
-                (int) node.required("points").number(1, 1_000),
+                (int) node.required("points").number(isPrediction(tense) ? 0 : 1, 1_000),
                 tense,
                 pass.map(text -> passing(text, tense, of)).orElse(Wording.NOTHING),
                 fail.map(text -> failing(text, tense, of)).orElseGet(of::youSaid),
@@ -170,6 +170,12 @@ final class CheckReader {
                 node.optional("timing").map(CheckReader::reason).orElse(""),
                 evidence.read(node, tense, of),
                 node.line());
+    }
+
+    private static boolean isPrediction(Tense tense) {
+        return tense instanceof Tense.Answer(var question, var _)
+                && question.isPrediction()
+                && question.kind() != Question.Kind.TEXT;
     }
 
     private static Sentence passing(YamlNode text, Tense tense, Wording of) {
