@@ -43,7 +43,7 @@ steps:
 checks:
   - id: from-away
     step: refused
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "You are signed in to ADMIN01 and are an administrator of both hosts. You start a live migration of {{job.web}} from {{job.from}} to {{job.to}}. What happens?"
@@ -117,7 +117,7 @@ checks:
 
   - id: entries
     step: delegate
-    points: 12
+    points: 15
     now: "hosts[job.from].authentication == 'Kerberos' && hosts[job.from].delegatesTo.exists(s, s.startsWith('Microsoft Virtual System Migration Service/' + job.to)) && hosts[job.from].anyProtocol"
     pass: "{{job.from}} uses Kerberos and can delegate to {{hosts[job.from].delegatesTo}} with any authentication protocol."
     fail: "{{job.from}} uses {{hosts[job.from].authentication}}. Services that it can delegate to: {{hosts[job.from].delegatesTo}}. Use any authentication protocol: {{hosts[job.from].anyProtocol}}."
@@ -127,7 +127,7 @@ checks:
 
   - id: fresh
     step: delegate
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "You configure delegation, and then you immediately live migrate {{job.web}} to {{job.to}}. What happens?"
@@ -175,7 +175,7 @@ checks:
 
   - id: home
     step: back
-    points: 10
+    points: 13
     happened: { event: LiveMigrationCompleted, where: "vm == job.web && to == job.from" }
     lasts:
       condition: "hosts[job.to].authentication == 'Kerberos' && hosts[job.to].anyProtocol && hosts[job.to].delegatesTo.exists(s, s.startsWith('Microsoft Virtual System Migration Service/' + job.from))"
@@ -211,7 +211,7 @@ checks:
 
   - id: nothing-asked
     step: cluster
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "HV11 and HV12 are nodes of the same cluster. They use CredSSP and have no delegation configured. You live migrate {{role.vm}} to {{role.to}} from ADMIN01. What happens?"

@@ -45,7 +45,7 @@ steps:
 checks:
   - id: changes
     step: calm
-    points: 6
+    points: 8
     answer: { kind: number, unit: MB, ask: "How many megabytes per second do the three VMs write in total?", tries: 2 }
     truth: "double(plan.sql + plan.file + 1)"
     tolerance: 0.5
@@ -69,7 +69,7 @@ checks:
 
   - id: thin
     step: calm
-    points: 16
+    points: 19
     now: "siteLines['Lyon']['Turin'].speed <= double(plan.line) && since('SiteLineChanged') > 300.0 && since('ReplicationCycleMissed') > 300.0 && ['SQL01', 'FILE01', 'WEB01'].all(vm, vm in replications && replications[vm].interval == 30 && replications[vm].state == 'Replicating')"
     lasts: false
     pass: "The WAN link runs at {{siteLines['Lyon']['Turin'].speed}} Mbit/s, and no replication cycle was missed for 5 minutes."
@@ -92,7 +92,7 @@ checks:
 
   - id: waits
     step: late
-    points: 5
+    points: 0
     answer:
       kind: choice
       ask: "A replication cycle of SQL01 takes 45 s to transfer. What happens to the changes of the next 30 s?"
@@ -110,7 +110,7 @@ checks:
 
   - id: threshold
     step: late
-    points: 8
+    points: 0
     answer: { kind: number, unit: cycles, ask: "Out of {{total}} replication cycles, how many must be missed for replication health to change to Warning?", lockBefore: { event: ReplicationCycleMissed } }
     truth: "double(total / 5 + 1)"
     score: { full: 1, zero: 6 }
@@ -144,7 +144,7 @@ checks:
 
   - id: wide
     step: peak
-    points: 16
+    points: 20
     now: "siteLines['Lyon']['Turin'].speed <= double(plan.wide) && since('SiteLineChanged') > 300.0 && since('ReplicationCycleMissed') > 300.0 && ['SQL01', 'FILE01', 'WEB01'].all(vm, vm in replications && replications[vm].interval == 30 && replications[vm].health == 'Normal') && replications['SQL01'].changeRate >= double(gib(plan.peak) / 1024)"
     lasts:
       condition: "siteLines['Lyon']['Turin'].speed <= double(plan.wide)"
@@ -169,7 +169,7 @@ checks:
 
   - id: promise
     step: interval
-    points: 12
+    points: 16
     now: "'FILE01' in replications && replications['FILE01'].interval == allow.interval && replications['FILE01'].state == 'Replicating'"
     pass: "FILE01 replicates every {{allow.interval}} s, so the maximum data loss is {{2 * allow.interval / 60}} min."
     fail: "FILE01 replicates every {{replications['FILE01'].interval}} s. The maximum data loss is twice that, and the RPO is {{allow.minutes}} min."

@@ -88,7 +88,7 @@ checks:
 
   - id: across
     step: first
-    points: 10
+    points: 14
     happened: { event: LiveMigrationCompleted, where: "vm == job.vm && from == 'OLD1' && to == near.to" }
     lasts:
       condition: "vms[job.vm].volume == 'CSV1'"
@@ -114,7 +114,7 @@ checks:
 
   - id: protected
     step: role
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "{{job.vm}} runs on {{near.to}}, a node of CLU1, and is stored on CSV1. What happens to {{job.vm}} if {{near.to}} loses power now?"
@@ -186,7 +186,7 @@ checks:
 
   - id: second
     step: rest
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "Each node of CLU1 allows one simultaneous live migration. While WEB01 is migrating to {{near.to}}, you start migrating APP01 to the same node. What happens?"

@@ -83,7 +83,7 @@ checks:
 
   - id: copied
     step: copy
-    points: 6
+    points: 8
     happened: { event: StorageMigrationCompleted, where: "vm == job.vm && volume == 'CSV2'" }
     lasts:
       condition: "vms[job.vm].volume == 'CSV2'"
@@ -238,7 +238,7 @@ checks:
 
   - id: who-stops
     step: full
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "CSV3 runs out of space while the disks of {{near.file}} are moving to it from CSV1. LOG01 has a dynamically expanding disk on CSV3. Which VM is paused?"

@@ -153,7 +153,7 @@ checks:
 
   - id: common
     step: mode
-    points: 8
+    points: 10
     now: "vms['SQL01'].compatibility == 'CommonClusterFeatureSet' && vms['SQL01'].heartbeat"
     lasts:
       condition: "vms['SQL01'].compatibility == 'CommonClusterFeatureSet'"
@@ -165,7 +165,7 @@ checks:
 
   - id: ways
     step: mode
-    points: 8
+    points: 10
     before:
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV01'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && from == 'HV01' && to == 'HV03'" }
@@ -177,7 +177,7 @@ checks:
 
   - id: falls
     step: version
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "OLD01 is also set to CommonClusterFeatureSet, but its configuration version is 9.0. Which processor features does the guest use?"
@@ -208,7 +208,7 @@ checks:
 
   - id: bridge
     step: maker
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "{{who.file}} must move from HV01 to HV04, which has a processor from a different manufacturer. Which compatibility mode allows a live migration?"

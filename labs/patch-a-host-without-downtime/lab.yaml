@@ -49,7 +49,7 @@ steps:
 checks:
   - id: stand-still
     step: move
-    points: 4
+    points: 0
     answer:
       kind: choice
       ask: "SQL01 has {{memory}} GB of memory. How long will it be unresponsive during the live migration?"
@@ -90,7 +90,7 @@ checks:
 
   - id: emptied
     step: patch
-    points: 8
+    points: 14
     happened: { event: NodeRestarted, where: "node == plan.patched && ownedRoles == 0" }
     pass: "{{plan.patched}} restarted at {{seen.at}} and owned {{seen.ownedRoles}} roles."
     fail: "{{plan.patched}} has not been restarted in a drained state. Its DrainStatus is {{nodes[plan.patched].drain}} (roles on the node: {{nodes[plan.patched].roles}})."
@@ -109,7 +109,7 @@ checks:
 
   - id: nothing-interrupted
     step: patch
-    points: 10
+    points: 14
     never: { event: GuestInterrupted }
     pass: "No VM was interrupted before {{plan.patched}} was updated."
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}} ({{seen.reason}})."
@@ -129,7 +129,7 @@ checks:
 
   - id: brought-home
     step: home
-    points: 8
+    points: 10
     now: "hosts[plan.patched].updates > 0 && ['DC01', 'APP02'].all(name, vms[name].owner == plan.patched && vms[name].heartbeat)"
     lasts: { until: outage }
     pass: "DC01 and APP02 are back on {{plan.patched}}."
@@ -161,7 +161,7 @@ checks:
 
   - id: outage-guess
     step: outage
-    points: 8
+    points: 0
     answer:
       kind: number
       unit: s

@@ -55,7 +55,7 @@ faults:
 checks:
   - id: first-node
     step: run
-    points: 6
+    points: 0
     answer:
       kind: choice
       ask: "If you do not specify a node order, which node does the updating run update first?"
@@ -86,7 +86,7 @@ checks:
 
   - id: what-low-goes-through
     step: run
-    points: 5
+    points: 0
     answer:
       kind: choice
       ask: "MON01 has Low priority. What happens to it while its node is updated?"
@@ -105,7 +105,7 @@ checks:
 
   - id: through
     step: run
-    points: 8
+    points: 15
     happened: { event: UpdateRunEnded, where: "state == 'Succeeded' && updated.size() == 4" }
     pass: "The run ended at {{seen.at}}. It updated {{seen.updated}}."
     fail: "The updating run status is {{updating.state}}. Updated nodes: {{updating.updated}}. Current node: {{updating.node}} {{updating.phase}}."
@@ -147,7 +147,7 @@ checks:
 
   - id: moves-live-now
     step: low
-    points: 7
+    points: 9
     happened: { event: LiveMigrationCompleted, where: "vm == 'MON01' && from == plan.two" }
     while: "nodes[plan.two].paused"
     pass: "MON01 was live migrated from {{seen.from}}. The blackout lasted {{seen.blackoutMillis}} ms."
@@ -215,7 +215,7 @@ checks:
 
   - id: went-past
     step: lenient
-    points: 8
+    points: 10
     happened: { event: UpdateRunEnded, where: "plan.two in failed && updated.size() == 3" }
     pass: "The run updated {{seen.updated}}. Updating failed on {{seen.failed}}."
     fail: "The updating run status is {{updating.state}}. Updated nodes: {{updating.updated}}. Failed nodes: {{updating.failed}}."

@@ -73,7 +73,7 @@ checks:
 
   - id: maintenance
     step: patch
-    points: 12
+    points: 15
     before:
       - { event: StorageMaintenanceSet, where: "host == plan.one && on" }
       - { event: NodeRestarted, where: "node == plan.one" }
@@ -103,7 +103,7 @@ checks:
 
   - id: synchronised
     step: return
-    points: 10
+    points: 12
     now: "hosts[plan.one].updates > 0 && pool.maintenance.size() == 0 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: false
     pass: "All volumes are in sync."
@@ -113,7 +113,7 @@ checks:
 
   - id: refused
     step: haste
-    points: 8
+    points: 0
     answer:
       kind: choice
       ask: "While the storage jobs are running, you try to enable storage maintenance mode on {{plan.three}}. What happens?"
@@ -167,7 +167,7 @@ checks:
 
   - id: run
     step: rest
-    points: 12
+    points: 15
     now: "updating.state == 'Succeeded' && hosts.all(name, hosts[name].updates > 0)"
     lasts: false
     pass: "The run updated {{updating.updated}}."

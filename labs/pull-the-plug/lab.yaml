@@ -50,7 +50,7 @@ steps:
 checks:
   - id: first-guess
     step: plug
-    points: 6
+    points: 0
     answer:
       kind: number
       unit: s
@@ -212,7 +212,7 @@ checks:
 
   - id: faster
     step: again
-    points: 8
+    points: 14
     metric: "rto(victim.vm)"
     score: { full: 120s, zero: 250s }
     pass: "{{victim.vm}} was down for {{value}} s."

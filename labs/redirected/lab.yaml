@@ -72,7 +72,7 @@ checks:
 
   - id: fate
     step: path
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "{{cut.node}} loses its storage path to the SAN, but its network still works. What happens to {{cut.vm}}, which runs on {{cut.node}}?"
@@ -90,7 +90,7 @@ checks:
 
   - id: lost-path
     step: path
-    points: 5
+    points: 8
     now: "csvs['CSV1'].access[cut.node] == 'BlockRedirected'"
     lasts: false
     pass: "The CSV1 state on {{cut.node}} is {{csvs['CSV1'].access[cut.node]}}."
@@ -162,7 +162,7 @@ checks:
 
   - id: who-notices
     step: coordinator
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "{{lead.node}} is the coordinator node of CSV1 and loses its path to the SAN. What happens to {{cut.vm}} on {{cut.node}}?"
@@ -204,7 +204,7 @@ checks:
 
   - id: state
     step: lost
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "CSV1 becomes unavailable to all nodes. What state does Get-VM show for {{cut.vm}} immediately afterward?"
@@ -233,7 +233,7 @@ checks:
 
   - id: goes-on
     step: lost
-    points: 5
+    points: 8
     happened: { event: VmResumed, where: "vm == cut.vm" }
     pass: "At {{seen.at}} {{seen.vm}} resumed without restarting."
     fail: "{{cut.vm}} is {{vms[cut.vm].state}}. CSV1 is online: {{csvs['CSV1'].online}}."
@@ -318,7 +318,7 @@ checks:
 
   - id: first
     step: race
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "{{cut.node}} loses power. It hosts {{cut.vm}} and ARC01, which have the same startup time. Which VM is back online first?"
@@ -359,7 +359,7 @@ checks:
 
   - id: in-order
     step: order
-    points: 6
+    points: 8
     now: "nodes.all(name, nodes[name].state == 'Up' && csvs['CSV1'].access[name] == 'Direct') && vms.all(name, vms[name].heartbeat)"
     lasts: false
     pass: "All nodes are Up with direct access, and all VMs are online."

@@ -71,7 +71,7 @@ checks:
 
   - id: predict-single
     step: single
-    points: 4
+    points: 0
     answer:
       kind: choice
       ask: "The only uplink of the switch on HV01 fails. What happens to SQL01?"
@@ -111,7 +111,7 @@ checks:
 
   - id: protected
     step: protect
-    points: 10
+    points: 14
     now: "vms[plan.exposed].protectedNetwork && vms.all(n, vms[n].protectedNetwork)"
     lasts:
       condition: "vms[plan.exposed].protectedNetwork"
@@ -135,7 +135,7 @@ checks:
 
   - id: teamed
     step: team
-    points: 18
+    points: 22
     now: "'Production' in hosts['HV01'].uplinks && ['NIC1', 'NIC2'].all(n, n in hosts['HV01'].uplinks['Production']) && ['NIC1', 'NIC2'].all(n, n in hosts['HV01'].adaptersUp) && 'Management' in hosts['HV01'].networks"
     lasts: { condition: "'Production' in hosts['HV01'].uplinks && ['NIC1', 'NIC2'].all(n, n in hosts['HV01'].uplinks['Production'])", fail: "The Production switch on HV01 is not a team of NIC1 and NIC2." }
     pass: "The Production switch on HV01 is a team of two working adapters."
@@ -157,7 +157,7 @@ checks:
 
   - id: predict-team
     step: retest
-    points: 4
+    points: 0
     answer:
       kind: choice
       ask: "One member of the team on HV01 fails. What happens to SQL01?"

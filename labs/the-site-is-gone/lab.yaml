@@ -89,7 +89,7 @@ checks:
 
   - id: answers
     step: decide
-    points: 11
+    points: 17
     within: { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith(plan.vm) && !vm.endsWith(' - Test')", limit: 60m }
     pass: "{{plan.vm}} came online on HV11 at {{seen.at}}."
     fail: "{{plan.vm}} has not come online on HV11 within one hour of the power loss. VMs on HV11: {{hosts['HV11'].vms}}."
@@ -109,7 +109,7 @@ checks:
 
   - id: twice
     step: return
-    points: 6
+    points: 0
     answer:
       kind: choice
       ask: "Power is restored to HV01. What happens to {{plan.vm}} on HV01?"

@@ -106,7 +106,7 @@ checks:
 
   - id: retired
     step: retire
-    points: 10
+    points: 16
     happened:
       - { event: DriveUsageSet, where: "drive == slow.drive && usage == 'Retired'" }
       - { event: DriveRemoved, where: "drive == slow.drive" }
@@ -155,7 +155,7 @@ checks:
 
   - id: wait
     step: haste
-    points: 6
+    points: 0
     answer: { kind: number, unit: min, ask: "You pull {{slow.next}} from its server. After how many minutes does the pool start to rebuild its data on other drives?", lockBefore: [{ event: DrivesLost }, { event: DriveConditionChanged, where: "byLearner && drive == slow.next" }] }
     truth: "15.0"
     tolerance: 2

@@ -76,7 +76,7 @@ checks:
 
   - id: ends
     step: busy
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "SQL01 modifies its memory at {{job.rate}} MB/s. The network transfers about 119 MB/s. How does the live migration of SQL01 end?"
@@ -94,7 +94,7 @@ checks:
 
   - id: pause
     step: busy
-    points: 4
+    points: 0
     answer:
       kind: number
       unit: s
@@ -122,7 +122,7 @@ checks:
 
   - id: missed
     step: busy
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "SQL01 and SQL02 are nodes of a guest cluster with default thresholds. What does SQL02 do during the blackout of SQL01?"
@@ -162,7 +162,7 @@ checks:
 
   - id: sleepy
     step: quiet
-    points: 9
+    points: 11
     before:
       - { event: VmLoadChanged, where: "vm == 'SQL01'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV02' && blackoutMillis < 2000" }
@@ -205,7 +205,7 @@ checks:
 
   - id: wire
     step: wide
-    points: 2
+    points: 0
     answer:
       kind: choice
       ask: "The performance option on HV01 is set to SMB. Which network does the live migration of SQL01 use?"
@@ -223,7 +223,7 @@ checks:
 
   - id: settled
     step: wide
-    points: 9
+    points: 12
     before:
       - { event: VmHostSet, where: "host == 'HV01'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV02' && blackoutMillis < 2000" }
@@ -236,7 +236,7 @@ checks:
 
   - id: order
     step: other
-    points: 9
+    points: 11
     before:
       - { event: ClusterMigrationSet }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV01' && blackoutMillis < 5000" }
@@ -271,7 +271,7 @@ checks:
 
   - id: unforced
     step: empty
-    points: 6
+    points: 9
     never: { event: GuestSessionsReset }
     pass: "No connection was lost. The last blackout of SQL01 took {{blackout('SQL01')}} s."
     fail: "At {{seen.at}} the connections to {{seen.vm}} were reset after it was unresponsive for {{seen.afterMillis / 1000}} s."

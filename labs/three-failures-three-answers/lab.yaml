@@ -50,7 +50,7 @@ steps:
 checks:
   - id: patch-away
     step: patch
-    points: 4
+    points: 0
     answer: { kind: number, unit: s, ask: "You update {{home.shop}}. For how many seconds is SHOP01 down?", lockBefore: [{ event: HostShutdownBegan }, { event: LiveMigrationStarted, where: "vm == 'SHOP01'" }] }
     truth: "0.0"
     score: { full: 1, zero: 30 }
@@ -61,7 +61,7 @@ checks:
 
   - id: updated
     step: patch
-    points: 9
+    points: 12
     now: "hosts[home.shop].updates > 0 && nodes[home.shop].state == 'Up' && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: false
     pass: "{{home.shop}} is updated and Up, and storage resynchronization is complete."
@@ -72,7 +72,7 @@ checks:
 
   - id: unseen
     step: patch
-    points: 5
+    points: 8
     never: { event: GuestInterrupted, where: "vm == 'SHOP01'" }
     pass: "SHOP01 stayed online."
     fail: "At {{seen.at}} SHOP01 went down on {{seen.host}}: {{seen.reason}}."
@@ -81,7 +81,7 @@ checks:
 
   - id: die-away
     step: dies
-    points: 8
+    points: 0
     answer: { kind: number, unit: s, ask: "The host of SHOP01 loses power. SHOP01 takes {{boot}} s to boot. After how many seconds is it back online?", lockBefore: { event: HostPowerLost, where: "'SHOP01' in vms" } }
     truth: "rto('SHOP01')"
     score: { full: 15, zero: 220 }
@@ -116,7 +116,7 @@ checks:
 
   - id: covered
     step: ready
-    points: 10
+    points: 12
     now: "['SHOP01', 'DC01'].all(vm, vm in replications && replications[vm].state == 'Replicating' && !replications[vm].resyncRequired)"
     lasts: { until: burns }
     pass: "SHOP01 and DC01 are replicating to Turin again."
@@ -170,7 +170,7 @@ checks:
 
   - id: answers
     step: burns
-    points: 11
+    points: 15
     happened: { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith('SHOP01') && !vm.endsWith(' - Test')" }
     pass: "SHOP01 came online in Turin at {{seen.at}}."
     fail: "SHOP01 is not online in Turin. VMs on HV11: {{hosts['HV11'].vms}}."

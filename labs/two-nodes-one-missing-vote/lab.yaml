@@ -122,7 +122,7 @@ checks:
 
   - id: calm
     step: clean
-    points: 3
+    points: 0
     answer:
       kind: choice
       ask: "You stop the Cluster service on the node that has the vote. What happens to the cluster?"
@@ -199,7 +199,7 @@ checks:
 
   - id: witness-set
     step: third-vote
-    points: 6
+    points: 9
     now: "cluster.witness.kind != 'None' && cluster.witness.online && cluster.votes.total == 3"
     lasts:
       condition: "cluster.witness.kind != 'None' && (cluster.witness.name == at('third-vote').cluster.witness.name || !cluster.witness.name.matches('(?i)(FILE01|HV0[12]|CLU1|SQL01|WEB01|DC01|CSV1|ClusterStorage)'))"

@@ -39,7 +39,7 @@ steps:
 checks:
   - id: alarm
     step: script
-    points: 8
+    points: 0
     answer:
       kind: choice
       ask: "An excavator cuts the WAN link. HV01 and SHOP01 keep running. What does the script do?"
@@ -57,7 +57,7 @@ checks:
 
   - id: soon
     step: script
-    points: 8
+    points: 0
     answer: { kind: number, unit: s, ask: "SHOP01 takes {{boot}} s to boot. If the script starts SHOP01 on HV11, how many seconds after the WAN link fails is it online there?", lockBefore: { event: SiteLineLost } }
     truth: "since('SiteLineLost') - since('VmHeartbeatOk', 'SHOP01@HV11')"
     score: { full: 20, zero: 150 }
@@ -68,7 +68,7 @@ checks:
 
   - id: twice
     step: script
-    points: 16
+    points: 20
     now: "happened('TwoPrimariesRun') && vms['SHOP01'].heartbeat && 'SHOP01@HV11' in vms && vms['SHOP01@HV11'].heartbeat"
     lasts: false
     pass: "SHOP01 is online in both Lyon and Turin (split-brain). Each instance accepts its own orders."
@@ -90,7 +90,7 @@ checks:
 
   - id: single
     step: one
-    points: 18
+    points: 24
     now: "'SHOP01' in replications && replications['SHOP01'].state == 'Replicating' && replications['SHOP01'].replicaState == 'Replicating' && !replications['SHOP01'].failedOver && happened('ChangesReplicated')"
     lasts: { until: fire }
     pass: "SHOP01 is running only on {{replications['SHOP01'].from}} and is replicating to {{replications['SHOP01'].to}}."
@@ -112,7 +112,7 @@ checks:
 
   - id: at-night
     step: rule
-    points: 9
+    points: 12
     answer:
       kind: choice
       ask: "HV11 has received no changes for ten minutes. {{night.text}} What do you do?"
@@ -128,7 +128,7 @@ checks:
 
   - id: by-day
     step: rule
-    points: 9
+    points: 12
     answer:
       kind: choice
       ask: "{{day.text}} What do you do?"
