@@ -8,6 +8,7 @@ import java.util.Optional;
 /// @param title the first heading of its text, plain; the blocks do not repeat it and their headings begin at
 ///     level 3
 /// @param file  its text, relative to the lab's folder
+/// @param examText the text without its explanations and notes
 /// @param needs steps that must be done before it opens; its checks watch from then on
 /// @param scenario which of the drawn situations it is about, from 1; 0 for none
 /// @param view the view of the environment that its text refers to, one of [#VIEWS]
@@ -19,6 +20,7 @@ public record Step(
         String title,
         String file,
         List<TextBlock> text,
+        List<TextBlock> examText,
         List<String> needs,
         int scenario,
         Optional<String> view,
@@ -30,24 +32,44 @@ public record Step(
 
     public Step {
         text = List.copyOf(text);
+        examText = List.copyOf(examText);
         needs = List.copyOf(needs);
     }
 
     public Step(String id, String title, String file, List<TextBlock> text, List<String> needs, int scenario) {
-        this(id, title, file, text, needs, scenario, Optional.empty(), false, Optional.empty(), false);
+        this(id, title, file, text, text, needs, scenario, Optional.empty(), false, Optional.empty(), false);
     }
 
     /// Returns the step with only the commands that a mode shows, and their lead-in sentences.
     public Step inMode(Mode mode) {
-        return new Step(
-                id, title, file, CommandFilter.apply(text, mode), needs, scenario, view, hidden, countsFrom, hideMap);
+        return withText(CommandFilter.apply(text, mode));
+    }
+
+    /// Returns the step without its explanations and notes.
+    public Step withoutExplanations() {
+        return withText(examText);
+    }
+
+    private Step withText(List<TextBlock> shown) {
+        return new Step(id, title, file, shown, shown, needs, scenario, view, hidden, countsFrom, hideMap);
     }
 
     /// Returns a placeholder that has nothing of the step's text.
     ///
     /// @param number the position of the step in its lab, from 1
     public Step placeholder(int number) {
-        return new Step(id, "Step " + number, "", List.of(), needs, 0, Optional.empty(), true, Optional.empty(), false);
+        return new Step(
+                id,
+                "Step " + number,
+                "",
+                List.of(),
+                List.of(),
+                needs,
+                0,
+                Optional.empty(),
+                true,
+                Optional.empty(),
+                false);
     }
 
     Step filled(Variant variant) {
@@ -56,6 +78,7 @@ public record Step(
                 variant.text(title),
                 file,
                 text.stream().map(block -> block.filled(variant)).toList(),
+                examText.stream().map(block -> block.filled(variant)).toList(),
                 needs,
                 scenario,
                 view,

@@ -94,6 +94,11 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
         return resultsVisible || mode.ticksAtOnce();
     }
 
+    /// Returns whether the viewer gets only the situation, the tasks and the questions.
+    boolean withholdsExplanations(Lab lab) {
+        return !showsPoints() && lab.scoring().rules().withholdsExplanations();
+    }
+
     /// Returns whether the feedback of each check is shown.
     public boolean showsFeedback() {
         return resultsVisible || mode.tellsWhatWasSeen();

@@ -27,7 +27,8 @@ record LabRedaction(Disclosure disclosure) {
             steps.add(
                     hiddenSteps.contains(step.id())
                             ? step.placeholder(steps.size() + 1)
-                            : step.inMode(disclosure.mode()));
+                            : (disclosure.withholdsExplanations(lab) ? step.withoutExplanations() : step)
+                                    .inMode(disclosure.mode()));
         }
         boolean showsSetup = disclosure.showsPoints()
                 && !disclosure.windowsOnly()

@@ -19,29 +19,45 @@ import org.jspecify.annotations.Nullable;
 /// Reads one Markdown text into blocks. A directive has a line of its own, also as a list item: `1. ::task[Move
 /// SQL01]{checks=moved}`, `::run[Get-VM]{mode=guided}`, and `:::note[Title]{ledger=id}` up to `:::`. Lines
 /// inside a code fence are text. The first heading is the title of the step and no block; nor is `::view[storage]`.
+///
+/// The lines from `:::explanation` to `:::` are read as if these marks were blank lines. A second pass reads the text
+/// for an exam: without notes, and with only the commands of each explanation.
 final class LabText {
 
     private static final Pattern DIRECTIVE =
             Pattern.compile("\\s*(?:(\\d{1,3})[.)]\\s+|[-*]\\s+)?::(\\w+)\\[(.*)](?:\\{([^{}]*)})?\\s*");
     private static final Pattern NOTE = Pattern.compile("\\s*:::note(?:\\[(.*)])?(?:\\{([^{}]*)})?\\s*");
+    private static final Pattern EXPLANATION = Pattern.compile("\\s*:::explanation\\b(.*)");
     private static final Pattern FENCE = Pattern.compile("\\s*(```|~~~).*");
     private static final Pattern HEADING = Pattern.compile("#{1,3}\\s+(.+)");
+    private static final String CLOSE_BLOCK = "End it with a line that contains only ':::'.";
 
     private final String file;
     private final Collection<String> checks;
     private final Marking marking;
     private final Pictures pictures;
     private final Problems problems;
+    private final boolean forExam;
     private final List<TextBlock> blocks = new ArrayList<>();
     private final StringBuilder open = new StringBuilder();
     private int openedAt = 1;
     private boolean titled;
+    /// The line on which the open explanation begins, from 1; 0 outside an explanation.
+    private int explanationAt;
+
     private Optional<String> view = Optional.empty();
 
-    /// The blocks of a text, and the view that it selects.
-    record Content(List<TextBlock> blocks, Optional<String> view) {}
+    /// The blocks of a text, those without its explanations and notes, and the view that it selects.
+    record Content(List<TextBlock> blocks, List<TextBlock> examBlocks, Optional<String> view) {}
 
-    private LabText(String file, Collection<String> checks, Marking marking, Pictures pictures, Problems problems) {
+    private LabText(
+            String file,
+            Collection<String> checks,
+            Marking marking,
+            Pictures pictures,
+            Problems problems,
+            boolean forExam) {
+        this.forExam = forExam;
         this.file = file;
         this.checks = checks;
         this.marking = marking;
@@ -56,9 +72,15 @@ final class LabText {
             Marking marking,
             Pictures pictures,
             Problems problems) {
-        LabText reader = new LabText(file, checks, marking, pictures, problems);
-        List<TextBlock> blocks = reader.blocks(text.lines().toList());
-        return new Content(blocks, reader.view);
+        List<String> lines = text.lines().toList();
+        LabText reader = new LabText(file, checks, marking, pictures, problems, false);
+        List<TextBlock> blocks = reader.blocks(lines);
+        if (!text.contains(":::")) {
+            return new Content(blocks, blocks, reader.view);
+        }
+        Problems repeated = new Problems();
+        LabText exam = new LabText(file, checks, marking.reportingTo(repeated), pictures, repeated, true);
+        return new Content(blocks, exam.blocks(lines), reader.view);
     }
 
     /// The first heading, or nothing.
@@ -82,8 +104,15 @@ final class LabText {
             }
             Matcher directive = DIRECTIVE.matcher(line);
             Matcher note = NOTE.matcher(line);
+            Matcher explanation = EXPLANATION.matcher(line);
             if (fenced) {
                 keep(line, i);
+            } else if (explanation.matches()) {
+                keep("", i);
+                openExplanation(explanation, i + 1);
+            } else if (explanationAt > 0 && line.strip().equals(":::")) {
+                explanationAt = 0;
+                keep("", i);
             } else if (note.matches()) {
                 flush();
                 i = note(note, lines, i);
@@ -91,17 +120,39 @@ final class LabText {
                 flush();
                 directive(directive, i + 1);
             } else if (line.strip().startsWith("::")) {
+                keep("", i);
                 problem(
                         i + 1,
                         line.strip(),
                         "This directive is not valid.",
-                        "Write ::task[text]{checks=id}, ::run[command] or :::note[title]{ledger=id} on its own line.");
+                        "Write ::task[text]{checks=id}, ::run[command], :::explanation or :::note[title]{ledger=id} on its own line.");
             } else {
                 keep(line, i);
             }
         }
+        if (explanationAt > 0) {
+            problem(explanationAt, ":::explanation", "The explanation is not closed.", CLOSE_BLOCK);
+        }
         flush();
         return blocks;
+    }
+
+    private void openExplanation(Matcher found, int line) {
+        if (explanationAt > 0) {
+            problem(
+                    explanationAt,
+                    ":::explanation",
+                    "The explanation is not closed before the next one, on line " + line + ".",
+                    CLOSE_BLOCK);
+        }
+        if (!found.group(1).isBlank()) {
+            problem(
+                    line,
+                    found.group().strip(),
+                    "An explanation has no title and no attributes.",
+                    "Write :::explanation on its own line.");
+        }
+        explanationAt = line;
     }
 
     private String html(int from, String markdown) {
@@ -109,6 +160,9 @@ final class LabText {
     }
 
     private void keep(String line, int index) {
+        if (forExam && explanationAt > 0) {
+            return;
+        }
         if (open.isEmpty()) {
             openedAt = index + 1;
         }
@@ -125,6 +179,14 @@ final class LabText {
     private void directive(Matcher found, int line) {
         String text = found.group(3).strip();
         Attributes attributes = new Attributes(found.group(4), line);
+        if (explanationAt > 0 && List.of("task", "view").contains(found.group(2))) {
+            problem(
+                    line,
+                    text,
+                    "The explanation that begins on line " + explanationAt + " contains a ::" + found.group(2)
+                            + " directive, which an exam needs.",
+                    "End the explanation above this line with a line that contains only ':::'.");
+        }
         switch (found.group(2)) {
             case "task" -> {
                 attributes.only("checks");
@@ -170,17 +232,15 @@ final class LabText {
             end++;
         }
         if (end == lines.size()) {
-            problem(
-                    start + 1,
-                    lines.get(start).strip(),
-                    "The note is not closed.",
-                    "End it with a line that contains only ':::'.");
+            problem(start + 1, lines.get(start).strip(), "The note is not closed.", CLOSE_BLOCK);
         }
         Attributes attributes = new Attributes(found.group(2), start + 1);
         attributes.only("ledger");
         String body = String.join("\n", lines.subList(start + 1, end));
         String title = found.group(1) == null ? "" : found.group(1).strip();
-        blocks.add(new TextBlock.Note(title, attributes.first("ledger"), html(start + 2, body)));
+        if (!forExam) {
+            blocks.add(new TextBlock.Note(title, attributes.first("ledger"), html(start + 2, body)));
+        }
         return end;
     }
 

@@ -18,6 +18,10 @@ final class Marking {
         this.problems = problems;
     }
 
+    Marking reportingTo(Problems other) {
+        return new Marking(names, other);
+    }
+
     /// The same and some names more.
     Marking and(Collection<String> more) {
         Set<String> all = new TreeSet<>(names);

@@ -102,6 +102,7 @@ final class StepReader {
                 title,
                 file.text(),
                 content.blocks(),
+                content.examBlocks(),
                 needs,
                 node.optional("scenario").map(this::scenario).orElse(0),
                 content.view(),

@@ -137,6 +137,68 @@ class LabTextTest {
         assertThat(problems.inOrder()).extracting(problem -> problem.line()).containsExactly(1, 3);
     }
 
+    @Test
+    void anExplanationReadsAsIfUnmarkedAndLeavesOnlyItsCommandsInAnExam() {
+        LabText.Content content = content("""
+                # Title
+                Situation.
+                :::explanation
+                ## Why
+
+                ```
+                :::
+                ```
+                ::run[Invoke-Fault -PowerLoss HV01]
+                :::note[Inside]
+                Because.
+                :::
+                More.
+                :::
+                1. ::task[Do it.]{checks=a}
+                :::note[Outside]
+                Because.
+                :::
+                """);
+        Run fault = new Run("Invoke-Fault -PowerLoss HV01", Run.USUAL);
+        Task task = new Task(1, "Do it.", List.of("a"));
+        assertThat(problems.isEmpty()).isTrue();
+        assertThat(content.examBlocks()).containsExactly(new Html("<p>Situation.</p>"), fault, task);
+        assertThat(content.blocks())
+                .containsExactly(
+                        read("# Title\nSituation.\n\n## Why\n\n```\n:::\n```").getFirst(),
+                        fault,
+                        new Note("Inside", "", "<p>Because.</p>"),
+                        new Html("<p>More.</p>"),
+                        task,
+                        new Note("Outside", "", "<p>Because.</p>"));
+    }
+
+    @Test
+    void aFaultyExplanationIsReportedOnceAtItsLine() {
+        read("""
+                :::explanation[Why]
+                ::task[Do it.]{checks=a}
+                ::view[storage]
+                :::
+                :::
+                :::explanation
+                :::explanation
+                {{unknown}}
+                """);
+        assertThat(problems.inOrder())
+                .extracting(problem -> problem.line() + " " + problem.message())
+                .satisfiesExactly(
+                        found -> assertThat(found).isEqualTo("1 An explanation has no title and no attributes."),
+                        found -> assertThat(found)
+                                .startsWith("2 The explanation that begins on line 1 contains a ::task"),
+                        found -> assertThat(found)
+                                .startsWith("3 The explanation that begins on line 1 contains a ::view"),
+                        found -> assertThat(found).isEqualTo("5 This directive is not valid."),
+                        found -> assertThat(found).startsWith("6 The explanation is not closed before the next one"),
+                        found -> assertThat(found).isEqualTo("7 The explanation is not closed."),
+                        found -> assertThat(found).startsWith("8 The parameter"));
+    }
+
     private List<TextBlock> read(String text) {
         return content(text).blocks();
     }
