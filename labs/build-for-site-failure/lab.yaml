@@ -28,91 +28,95 @@ steps:
 checks:
   - id: rpo
     step: build
-    points: 40
+    points: 32
     why: "An unplanned failover loses all changes since the last replication cycle that arrived."
     acceptance:
       - title: "{{apps.critical}} loses at most {{criticalRpo}} minutes of data."
-        forEach: "[apps.critical]"
+        points: 16
+        perVm: { of: "[apps.critical]", count: 1 }
         script: &worstMoment
           - &inLyon
-            expect: "['ERP01', 'SQL01'].all(n, vms.exists(v, (v == n || v.startsWith(n + '@')) && vms[v].online && vms[v].owner in ['HV01', 'HV02']))"
-            fail: Before the test, ERP01 and SQL01 were not both online in Lyon.
-          - &inTurin { expect: "replications[item].to in ['HV11', 'HV12']", fail: "Turin had no replica of {{item}}." }
+            expect: "vms.exists(v, (v == vm || v.startsWith(vm + '@')) && vms[v].online && vms[v].owner in ['HV01', 'HV02'])"
+            fail: "{{vm}} was not online in Lyon before the test."
+          - &inTurin { expect: "replications[vm].to in ['HV11', 'HV12']", fail: "Turin had no replica of {{vm}}." }
           # The site fails when a whole cycle of changes has not arrived yet.
-          - { waitUntil: "replications[item].wouldLose >= replications[item].interval", limit: 16m }
+          - { waitUntil: "replications[vm].wouldLose >= replications[vm].interval", limit: 16m }
           - Invoke-Fault -Site Lyon
-          - Start-VMFailover -VMName {{item}} -ComputerName {{replications[item].to}}
-          - { expect: "replications[item].failedOver", fail: "The failover of {{item}} was refused." }
-        condition: "replications[item].lost <= criticalRpo * 60"
-        pass: "{{item}} lost {{int(replications[item].lost)}} seconds of data."
-        fail: "{{item}} lost {{int(replications[item].lost)}} seconds of data."
+          - Start-VMFailover -VMName {{vm}} -ComputerName {{replications[vm].to}}
+          - &failedOver { expect: "replications[vm].failedOver", fail: "The failover of {{vm}} was refused." }
+        condition: "replications[vm].lost <= criticalRpo * 60"
+        pass: &lost "{{vm}} lost {{int(replications[vm].lost)}} seconds of data."
+        fail: *lost
       - title: "{{apps.standard}} loses at most {{standardRpo}} minutes of data."
-        forEach: "[apps.standard]"
+        points: 16
+        perVm: { of: "[apps.standard]", count: 1 }
         script: *worstMoment
-        condition: "replications[item].lost <= standardRpo * 60"
-        pass: "{{item}} lost {{int(replications[item].lost)}} seconds of data."
-        fail: "{{item}} lost {{int(replications[item].lost)}} seconds of data."
+        condition: "replications[vm].lost <= standardRpo * 60"
+        pass: *lost
+        fail: *lost
   - id: rto
     step: build
-    points: 40
+    points: 36
     why: "A replica reserves no memory on its host, and is not connected to a virtual switch until you connect it."
     acceptance:
-      - title: Both VMs serve users from Turin within {{rtoMinutes}} minutes.
+      - title: Each VM serves users from Turin within {{rtoMinutes}} minutes.
+        points: 36
+        perVm: &bothVms { of: "['SQL01', 'ERP01']", count: 2 }
         script:
           - *inLyon
-          - expect: "['ERP01', 'SQL01'].all(n, replications[n].to in ['HV11', 'HV12'])"
-            fail: Turin did not have replicas of both VMs.
+          - *inTurin
           - Invoke-Fault -Site Lyon
           - +10m
-          - Start-VMFailover -VMName SQL01 -ComputerName {{replications['SQL01'].to}}
-          - Start-VMFailover -VMName ERP01 -ComputerName {{replications['ERP01'].to}}
-          - Start-VM SQL01 -ComputerName {{replications['SQL01'].to}}
-          - Start-VM ERP01 -ComputerName {{replications['ERP01'].to}}
-          - { waitUntil: &started "['ERP01', 'SQL01'].all(n, replications[n].replicaOnline)", limit: 10m }
-          - expect: *started
-            fail: >-
-              Still offline 20 minutes after the site failure: {{['ERP01', 'SQL01'].filter(n, !replications[n].replicaOnline).map(n,
-              n + (replications[n].failedOver ? ' (failed over, but did not start on ' : ' (did not fail over to ') + replications[n].to + ')')}}.
-          - expect: "vms.all(v, !vms[v].online || !v.matches('^(ERP|SQL)01(@|$)') || (vms[v].networkConnected && vms[v].config.switchName != '' && vms[v].config.vlan == 0))"
-            fail: >-
-              Started in Turin, but unreachable for users: {{['ERP01', 'SQL01'].filter(n, [vms[replications[n].replica]].exists(copy,
-              !copy.networkConnected || copy.config.switchName == '' || copy.config.vlan != 0))}}.
-          - expect: "vms.all(v, !vms[v].online || !v.matches('^(ERP|SQL)01(@|$)') || vms[v].config.startupMemory >= gib(16))"
-            fail: "Started in Turin with less than 16 GB of memory: {{['ERP01', 'SQL01'].filter(n, vms[replications[n].replica].config.startupMemory < gib(16))}}."
-        condition: "elapsed <= rtoMinutes * 60"
-        pass: &recovered "Both VMs were online after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
-        fail: *recovered
+          - Start-VMFailover -VMName {{vm}} -ComputerName {{replications[vm].to}}
+          - *failedOver
+          - Start-VM {{vm}} -ComputerName {{replications[vm].to}}
+          - { waitUntil: "replications[vm].replicaOnline || elapsed >= rtoMinutes * 60", limit: 10m }
+          - expect: "replications[vm].replicaOnline"
+            fail: "{{vm}} failed over, but did not start on {{replications[vm].to}} within the RTO."
+        condition: "[vms[replications[vm].replica]].all(copy, copy.networkConnected && copy.config.switchName != '' && copy.config.vlan == 0)"
+        pass: "Both VMs were online after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
+        fail: "{{vm}} started in Turin, but was unreachable for users."
+  - id: memory
+    step: build
+    points: 16
+    why: "A replica has its own settings. With less memory, it starts but cannot carry the production workload."
+    acceptance:
+      - title: Each replica in Turin has 16 GB of memory.
+        points: 16
+        perVm: *bothVms
+        script: [*inTurin]
+        condition: "vms[replications[vm].replica].config.startupMemory >= gib(16)"
+        fail: "The replica of {{vm}} has less than 16 GB of memory."
   - id: planned-failover
     step: build
-    points: 20
+    points: 16
     why: "Reverse replication needs the original host to be a Replica server, too."
     acceptance:
       - title: After a planned failover, ERP01 replicates back to Lyon.
-        forEach: "['ERP01']"
+        points: 8
+        perVm: { of: "['ERP01']", count: 1 }
         script: &plannedFailover
           - *inLyon
           - *inTurin
-          - Stop-VM {{item}} -ComputerName {{replications[item].from}}
+          - Stop-VM {{vm}} -ComputerName {{replications[vm].from}}
           - +2m
-          - Start-VMFailover -VMName {{item}} -ComputerName {{replications[item].from}} -Prepare
+          - Start-VMFailover -VMName {{vm}} -ComputerName {{replications[vm].from}} -Prepare
           - +5m
-          - Start-VMFailover -VMName {{item}} -ComputerName {{replications[item].to}}
-          - Set-VMReplication -VMName {{item}} -ComputerName {{replications[item].to}} -Reverse
-          - Start-VM {{item}} -ComputerName {{at('test').replications[item].to}}
+          - Start-VMFailover -VMName {{vm}} -ComputerName {{replications[vm].to}}
+          - Set-VMReplication -VMName {{vm}} -ComputerName {{replications[vm].to}} -Reverse
+          - Start-VM {{vm}} -ComputerName {{at('test').replications[vm].to}}
           - +16m
-        condition: &reversed "replications[item].from in ['HV11', 'HV12'] && replications[item].primaryOnline && replications[item].state == 'Replicating'"
-        fail: >-
-          {{item}} {{replications[item].from in ['HV11', 'HV12']
-          ? (replications[item].primaryOnline ? 'ran in Turin, but its reversed replication to Lyon was not working' : 'failed over, but did not start in Turin')
-          : (replications[item].failedOver ? 'failed over to Turin, but reversing its replication was refused' : 'did not fail over, because the planned failover was refused')}}.
+        condition: &reversed "replications[vm].from in ['HV11', 'HV12'] && replications[vm].primaryOnline && replications[vm].state == 'Replicating'"
+        fail: &notReversed >-
+          {{vm}} {{replications[vm].from in ['HV11', 'HV12']
+          ? (replications[vm].primaryOnline ? 'ran in Turin, but its reversed replication to Lyon was not working' : 'failed over, but did not start in Turin')
+          : (replications[vm].failedOver ? 'failed over to Turin, but reversing its replication was refused' : 'did not fail over, because the planned failover was refused')}}.
       - title: After a planned failover, SQL01 replicates back to Lyon.
-        forEach: "['SQL01']"
+        points: 8
+        perVm: { of: "['SQL01']", count: 1 }
         script: *plannedFailover
         condition: *reversed
-        fail: >-
-          {{item}} {{replications[item].from in ['HV11', 'HV12']
-          ? (replications[item].primaryOnline ? 'ran in Turin, but its reversed replication to Lyon was not working' : 'failed over, but did not start in Turin')
-          : (replications[item].failedOver ? 'failed over to Turin, but reversing its replication was refused' : 'did not fail over, because the planned failover was refused')}}.
+        fail: *notReversed
 
 hints:
   build:

@@ -1,4 +1,4 @@
-mustFail: [host-failure, drive-failure, adapter-failure, maintenance]
+mustFail: [vms, host-failure, adapter-failure]
 script:
   - New-Cluster -Name BRANCH -Node HV01, HV02 -StaticAddress 10.0.0.50 -NoStorage
   - Set-ClusterQuorum -FileShareWitness \\ROUTER\Witness

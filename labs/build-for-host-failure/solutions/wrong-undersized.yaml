@@ -1,4 +1,4 @@
-mustFail: [host-failure, drive-failure, adapter-failure, maintenance]
+mustFail: [vms]
 script:
   - New-VMSwitch Office -ComputerName HV01, HV02 -NetAdapterName NIC1, NIC2 -EnableEmbeddedTeaming $true
   - New-Cluster -Name BRANCH -Node HV01, HV02 -StaticAddress 10.0.0.50 -NoStorage

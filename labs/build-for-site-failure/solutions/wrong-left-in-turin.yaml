@@ -1,4 +1,4 @@
-mustFail: [rpo, rto, planned-failover]
+mustFail: [rpo, rto, memory, planned-failover]
 script:
   - Set-VMReplicationServer -ComputerName HV01, {{turin.large}} -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation D:\Replicas
   - Enable-NetFirewallRule -CimSession HV01, {{turin.large}} -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'

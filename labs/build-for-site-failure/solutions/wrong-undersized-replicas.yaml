@@ -1,4 +1,4 @@
-mustFail: [rto]
+mustFail: [memory]
 script:
   - Set-VMReplicationServer -ComputerName HV01, {{turin.small}} -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation D:\Replicas
   - Enable-NetFirewallRule -CimSession HV01, {{turin.small}} -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'

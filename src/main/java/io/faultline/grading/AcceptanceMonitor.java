@@ -21,6 +21,12 @@ final class AcceptanceMonitor implements Monitor {
         List<TestResult> failed = tests.stream()
                 .filter(test -> test.outcome() == TestResult.Outcome.FAILED)
                 .toList();
+        int earned = tests.stream().mapToInt(TestResult::points).sum();
+        if (earned > 0 && !tests.stream().allMatch(TestResult::hasPassed)) {
+            String unmet =
+                    observed(tests.stream().filter(test -> !test.hasPassed()).toList());
+            return new Ruling(Verdict.State.PARTLY, unmet, at, earned);
+        }
         if (!failed.isEmpty()) {
             return new Ruling(Verdict.State.FAILED, observed(failed), at, 0);
         }

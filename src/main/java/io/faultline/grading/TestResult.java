@@ -4,7 +4,14 @@ package io.faultline.grading;
 ///
 /// @param check    the ID of its check
 /// @param observed the symptom, never its cause; can be empty if the test passed
-public record TestResult(String check, String title, Outcome outcome, String observed) {
+/// @param points   what it earned; a failed test earns the shares of the VMs that passed it
+/// @param possible its share of the check's points; 0 if the check earns all or nothing
+public record TestResult(String check, String title, Outcome outcome, String observed, int points, int possible) {
+
+    /// Creates the result of a test without points of its own.
+    public TestResult(String check, String title, Outcome outcome, String observed) {
+        this(check, title, outcome, observed, 0, 0);
+    }
 
     /// How a test ended. The names are stored.
     public enum Outcome {

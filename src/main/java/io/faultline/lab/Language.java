@@ -144,14 +144,11 @@ public final class Language {
         return ofView;
     }
 
-    /// Returns the names in an acceptance test: the lab view, `elapsed`, and `item` if the test has `forEach`.
-    public Vocabulary ofTest(boolean hasItem) {
-        return vocabulary(
-                ground.cel,
-                ground.names(),
-                hasItem
-                        ? Map.of("elapsed", SimpleType.DOUBLE, "item", SimpleType.STRING)
-                        : Map.of("elapsed", SimpleType.DOUBLE));
+    /// Returns the names in an acceptance test: the lab view, `elapsed`, and the given text variables.
+    public Vocabulary ofTest(Set<String> variables) {
+        Map<String, CelType> more = new TreeMap<>(Map.of("elapsed", SimpleType.DOUBLE));
+        variables.forEach(name -> more.put(name, SimpleType.STRING));
+        return vocabulary(ground.cel, ground.names(), more);
     }
 
     /// The lab view, and as `value` a figure.

@@ -67,7 +67,7 @@ public sealed interface Tense {
     /// A number, and what it is worth.
     record Metric(Expression figure, Curve curve) implements Tense {}
 
-    /// Tests that run on copies of the simulation at submission. All of them must pass.
+    /// Tests that run on copies of the simulation at submission. All of them must pass, unless each has its own points.
     record Acceptance(List<Test> tests) implements Tense {
         public Acceptance {
             tests = List.copyOf(tests);
@@ -77,8 +77,20 @@ public sealed interface Tense {
         ///
         /// @param forEach a list; the test runs on a separate copy for each `item`
         /// @param script  ends with the test's condition and required facts
+        /// @param points  its share of the check's points; 0 if the check earns all or nothing
         public record Test(
-                String title, Optional<Expression> forEach, List<Action> script, Sentence pass, Sentence fail) {}
+                String title,
+                Optional<Expression> forEach,
+                List<Action> script,
+                Sentence pass,
+                Sentence fail,
+                int points,
+                Optional<PerVm> perVm) {}
+
+        /// The VMs that share the points of a test. Each is judged separately, as `vm`.
+        ///
+        /// @param candidates a list of names, of which the first `count` different ones are tested
+        public record PerVm(Expression candidates, int count) {}
 
         /// One line of a test.
         public sealed interface Action {}
@@ -98,14 +110,27 @@ public sealed interface Tense {
         /// Returns a copy with only the titles.
         public Acceptance redacted() {
             return new Acceptance(tests.stream()
-                    .map(test -> new Test(test.title(), Optional.empty(), List.of(), Sentence.of(""), Sentence.of("")))
+                    .map(test -> new Test(
+                            test.title(),
+                            Optional.empty(),
+                            List.of(),
+                            Sentence.of(""),
+                            Sentence.of(""),
+                            test.points(),
+                            Optional.empty()))
                     .toList());
         }
 
         Acceptance filled(Variant variant) {
             return new Acceptance(tests.stream()
                     .map(test -> new Test(
-                            variant.text(test.title()), test.forEach(), test.script(), test.pass(), test.fail()))
+                            variant.text(test.title()),
+                            test.forEach(),
+                            test.script(),
+                            test.pass(),
+                            test.fail(),
+                            test.points(),
+                            test.perVm()))
                     .toList());
         }
     }

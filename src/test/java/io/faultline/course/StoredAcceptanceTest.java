@@ -88,6 +88,19 @@ class StoredAcceptanceTest {
     }
 
     @Test
+    void onlyATestWithItsOwnPointsStoresAShare() {
+        String json = """
+                {"status":"CHECKED","deductions":[],"unmet":[],"tests":[\
+                {"check":"a","title":"A","outcome":"FAILED","observed":""},\
+                {"check":"b","title":"B","outcome":"FAILED","observed":"","share":{"points":2,"possible":4}}]}""";
+
+        HealthResult result = HealthJson.read(json);
+
+        assertThat(result.tests()).extracting(TestResult::points).containsExactly(0, 2);
+        assertThat(HealthJson.write(result)).isEqualTo(json);
+    }
+
+    @Test
     void aResultWithoutTestsKeepsItsJson() {
         String json = "{\"status\":\"CHECKED\",\"deductions\":[],\"unmet\":[]}";
         assertThat(HealthJson.write(HealthJson.read(json))).isEqualTo(json);

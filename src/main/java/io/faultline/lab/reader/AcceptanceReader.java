@@ -3,6 +3,7 @@ package io.faultline.lab.reader;
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.blueprint.Wait;
 import io.faultline.lab.Expression;
+import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Sentence;
 import io.faultline.lab.Tense;
 import io.faultline.lab.Tense.Acceptance;
@@ -12,10 +13,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Reads one test of an `acceptance` check.
 ///
-/// @param outer the names that `forEach` can use
+/// @param outer the names that `forEach` and `perVm` can use
 /// @param inner the names that all other keys can use
 record AcceptanceReader(YamlNode test, Wording wording, Vocabulary outer, Vocabulary inner) {
 
@@ -30,14 +33,54 @@ record AcceptanceReader(YamlNode test, Wording wording, Vocabulary outer, Vocabu
         if (tests.isList() && tests.list().isEmpty()) {
             tests.report("The acceptance check has no tests.", "Add a test with 'title', 'condition' and 'fail'.");
         }
-        return new Acceptance(tests.list().stream()
+        var acceptance = new Acceptance(tests.list().stream()
                 .map(node ->
                         wording.testReader(node).readTest(check.required("id").text()))
                 .toList());
+        if (tests.list().stream().anyMatch(node -> node.has("points") || node.has("perVm"))) {
+            checkShares(check, acceptance);
+        }
+        return acceptance;
+    }
+
+    /// Returns the names that a test adds to its expressions.
+    static Set<String> variables(YamlNode test) {
+        Set<String> names = new TreeSet<>();
+        test.optional("forEach").ifPresent(_ -> names.add("item"));
+        test.optional("perVm").ifPresent(_ -> names.add("vm"));
+        return names;
+    }
+
+    /// Reports partial credit in a lab whose scoring rules have none.
+    static void checkRules(YamlNode test, MarkingRules rules) {
+        if (!rules.sharesAcceptancePoints()) {
+            test.optional("points")
+                    .ifPresent(node -> node.report(
+                            "A test can have its own 'points' only with scoring rules 6.",
+                            "Write 'scoring: { rules: 6 }', or remove 'points' from the test."));
+        }
+    }
+
+    private static void checkShares(YamlNode check, Acceptance acceptance) {
+        List<YamlNode> without = check.required("acceptance").list().stream()
+                .filter(node -> !node.has("points"))
+                .toList();
+        without.forEach(node -> node.report(
+                "The test has no 'points', but its check gives partial credit.",
+                "Give each test of the check its share of the points."));
+        int sum = acceptance.tests().stream().mapToInt(Acceptance.Test::points).sum();
+        long points = check.optional("points").map(YamlNode::number).orElse(0L);
+        if (without.isEmpty() && sum != points) {
+            check.optional("points")
+                    .orElse(check)
+                    .report(
+                            "The check has " + points + " points, but its tests add up to " + sum + ".",
+                            "Write 'points: " + sum + "', or change the points of its tests.");
+        }
     }
 
     private Acceptance.Test readTest(String check) {
-        test.onlyKeys("title", "forEach", "script", "condition", "requires", "pass", "fail");
+        test.onlyKeys("title", "points", "perVm", "forEach", "script", "condition", "requires", "pass", "fail");
         if (!test.has("condition") && HealthPolicyReader.requirements(test).isEmpty()) {
             test.report("The test checks nothing.", "Add 'condition' or 'requires'.");
         }
@@ -59,7 +102,14 @@ record AcceptanceReader(YamlNode test, Wording wording, Vocabulary outer, Vocabu
                 test.optional("forEach").map(wording::named).flatMap(outer::names),
                 List.copyOf(script),
                 test.optional("pass").map(this::sentence).orElse(Wording.NOTHING),
-                fail);
+                fail,
+                test.optional("points").map(node -> (int) node.number(1, 1000)).orElse(0),
+                test.optional("perVm").flatMap(this::perVm));
+    }
+
+    private Optional<Acceptance.PerVm> perVm(YamlNode node) {
+        int count = (int) node.onlyKeys("of", "count").required("count").number(1, 100);
+        return outer.names(wording.named(node.required("of"))).map(names -> new Acceptance.PerVm(names, count));
     }
 
     private Optional<Acceptance.Action> action(YamlNode node, Sentence testFail) {

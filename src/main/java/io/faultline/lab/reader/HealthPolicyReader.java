@@ -27,7 +27,8 @@ record HealthPolicyReader(List<Check> checks, List<String> checkIds, Set<String>
             }
             for (YamlNode test : entries(check, "acceptance", rules)) {
                 Set<String> names = new TreeSet<>(params);
-                test.optional("forEach").ifPresent(_ -> names.add("item"));
+                names.addAll(AcceptanceReader.variables(test));
+                AcceptanceReader.checkRules(test, rules);
                 var inTest = new HealthPolicyReader(checks, checkIds, names);
                 requirements(test).forEach(node -> node.optional("of").ifPresent(inTest::objects));
                 test.optional("title").ifPresent(this::objects);

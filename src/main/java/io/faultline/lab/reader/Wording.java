@@ -71,7 +71,7 @@ public final class Wording {
                 test,
                 new Wording(language, this, Set.of("start", "test")),
                 language.ofView(),
-                language.ofTest(test.has("forEach")));
+                language.ofTest(AcceptanceReader.variables(test)));
     }
 
     Optional<Expression> condition(YamlNode node) {

@@ -18,17 +18,25 @@ import io.faultline.lab.Variant;
 import io.faultline.lab.view.LabView;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the acceptance tests of a lab, each on its own copy of the settled environment, within one event limit.
 final class AcceptanceRunner {
     private static final String MISSING = "An object that this test needs does not exist.";
+
+    /// The only subject of a test without `perVm`. Otherwise, the subjects are the names of its VMs.
+    private static final String WHOLE_ENVIRONMENT = "";
 
     private final EnvironmentHealth end;
     private final DiskHistory disks;
@@ -38,7 +46,7 @@ final class AcceptanceRunner {
     private final ForkBudget budget;
     private final Map<String, LabView> moments;
 
-    private record Observation(Outcome outcome, String text) {}
+    private record Observation(Outcome outcome, String text, int points) {}
 
     AcceptanceRunner(
             Snapshot<FabricState> start,
@@ -65,51 +73,90 @@ final class AcceptanceRunner {
         for (Check check : lab.checks()) {
             if (check.tense() instanceof Acceptance(var tests)) {
                 for (Acceptance.Test test : tests) {
-                    String title = variant.text(test.title());
-                    results.add(HealthCheck.ifFinished(() -> observe(test))
-                            .map(seen -> new TestResult(check.id(), title, seen.outcome(), seen.text()))
-                            .orElseGet(() -> TestResult.notChecked(check.id(), title)));
+                    results.add(run(check.id(), test));
                 }
             }
         }
         return results;
     }
 
-    /// Returns the first failure, or else the observations of all items.
+    private TestResult run(String check, Acceptance.Test test) {
+        String title = variant.text(test.title());
+        Observation seen = HealthCheck.ifFinished(() -> observe(test))
+                .orElseGet(() -> new Observation(
+                        Outcome.NOT_CHECKED, TestResult.notChecked(check, title).observed(), 0));
+        return new TestResult(check, title, seen.outcome(), seen.text(), seen.points(), test.points());
+    }
+
+    /// Returns the first failure of each subject, or else the observations of all items.
     private Observation observe(Acceptance.Test test) {
         try {
             List<Variant> runs = test.forEach()
-                    .map(list -> ((List<?>) list.value(new TestCopy(variant).scene()))
-                            .stream().map(this::withItem).toList())
+                    .map(list -> names(list).stream()
+                            .map(item -> with(variant, "item", item))
+                            .toList())
                     .orElse(List.of(variant));
+            int required = test.perVm().map(Acceptance.PerVm::count).orElse(1);
+            List<String> subjects = test.perVm()
+                    .map(vms -> names(vms.candidates()).stream()
+                            .distinct()
+                            .limit(required)
+                            .toList())
+                    .orElse(List.of(WHOLE_ENVIRONMENT));
+            if (runs.isEmpty()) {
+                return new Observation(Outcome.FAILED, MISSING, 0);
+            }
+            Map<String, String> failures = new HashMap<>();
             Set<String> passed = new LinkedHashSet<>();
             for (Variant values : runs) {
-                var copy = new TestCopy(values);
-                for (Acceptance.Action action : test.script()) {
-                    if (!copy.perform(action)) {
-                        Sentence fail = action instanceof Acceptance.Expect expect ? expect.fail() : test.fail();
-                        return new Observation(
-                                Outcome.FAILED, fail.hasAllValues(copy.scene()) ? fail.about(copy.scene()) : MISSING);
-                    }
+                if (failures.size() < subjects.size()) {
+                    var copy = new TestCopy(test, values, subjects);
+                    test.script().forEach(copy::perform);
+                    copy.failures.forEach(failures::putIfAbsent);
+                    copy.remaining().forEach(subject -> passed.add(test.pass().about(copy.scene(subject))));
                 }
-                passed.add(test.pass().about(copy.scene()));
             }
-            return runs.isEmpty()
-                    ? new Observation(Outcome.FAILED, MISSING)
-                    : new Observation(Outcome.PASSED, String.join(" ", passed).strip());
+            int passing = subjects.size() - failures.size();
+            if (passing == required) {
+                return new Observation(Outcome.PASSED, String.join(" ", passed).strip(), test.points());
+            }
+            String text = Stream.concat(
+                            subjects.stream().filter(failures::containsKey).map(failures::get),
+                            describeMissing(subjects.size(), required).stream())
+                    .distinct()
+                    .collect(Collectors.joining(" "));
+            return new Observation(Outcome.FAILED, text, test.points() * passing / required);
         } catch (Expression.NotGradable missing) {
-            return new Observation(Outcome.FAILED, MISSING);
+            return new Observation(Outcome.FAILED, MISSING, 0);
         } catch (ProblemException invalid) {
             return new Observation(
                     Outcome.NOT_CHECKED,
                     "A command of the test is invalid: "
-                            + invalid.problems().getFirst().message());
+                            + invalid.problems().getFirst().message(),
+                    0);
         }
     }
 
-    private Variant withItem(Object item) {
+    private static Optional<String> describeMissing(int found, int required) {
+        if (found == required) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                found == 0
+                        ? "There was no VM to test."
+                        : "Only " + found + " of the " + required + " required VMs could be tested.");
+    }
+
+    private List<String> names(Expression list) {
+        var settled = end.settled();
+        Scene scene =
+                new TestHistory(settled.state(), settled.now(), variant, moments).scene(settled.state(), settled.now());
+        return ((List<?>) list.value(scene)).stream().map(Object::toString).toList();
+    }
+
+    private static Variant with(Variant variant, String name, String value) {
         var values = new LinkedHashMap<>(variant.values());
-        values.put("item", item);
+        values.put(name, value);
         return new Variant(variant.seed(), values);
     }
 
@@ -124,52 +171,92 @@ final class AcceptanceRunner {
         };
     }
 
-    /// One run of a test.
+    /// One run of a test. A subject that fails takes no further part in it.
     private final class TestCopy {
         private final ForkBudget.Fork fork = budget.fork(end.settled());
+        private final Acceptance.Test test;
         private final Variant values;
+        private final List<String> subjects;
+        private final Map<String, String> failures = new HashMap<>();
         private final TestHistory history;
         private @Nullable Consumer<ScriptLine> prompt;
 
-        TestCopy(Variant values) {
+        TestCopy(Acceptance.Test test, Variant values, List<String> subjects) {
+            this.test = test;
             this.values = values;
+            this.subjects = subjects;
             history = new TestHistory(fork.state(), fork.now(), values, moments);
         }
 
-        Scene scene() {
-            return history.scene(fork.state(), fork.now())
-                    .with("elapsed", fork.now().microsSince(end.settled().now()) / 1e6);
+        List<String> remaining() {
+            return subjects.stream()
+                    .filter(subject -> !failures.containsKey(subject))
+                    .toList();
         }
 
-        /// Returns false if the action fails the test.
-        boolean perform(Acceptance.Action action) {
-            return switch (action) {
-                case Acceptance.Run run -> {
-                    if (run.condition()
-                            .map(condition -> condition.isConfirmed(scene()))
-                            .orElse(true)) {
-                        play(ScriptLine.of(run.line().toScript(scene(), variant, AcceptanceRunner::escape)));
-                    }
-                    yield true;
-                }
+        Scene scene(String subject) {
+            return history.scene(fork.state(), fork.now())
+                    .with(Map.of("elapsed", fork.now().microsSince(end.settled().now()) / 1e6, "vm", subject));
+        }
+
+        void perform(Acceptance.Action action) {
+            if (remaining().isEmpty()) {
+                return;
+            }
+            switch (action) {
+                case Acceptance.Run run -> linesOf(run).forEach(line -> play(ScriptLine.of(line)));
                 case Acceptance.WaitUntil wait -> {
                     SimTime limit = fork.now().plus(wait.limit());
-                    while (limit.isAfter(fork.now()) && !wait.condition().isConfirmed(scene())) {
+                    while (limit.isAfter(fork.now())
+                            && !remaining().stream()
+                                    .allMatch(subject -> wait.condition().isConfirmed(scene(subject)))) {
                         SimTime next = fork.nextDue().filter(limit::isAfter).orElse(limit);
                         play(new ScriptLine("", 0, "", new Wait.Until(next), ""));
                     }
-                    yield true;
                 }
-                case Acceptance.Expect expect -> expect.condition().isConfirmed(scene());
+                case Acceptance.Expect expect ->
+                    failUnless(subject -> expect.condition().isConfirmed(scene(subject)), expect.fail());
                 case Acceptance.Require require -> {
                     EnvironmentHealth health =
                             prompt == null ? end : new EnvironmentHealth(fork.snapshot(), disks, eventLimit);
-                    var facts = new RequiredFacts(health.readings(), values, List.of());
-                    yield require.facts().stream()
-                            .allMatch(fact ->
-                                    facts.findUnmet(fact, new ArrayList<>()).isEmpty());
+                    failUnless(
+                            subject -> {
+                                var facts =
+                                        new RequiredFacts(health.readings(), with(values, "vm", subject), List.of());
+                                return require.facts().stream()
+                                        .allMatch(fact -> facts.findUnmet(fact, new ArrayList<>())
+                                                .isEmpty());
+                            },
+                            test.fail());
                 }
-            };
+            }
+        }
+
+        /// Returns the line for each subject. A line that is the same for all, such as a fault, is returned once.
+        private Set<String> linesOf(Acceptance.Run run) {
+            Set<String> lines = new LinkedHashSet<>();
+            for (String subject : remaining()) {
+                Scene scene = scene(subject);
+                try {
+                    if (run.condition()
+                            .map(condition -> condition.isConfirmed(scene))
+                            .orElse(true)) {
+                        lines.add(run.line().toScript(scene, variant, AcceptanceRunner::escape));
+                    }
+                } catch (Expression.NotGradable missing) {
+                    failures.put(subject, MISSING);
+                }
+            }
+            return lines;
+        }
+
+        private void failUnless(Predicate<String> passes, Sentence fail) {
+            for (String subject : remaining()) {
+                if (!passes.test(subject)) {
+                    Scene scene = scene(subject);
+                    failures.put(subject, fail.hasAllValues(scene) ? fail.about(scene) : MISSING);
+                }
+            }
         }
 
         private void play(ScriptLine line) {

@@ -8,6 +8,8 @@ import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.grading.AcceptanceReport;
 import io.faultline.grading.TestResult;
 import io.faultline.units.Plural;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Lists the acceptance tests, damage and violated constraints of an incident, failures first.
 @StyleSheet("incident.css")
@@ -34,14 +36,40 @@ public final class AcceptanceList extends UnorderedList {
     public static CheckState stateOf(TestResult test) {
         return switch (test.outcome()) {
             case PASSED -> CheckState.PASSED;
-            case FAILED -> CheckState.FAILED;
+            case FAILED -> test.points() > 0 ? CheckState.PARTLY : CheckState.FAILED;
             case NOT_CHECKED -> CheckState.WAITING;
         };
     }
 
-    /// Returns the outcome in words, followed by the observation.
-    public static String describe(TestResult test) {
-        return (labelOf(test) + ". " + test.observed()).strip();
+    /// Returns the state of a task with these tests.
+    public static CheckState stateOf(List<TestResult> tests) {
+        CheckState state =
+                CheckState.combine(tests.stream().map(AcceptanceList::stateOf).toList());
+        return state == CheckState.FAILED && tests.stream().anyMatch(test -> test.points() > 0)
+                ? CheckState.PARTLY
+                : state;
+    }
+
+    /// Returns the paragraphs that describe the tests of a task: the observations, and the points of partial credit.
+    public static List<String> describe(List<TestResult> tests) {
+        int possible = tests.stream().mapToInt(TestResult::possible).sum();
+        if (possible == 0) {
+            return tests.stream()
+                    .map(test -> (labelOf(test) + ". " + test.observed()).strip())
+                    .distinct()
+                    .toList();
+        }
+        CheckState state = stateOf(tests);
+        int earned = tests.stream().mapToInt(TestResult::points).sum();
+        String label = state == CheckState.WAITING ? "Not checked" : state.word();
+        return Stream.concat(
+                        Stream.of(label + ": " + earned + " of " + Plural.of(possible, "point") + "."),
+                        tests.stream()
+                                .filter(test -> state == CheckState.PASSED || !test.hasPassed())
+                                .map(TestResult::observed)
+                                .filter(text -> !text.isEmpty()))
+                .distinct()
+                .toList();
     }
 
     private static String labelOf(TestResult test) {

@@ -25,7 +25,16 @@ public final class HealthJson {
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
             List<StoredTest> tests) {}
 
-    private record StoredTest(String check, String title, String outcome, String observed) {}
+    private record StoredTest(
+            String check,
+            String title,
+            String outcome,
+            String observed,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            StoredShare share) {}
+
+    private record StoredShare(int points, int possible) {}
 
     private record StoredDeduction(String id, String text, int percent) {}
 
@@ -63,7 +72,8 @@ public final class HealthJson {
                                 test.check(),
                                 StorableText.clean(test.title(), textLimit),
                                 test.outcome().name(),
-                                StorableText.clean(test.observed(), textLimit)))
+                                StorableText.clean(test.observed(), textLimit),
+                                test.possible() == 0 ? null : new StoredShare(test.points(), test.possible())))
                         .toList()));
     }
 
@@ -86,7 +96,9 @@ public final class HealthJson {
                                 test.check(),
                                 test.title(),
                                 TestResult.Outcome.valueOf(test.outcome()),
-                                test.observed()))
+                                test.observed(),
+                                test.share() == null ? 0 : test.share().points(),
+                                test.share() == null ? 0 : test.share().possible()))
                         .toList());
     }
 }

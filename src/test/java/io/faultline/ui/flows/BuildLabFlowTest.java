@@ -9,7 +9,7 @@ import org.springframework.context.ApplicationContext;
 /// A lab that is built to requirements can be tested before submission, except in an exam.
 @NullMarked
 class BuildLabFlowTest extends BrowserlessFlow {
-    private static final String SYMPTOM = "Turin did not have replicas of both VMs.";
+    private static final String SYMPTOM = "Turin had no replica of ERP01.";
 
     BuildLabFlowTest(ApplicationContext beans) {
         super(beans);
@@ -23,7 +23,8 @@ class BuildLabFlowTest extends BrowserlessFlow {
 
         assertThat(learner.texts("a")).contains("Glossary (new tab)");
         learner.press("Run tests")
-                .await(() -> assertThat(learner.text()).contains("Last run: 0 of 3 requirements met.", SYMPTOM));
+                .await(() -> assertThat(learner.text())
+                        .contains("Last run: 0 of 4 requirements met. The tests earn 0 of 100 points.", SYMPTOM));
         learner.press("Submit")
                 .await(() -> assertThat(learner.texts(".hand-in"))
                         .singleElement()
@@ -36,6 +37,26 @@ class BuildLabFlowTest extends BrowserlessFlow {
                         .asString()
                         .containsOnlyOnce(SYMPTOM)
                         .doesNotContain("not graded"));
+    }
+
+    @Test
+    void theTestRunAndTheResultShowPartialCredit() {
+        SimulatedBrowser learner = newLearner("Pat Partial").open("/?lab=build-for-host-failure&mode=challenge");
+        learner.await(() -> assertThat(learner.text()).contains("Graded at submission"));
+        learner.enterCommand("New-VM APP01 -ComputerName HV01 -MemoryStartupBytes 24GB  -NoVHD")
+                .await(() -> assertThat(learner.text()).contains("APP01"));
+
+        learner.press("Run tests")
+                .await(() -> assertThat(learner.text())
+                        .contains("The tests earn 2 of 100 points.", "Partly passed: 2 of 16 points."));
+
+        learner.press("Submit")
+                .await(() -> assertThat(learner.texts(".hand-in")).hasSize(1));
+        learner.press("Submit lab")
+                .await(() -> assertThat(learner.texts(".result"))
+                        .singleElement()
+                        .asString()
+                        .contains("Partly passed", "2 of 16", "APP01 has no disk"));
     }
 
     @Test

@@ -152,13 +152,12 @@ final class TaskLine extends ListItem {
         if (own.isEmpty()) {
             return;
         }
-        CheckState state =
-                CheckState.combine(own.stream().map(AcceptanceList::stateOf).toList());
+        CheckState state = AcceptanceList.stateOf(own);
         tick.removeAll();
         tick.add(state.glyph());
         said.setText(state == CheckState.PASSED ? " (passed the last test)" : " (did not pass the last test)");
         seen.removeAll();
-        own.stream().map(AcceptanceList::describe).distinct().forEach(text -> seen.add(new Paragraph(text)));
+        AcceptanceList.describe(own).forEach(text -> seen.add(new Paragraph(text)));
         details.setOpen(state != CheckState.PASSED);
     }
 

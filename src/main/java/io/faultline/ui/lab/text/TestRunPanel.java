@@ -63,7 +63,7 @@ final class TestRunPanel extends Div {
         }
     }
 
-    /// Counts checks, because a check earns its points only if all its tests pass.
+    /// Counts checks, because a requirement is met only if all its tests pass. Adds the points of partial credit.
     static String countRequirements(List<TestResult> tests) {
         long all = tests.stream().map(TestResult::check).distinct().count();
         long unmet = tests.stream()
@@ -71,6 +71,12 @@ final class TestRunPanel extends Div {
                 .map(TestResult::check)
                 .distinct()
                 .count();
-        return (all - unmet) + " of " + Plural.of(all, "requirement") + " met.";
+        String met = (all - unmet) + " of " + Plural.of(all, "requirement") + " met.";
+        if (tests.isEmpty() || tests.stream().anyMatch(test -> test.possible() == 0)) {
+            return met;
+        }
+        return met + " The tests earn "
+                + tests.stream().mapToInt(TestResult::points).sum() + " of "
+                + Plural.of(tests.stream().mapToInt(TestResult::possible).sum(), "point") + ".";
     }
 }
