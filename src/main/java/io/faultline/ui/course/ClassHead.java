@@ -11,7 +11,7 @@ import io.faultline.course.classes.StaffRole;
 /// The name of a class, the code that lets people in, and the tabs of its pages.
 final class ClassHead extends Div {
 
-    ClassHead(Courses courses, ClassLifecycle lifecycle, ClassAccess access, String tab) {
+    ClassHead(Courses courses, ClassLifecycle lifecycle, ClassAccess access, String tab, boolean withCode) {
         var one = access.courseClass();
         addClassName("class-head");
         var name = new H2(one.name());
@@ -28,7 +28,10 @@ final class ClassHead extends Div {
             role.addClassName("tag");
             title.add(role);
         }
-        var top = new Div(title, new CodeBox(courses, lifecycle, access));
+        var top = new Div(title);
+        if (withCode) {
+            top.add(new CodeBox(courses, lifecycle, access));
+        }
         top.addClassName("class-top");
         add(top, new ClassTabs(one, tab));
     }

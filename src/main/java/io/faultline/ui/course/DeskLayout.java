@@ -66,7 +66,10 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
         chosen.ifPresent(one -> desk.requirePermission(one, event.getNavigationTarget()));
         setClassName("wide", Wide.class.isAssignableFrom(event.getNavigationTarget()));
         var around = new Around(
-                courses.classes(), chosen.map(one -> courses.access(one.id())), ClassTabs.segment(event.getLocation()));
+                courses.classes(),
+                chosen.map(one -> courses.access(one.id())),
+                ClassTabs.segment(event.getLocation()),
+                Desk.number(event, Desk.ASSIGNMENT).isEmpty());
         draw(around);
     }
 
@@ -80,7 +83,8 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
                         old.chosen()
                                 .map(access -> layout.courses.access(
                                         access.courseClass().id())),
-                        old.tab()));
+                        old.tab(),
+                        old.classPage()));
             }
         }
     }
@@ -97,11 +101,13 @@ public class DeskLayout extends Div implements RouterLayout, BeforeEnterObserver
                 around.chosen().map(ClassAccess::courseClass).orElse(null),
                 visitor.person().filter(Person::isAdministrator).isPresent()));
         head.removeAll();
-        around.chosen().ifPresent(access -> head.add(new ClassHead(courses, lifecycle, access, around.tab())));
+        around.chosen()
+                .ifPresent(access ->
+                        head.add(new ClassHead(courses, lifecycle, access, around.tab(), around.classPage())));
     }
 
     /// What the list and the head show; as long as it is the same they are left alone, and keep the focus.
-    private record Around(List<CourseClass> classes, Optional<ClassAccess> chosen, String tab) {}
+    private record Around(List<CourseClass> classes, Optional<ClassAccess> chosen, String tab, boolean classPage) {}
 
     @Override
     public void showRouterLayoutContent(HasElement content) {

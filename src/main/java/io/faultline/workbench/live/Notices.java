@@ -1,6 +1,7 @@
 package io.faultline.workbench.live;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Notice.Kind;
 import io.faultline.workbench.model.Stretch;
@@ -37,16 +38,20 @@ public final class Notices {
         gaps.ifPresent(text -> add(Kind.WORK_LOST, SimTime.ZERO, text));
         written.last()
                 .filter(stretch -> gaps.isEmpty() && written.lines().size() == stretch.leftLine())
-                .ifPresent(this::upgraded);
+                .ifPresent(stretch -> upgraded(
+                        stretch, written.lines().stream().anyMatch(line -> line.kind() == JournalLine.Kind.HAND_IN)));
     }
 
     /// Until something is done in the new stretch.
-    private void upgraded(Stretch stretch) {
+    private void upgraded(Stretch stretch, boolean submitted) {
         add(
                 Kind.UPGRADED,
                 stretch.leftAt(),
-                "Faultline has been updated, and some of your earlier actions now have different "
-                        + "results. You continue where you left off and keep all points already earned.");
+                submitted
+                        ? "Faultline has been updated, and some actions in this attempt now have different results. "
+                                + "The attempt keeps the points that it earned."
+                        : "Faultline has been updated, and some of your earlier actions now have different "
+                                + "results. You continue where you left off and keep all points already earned.");
     }
 
     void unwatched(SimTime at) {

@@ -15,7 +15,6 @@ import io.faultline.course.grades.ReportCard;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.DateLine;
-import io.faultline.ui.course.DatePicture;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.course.Question;
@@ -65,7 +64,10 @@ final class YourCard extends Article {
         about.addClassName("about");
         var line = new Div(due);
         if (ended.isEmpty()) {
-            line.add(new DatePicture(DateLine.of(given.dates(), given.late(), times, now)));
+            var dates = new Span(
+                    DateLine.of(given.dates(), given.late(), times, now).words());
+            dates.addClassNames("dim", "s");
+            line.add(dates);
         }
         line.addClassName("when");
         var side = new Div(standing(), acts(state));
