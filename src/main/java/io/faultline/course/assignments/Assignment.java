@@ -61,7 +61,7 @@ public record Assignment(
 
     /// The dates that hold for somebody.
     public Dates datesFor(Optional<Allowance> allowance) {
-        return allowance.map(more -> dates.extended(more.extraMinutes())).orElse(dates);
+        return dates.extendedBy(allowance);
     }
 
     /// The attempts that somebody has.

@@ -28,6 +28,11 @@ public record Dates(Instant opensAt, Optional<Instant> dueAt, Optional<Instant> 
         return closesFirst ? Optional.of("The closing date is before the due date.") : Optional.empty();
     }
 
+    /// Returns the dates of a learner who may have an extension.
+    public Dates extendedBy(Optional<Allowance> allowance) {
+        return allowance.map(more -> extended(more.extraMinutes())).orElse(this);
+    }
+
     /// As they hold for somebody who has more time.
     Dates extended(int minutes) {
         var more = Duration.ofMinutes(minutes);

@@ -6,6 +6,7 @@ import io.faultline.course.assignments.AssignedAttempt;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.Dates;
+import io.faultline.course.assignments.LateRule;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.model.AttemptId;
 import java.time.Instant;
@@ -49,18 +50,34 @@ public final class ExamSchedule {
 
     /// Returns the deadlines of an attempt.
     public LearnerTiming of(AssignedAttempt attempt, Optional<Allowance> allowance) {
+        return timing(attempt, allowance, Optional.ofNullable(attemptLimits.get(attempt.id())));
+    }
+
+    /// Returns the deadlines that an open attempt would have under other settings of the assignment.
+    LearnerTiming withSettings(
+            AssignedAttempt attempt,
+            Optional<Allowance> allowance,
+            Dates dates,
+            LateRule late,
+            Optional<Integer> minutes) {
         return timing(
                 attempt.learner(),
-                makeUps.started().getOrDefault(attempt.id(), assignment.datesFor(allowance)),
-                Optional.ofNullable(attemptLimits.get(attempt.id())),
+                makeUps.started().getOrDefault(attempt.id(), dates.extendedBy(allowance)),
+                late,
+                minutes.map(limit -> new TimeLimit(limit, extraPercent(attempt.learner()))),
                 Optional.of(attempt.openedAt()));
+    }
+
+    /// Returns the deadlines that an open attempt would have with another percentage of extra time.
+    LearnerTiming withExtraTime(AssignedAttempt attempt, Optional<Allowance> allowance, int percent) {
+        return timing(attempt, allowance, limitMinutes.map(limit -> new TimeLimit(limit, percent)));
     }
 
     /// Returns the deadlines of a learner who has no open attempt.
     public LearnerTiming beforeStart(PersonId learner, Optional<Allowance> allowance) {
         var limit = limitMinutes.map(minutes -> new TimeLimit(minutes, extraPercent(learner)));
         Dates dates = makeUps.granted().getOrDefault(learner, assignment.datesFor(allowance));
-        return timing(learner, dates, limit, Optional.empty());
+        return timing(learner, dates, assignment.late(), limit, Optional.empty());
     }
 
     /// Returns whether a learner has a make-up that they have not started. It may have expired.
@@ -99,9 +116,15 @@ public final class ExamSchedule {
                 .anyMatch(pause -> pause.endedAt().isEmpty());
     }
 
-    private LearnerTiming timing(PersonId learner, Dates dates, Optional<TimeLimit> limit, Optional<Instant> begun) {
+    private LearnerTiming timing(AssignedAttempt attempt, Optional<Allowance> allowance, Optional<TimeLimit> limit) {
+        Dates dates = makeUps.started().getOrDefault(attempt.id(), assignment.datesFor(allowance));
+        return timing(attempt.learner(), dates, assignment.late(), limit, Optional.of(attempt.openedAt()));
+    }
+
+    private LearnerTiming timing(
+            PersonId learner, Dates dates, LateRule late, Optional<TimeLimit> limit, Optional<Instant> begun) {
         var own = new ArrayList<>(pauses.getOrDefault(Optional.<PersonId>empty(), List.of()));
         own.addAll(pauses.getOrDefault(Optional.of(learner), List.of()));
-        return new LearnerTiming(dates, assignment.late(), limit, begun, own, downtime, now);
+        return new LearnerTiming(dates, late, limit, begun, own, downtime, now);
     }
 }

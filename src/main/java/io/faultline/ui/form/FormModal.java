@@ -5,6 +5,7 @@ import com.vaadin.flow.component.button.Button;
 import com.vaadin.flow.component.button.ButtonVariant;
 import com.vaadin.flow.component.dialog.Dialog;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public final class FormModal extends Dialog {
     private final Button next = new Button("Next");
     private final Button submit = new Button();
     private @Nullable FieldSpec<?> firstField;
+    private BiConsumer<FormValues, Runnable> confirmation = (_, proceed) -> proceed.run();
 
     /// Creates the dialog.
     ///
@@ -63,6 +65,11 @@ public final class FormModal extends Dialog {
         firstField = field;
     }
 
+    /// Passes valid values to a confirmation first. They are submitted when it runs its second argument.
+    public void confirmWith(BiConsumer<FormValues, Runnable> confirmation) {
+        this.confirmation = confirmation;
+    }
+
     /// Keeps a component in view above the buttons. It must show the errors that concern the whole form.
     public void setSummary(Component summary) {
         summary.addClassName("form-summary");
@@ -93,7 +100,12 @@ public final class FormModal extends Dialog {
         if (!isOpened() || !panel.validate() || !submit.isEnabled()) {
             return;
         }
-        List<FormError> errors = onSubmit.apply(panel.values());
+        FormValues values = panel.values();
+        confirmation.accept(values, () -> submit(values));
+    }
+
+    private void submit(FormValues values) {
+        List<FormError> errors = onSubmit.apply(values);
         if (errors.isEmpty()) {
             close();
         } else {

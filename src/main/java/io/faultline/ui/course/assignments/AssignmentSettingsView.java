@@ -19,11 +19,13 @@ import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.Exams;
+import io.faultline.course.exams.RunningAttempts;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.ui.course.AssignmentHeader;
 import io.faultline.ui.course.Deed;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
+import io.faultline.ui.course.EndingAttemptList;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.Told;
@@ -49,6 +51,7 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
     private final Desk desk;
     private final Assignments assignments;
     private final Exams exams;
+    private final RunningAttempts running;
     private final OutsideAccess outside;
     private final Rubrics rubrics;
     private final Undo undo;
@@ -60,6 +63,7 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
             Desk desk,
             Assignments assignments,
             Exams exams,
+            RunningAttempts running,
             OutsideAccess outside,
             Rubrics rubrics,
             Undo undo,
@@ -69,6 +73,7 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
         this.desk = desk;
         this.assignments = assignments;
         this.exams = exams;
+        this.running = running;
         this.outside = outside;
         this.rubrics = rubrics;
         this.undo = undo;
@@ -138,7 +143,7 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
                 () -> form.validate()
                         .ifPresentOrElse(
                                 why -> errors.refuse("Nothing was changed.", why),
-                                () -> save(assignment, exam, form.settings(), errors)));
+                                () -> confirmAndSave(assignment, exam, form.settings(), errors)));
         var hint = new Span("Changes also apply to attempts in progress, and grades are recalculated.");
         hint.addClassNames("dim", "s");
         var actions = new Div(save.primary(), hint);
@@ -146,6 +151,25 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
         var footer = new Div(errors, actions);
         footer.addClassName("form-foot");
         return new Div(form, footer);
+    }
+
+    private void confirmAndSave(Assignment before, ExamSettings examBefore, AssignmentSettings after, Told errors) {
+        // A group that was not edited keeps its stored values, which a colleague may have changed.
+        Assignment stored = assignments.find(before.id());
+        ExamSettings exam = after.exam().equals(examBefore) ? exams.settings(before.id()) : after.exam();
+        EndingAttemptList.confirm(
+                running.endedBySettings(
+                        before.id(),
+                        after.dates().equals(before.dates()) ? stored.dates() : after.dates(),
+                        after.terms().equals(termsOf(before))
+                                ? stored.late()
+                                : after.terms().late(),
+                        exam.limitMinutes()),
+                () -> save(before, examBefore, after, errors));
+    }
+
+    private static AssignmentTerms termsOf(Assignment assignment) {
+        return new AssignmentTerms(assignment.title(), assignment.attempts(), assignment.late());
     }
 
     /// Stores only the groups of settings that were edited, so that a colleague's change to another group stays.
@@ -157,7 +181,7 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
                 && assignments.changeDates(id, after.dates()) instanceof AssignmentResult.Refused(var why)) {
             problems.add(why);
         }
-        if (!after.terms().equals(new AssignmentTerms(before.title(), before.attempts(), before.late()))
+        if (!after.terms().equals(termsOf(before))
                 && assignments.change(id, after.terms()) instanceof AssignmentResult.Refused(var why)) {
             problems.add(why);
         }

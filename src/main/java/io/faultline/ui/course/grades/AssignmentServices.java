@@ -6,6 +6,7 @@ import io.faultline.course.Extensions;
 import io.faultline.course.Gradebook;
 import io.faultline.course.exams.Exams;
 import io.faultline.course.exams.MakeUpExams;
+import io.faultline.course.exams.RunningAttempts;
 import io.faultline.ui.course.Desk;
 import java.time.InstantSource;
 import org.jspecify.annotations.NullMarked;
@@ -18,6 +19,7 @@ record AssignmentServices(
         Assignments assignments,
         Gradebook gradebook,
         Exams exams,
+        RunningAttempts running,
         Extensions extensions,
         MakeUpExams makeUps,
         Sheets sheets,

@@ -5,6 +5,9 @@ import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.Member;
+import io.faultline.course.exams.EndingAttempt;
+import io.faultline.course.exams.RunningAttempts;
+import io.faultline.ui.course.EndingAttemptList;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.form.FormError;
 import io.faultline.ui.form.FormModal;
@@ -40,20 +43,45 @@ final class ExceptionDialog {
 
     void open(Runnable saved) {
         String title = learner.map(row -> "Exception for " + row.line().name()).orElse("Add exception");
-        var dialog = new FormModal(title, "Save exception", form.initial(learner), values -> {
-            List<Member> members = learner.map(row -> List.of(row.member())).orElseGet(picker::selected);
-            Optional<String> problem = save(
-                    values, members.stream().map(member -> member.person().id()).toList());
-            if (problem.isEmpty()) {
-                Said.done("The exceptions of " + ExceptionWords.who(members) + " were updated.");
-                saved.run();
-            }
-            return problem.map(FormError::general).stream().toList();
-        });
+        var dialog = new FormModal(title, "Save exception", form.initial(learner), values -> store(values, saved));
+        dialog.confirmWith((values, submit) -> EndingAttemptList.confirm(findEnded(values), submit));
         if (learner.isEmpty()) {
             dialog.addComponentAsFirst(picker);
         }
         dialog.open();
+    }
+
+    private List<Member> members() {
+        return learner.map(row -> List.of(row.member())).orElseGet(picker::selected);
+    }
+
+    private List<PersonId> learnerIds() {
+        return members().stream().map(member -> member.person().id()).toList();
+    }
+
+    private List<EndingAttempt> findEnded(FormValues values) {
+        Set<PersonId> learners = Set.copyOf(learnerIds());
+        RunningAttempts running = services.running();
+        return switch (form.kind(values)) {
+            case EXTENSION ->
+                running.endedByExtension(
+                        assignment.id(),
+                        learners,
+                        values.find(ExceptionForm.MINUTES).orElse(0));
+            case REMOVE_EXTENSION -> running.endedByExtension(assignment.id(), learners, 0);
+            case TIME_LIMIT ->
+                running.endedByExtraTime(assignment.classId(), learners, values.get(ExceptionForm.PERCENT));
+            case MAKE_UP, REVOKE_MAKE_UP -> List.of();
+        };
+    }
+
+    private List<FormError> store(FormValues values, Runnable saved) {
+        Optional<String> problem = save(values, learnerIds());
+        if (problem.isEmpty()) {
+            Said.done("The exceptions of " + ExceptionWords.who(members()) + " were updated.");
+            saved.run();
+        }
+        return problem.map(FormError::general).stream().toList();
     }
 
     private Optional<String> save(FormValues values, List<PersonId> learners) {

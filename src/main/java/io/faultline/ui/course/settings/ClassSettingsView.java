@@ -6,6 +6,7 @@ import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import com.vaadin.flow.router.BeforeEnterEvent;
@@ -22,10 +23,12 @@ import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
+import io.faultline.course.exams.RunningAttempts;
 import io.faultline.privacy.ClassDeletion;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
+import io.faultline.ui.course.EndingAttemptList;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.privacy.DeleteClassButton;
@@ -42,6 +45,7 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
     private final Courses courses;
     private final ClassLifecycle lifecycle;
     private final Assignments assignments;
+    private final RunningAttempts running;
     private final StaffSection staff;
     private final ClassDeletion deletion;
     private final AuditTrail auditTrail;
@@ -52,6 +56,7 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
             Courses courses,
             ClassLifecycle lifecycle,
             Assignments assignments,
+            RunningAttempts running,
             StaffSection staff,
             ClassDeletion deletion,
             AuditTrail auditTrail,
@@ -60,6 +65,7 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
         this.courses = courses;
         this.lifecycle = lifecycle;
         this.assignments = assignments;
+        this.running = running;
         this.staff = staff;
         this.deletion = deletion;
         this.auditTrail = auditTrail;
@@ -152,7 +158,11 @@ class ClassSettingsView extends Div implements BeforeEnterObserver {
             lifecycle.archive(courseClass.id());
             done("The class was archived.");
         };
-        new Question("Archive “" + courseClass.name() + "”?", text, "Cancel", "Archive class", archive).open();
+        var content = new Div(new Paragraph(text), new EndingAttemptList(running.endedByArchiving(courseClass.id())));
+        var question =
+                new Question("Archive “" + courseClass.name() + "”?", content, "Cancel", "Archive class", archive);
+        question.addClassName("question");
+        question.open();
     }
 
     private static void done(String text) {
