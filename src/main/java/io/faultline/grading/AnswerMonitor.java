@@ -23,12 +23,17 @@ import org.jspecify.annotations.Nullable;
 /// number, choice   OPEN — answered → PASSED or PARTLY; wrong: OPEN while tries are left, then FAILED
 /// text             OPEN — answered → WAITING for a person; it can be changed until the lab is handed in
 /// ```
+///
+/// From scoring rules 6, a saved prediction is final, and a number or choice can be skipped, which fails it.
 final class AnswerMonitor implements Monitor {
     private static final Ruling LATE = new Ruling(
             Verdict.State.OPEN,
             "The event has already happened. A late answer earns at most half of the points.",
             null,
             0);
+
+    private static final Ruling LATE_WITHOUT_POINTS =
+            new Ruling(Verdict.State.OPEN, "The event has already happened.", null, 0);
 
     private final Check check;
     private final Question question;
@@ -94,7 +99,7 @@ final class AnswerMonitor implements Monitor {
     ///     an answer that was right then is accepted too
     /// @return whether it could still be answered
     boolean answer(String text, Moment moment, @Nullable Moment earlier, Past past) {
-        if (locked != null || text.isBlank() || !isReadable(text)) {
+        if (lockedAt() != null || text.isBlank() || !isReadable(text)) {
             return false;
         }
         given = text.strip();
@@ -118,6 +123,25 @@ final class AnswerMonitor implements Monitor {
             }
         }
         return true;
+    }
+
+    /// Returns since when the answer cannot be changed.
+    private @Nullable SimTime lockedAt() {
+        return rules.hasFinalPredictions() && check.isPrediction() && at != null ? at : locked;
+    }
+
+    /// Gives up the question for good, and returns whether it could still be answered.
+    boolean skip(SimTime now) {
+        if (lockedAt() != null) {
+            return false;
+        }
+        locked = now;
+        ruling = Ruling.failed(given.isEmpty() ? "Skipped." : ruling.said(), now);
+        return true;
+    }
+
+    boolean wasSkipped() {
+        return rules.allowsSkipping() && locked != null && given.isEmpty();
     }
 
     @Override
@@ -244,6 +268,29 @@ final class AnswerMonitor implements Monitor {
         }
     }
 
+    @Override
+    public void stepCutShort(Moment moment, Past past, boolean anyPassed) {
+        if (locked != null || missed) {
+            stepDone(moment, past, anyPassed);
+        }
+    }
+
+    /// The outcome may have been incomplete at the time of the skip, so the better of both results counts.
+    @Override
+    public void skippedActionPassed(Moment moment, Past past) {
+        Ruling atSkip = ruling;
+        String truthAtSkip = truth;
+        if (!check.isPrediction() || wasSkipped() || (carriedAt != null && !atSkip.isOpen()) || atSkip.state() == Verdict.State.PASSED) {
+            return;
+        }
+        ruling = Ruling.OPEN;
+        stepDone(moment, past, true);
+        if (!atSkip.state().costsNothing() && atSkip.points() > ruling.points()) {
+            ruling = atSkip;
+            truth = truthAtSkip;
+        }
+    }
+
     private Ruling judgedAtBest(Moment moment, @Nullable Moment earlier, Past past) {
         if (earlier == null) {
             return judged(moment, past);
@@ -282,15 +329,19 @@ final class AnswerMonitor implements Monitor {
         };
         double worth = question.isPrediction() ? 1 : (most - tries + 1.0) / most;
         int points = (int) Math.round(share * worth * check.points());
-        String said = (points > 0 ? check.pass() : check.fail()).about(told);
-        return Ruling.earning(
-                halved(share, points), check, said.isEmpty() ? check.fail().about(told) : said, moment.at());
+        String said = (points > 0 || (check.points() == 0 && share > 0) ? check.pass() : check.fail()).about(told);
+        String feedback = said.isEmpty() ? check.fail().about(told) : said;
+        if (check.points() == 0) {
+            Verdict.State partial = share > 0 ? Verdict.State.PARTLY : Verdict.State.FAILED;
+            return new Ruling(share >= 1 ? Verdict.State.PASSED : partial, feedback, moment.at(), 0);
+        }
+        return Ruling.earning(halved(share, points), check, feedback, moment.at());
     }
 
     /// By the second rules one half is for having said it before it came, the other for what is true. An odd point goes
-    /// with the truth, so that what is wrong never earns everything.
+    /// with the truth, so that what is wrong never earns everything. From the sixth, only a late one is halved.
     private int halved(double share, int points) {
-        if (rules == MarkingRules.FIRST || !check.isPrediction()) {
+        if (rules == MarkingRules.FIRST || !check.isPrediction() || (rules.hasFinalPredictions() && !missed)) {
             return points;
         }
         int making = check.points() / 2;
@@ -299,13 +350,13 @@ final class AnswerMonitor implements Monitor {
 
     @Override
     public Verdict verdict(Moment here, Past past) {
-        return missed && ruling.isOpen() ? LATE.of(check) : ruling.of(check);
+        return missed && ruling.isOpen() ? (check.points() > 0 ? LATE : LATE_WITHOUT_POINTS).of(check) : ruling.of(check);
     }
 
     @Override
     public Optional<Answered> answered() {
         boolean told = !ruling.isOpen() || question.kind() == Question.Kind.TEXT;
         int left = Math.max(0, most - tries);
-        return Optional.of(new Answered(check.id(), given, at, locked, left, told ? truth : "", carriedAt));
+        return Optional.of(new Answered(check.id(), given, at, lockedAt(), left, told ? truth : "", carriedAt));
     }
 }

@@ -38,12 +38,30 @@ final class Chronicle implements Past {
         look(start);
     }
 
+    /// Returns a copy that continues independently.
+    Chronicle copy() {
+        var copy = new Chronicle(lastSeen, now, moments);
+        last.forEach((event, subjects) -> copy.last.put(event, new LinkedHashMap<>(subjects)));
+        away.forEach((vm, times) -> copy.away.put(vm, times.copy()));
+        copy.blackouts.putAll(blackouts);
+        return copy;
+    }
+
     /// One VM's times of not answering.
     private static final class Away {
         private long since = -1;
         private boolean blackout;
         private long total;
         private long lastLength;
+
+        Away copy() {
+            var copy = new Away();
+            copy.since = since;
+            copy.blackout = blackout;
+            copy.total = total;
+            copy.lastLength = lastLength;
+            return copy;
+        }
     }
 
     /// @param after the state when the instant of this entry is over

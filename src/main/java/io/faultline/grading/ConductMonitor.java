@@ -1,4 +1,5 @@
 package io.faultline.grading;
+import org.jspecify.annotations.Nullable;
 
 import io.faultline.lab.Check;
 import io.faultline.lab.MarkingRules;
@@ -20,6 +21,9 @@ final class ConductMonitor implements Monitor {
     private final MarkingRules rules;
     private Ruling ruling = Ruling.OPEN;
     private int lastEarlierLine;
+
+    /// A violation since an action of its step was skipped. It counts only if that action is done later.
+    private @Nullable Ruling afterSkip;
 
     ConductMonitor(Check check, MarkingRules rules) {
         this.check = check;
@@ -68,6 +72,33 @@ final class ConductMonitor implements Monitor {
         ruling = deeds
                 ? Ruling.guarded(check, moment.at(), () -> earned(moment, past))
                 : Ruling.failed("No points: a required action in this step failed.", moment.at());
+    }
+
+    @Override
+    public void stepCutShort(Moment moment, Past past, boolean anyPassed) {
+        if (anyPassed) {
+            stepDone(moment, past, true);
+        }
+    }
+
+    void seeAfterSkip(Moment moment, Past past) {
+        if (afterSkip == null && check.tense() instanceof Tense.Never never && moment.matches(never.any())) {
+            afterSkip = Ruling.failed(check.fail().about(moment.seen(past, never.any())), moment.at());
+        }
+    }
+
+    void forgetAfterSkip() {
+        afterSkip = null;
+    }
+
+    @Override
+    public void skippedActionPassed(Moment moment, Past past) {
+        if (check.tense() instanceof Tense.Metric) {
+            ruling = Ruling.OPEN;
+        } else if (afterSkip != null && ruling.state() != Verdict.State.FAILED) {
+            ruling = afterSkip;
+        }
+        stepDone(moment, past, true);
     }
 
     private Ruling earned(Moment moment, Past past) {

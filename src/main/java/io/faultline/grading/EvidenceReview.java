@@ -13,18 +13,27 @@ import org.jspecify.annotations.Nullable;
 /// Withdraws the points of a verdict that the environment does not support, from scoring rules 4. It changes no
 /// monitor, so steps stay complete and the points return when the learner restores the state.
 final class EvidenceReview {
+    private final Lab lab;
     private final StepSequence steps;
+    private final TaskDependencies dependencies;
     private final Map<String, CachedEvaluation<Boolean>> conditions = new TreeMap<>();
 
-    EvidenceReview(StepSequence steps) {
+    EvidenceReview(Lab lab, StepSequence steps) {
+        this.lab = lab;
         this.steps = steps;
+        this.dependencies = new TaskDependencies(lab, steps);
+    }
+
+    /// Looks at the environment after an event or a skip.
+    void observe(Moment moment) {
+        dependencies.observe(moment);
     }
 
     /// Returns the verdict of each check, in the order of the lab.
     ///
-    /// @param asSubmitted whether to include the [LaterStepCredit]
+    /// @param asSubmitted whether to include the states of the steps that were not reached
     /// @param submitted the time of submission; null before
-    List<Verdict> verdicts(Lab lab, Moment here, boolean asSubmitted, @Nullable SimTime submitted) {
+    List<Verdict> verdicts(Moment here, boolean asSubmitted, @Nullable SimTime submitted) {
         boolean reviewed = lab.scoring().rules().requiresEvidence() && lab.hasFabric();
         Map<String, Verdict> found = new TreeMap<>();
         if (asSubmitted && lab.scoring().rules().creditsLaterSteps()) {
@@ -32,15 +41,28 @@ final class EvidenceReview {
         }
         for (StepWatch step : steps.all()) {
             for (Monitor monitor : step.monitors()) {
-                Verdict verdict = found.computeIfAbsent(monitor.check().id(), _ -> monitor.verdict(here, step.past()));
-                if (reviewed) {
-                    found.put(verdict.checkId(), review(monitor, verdict, here, step.past(), submitted));
+                Past past = step.latestPast();
+                Verdict verdict = found.computeIfAbsent(monitor.check().id(), _ -> monitor.verdict(here, past));
+                if (lab.scoring().rules().allowsSkipping() && verdict.state() == Verdict.State.OPEN) {
+                    verdict = new UnfinishedTask(steps, step, monitor, verdict).review(here, asSubmitted, submitted);
                 }
+                found.put(verdict.checkId(), reviewed ? review(monitor, verdict, here, past, submitted) : verdict);
             }
         }
+        dependencies.review(found, submitted != null);
         return lab.checks().stream()
                 .map(check -> Objects.requireNonNull(found.get(check.id())))
                 .toList();
+    }
+
+    private String notReached(Check check) {
+        return steps.all().stream()
+                .takeWhile(step -> !step.step.id().equals(check.step()))
+                .filter(step -> step.hasBegun() && step.done().isEmpty())
+                .reduce((_, later) -> later)
+                .flatMap(step -> lab.step(step.step.id()))
+                .map(step -> "Not reached: the step “" + step.title() + "” is not complete.")
+                .orElse("Not reached.");
     }
 
     private Verdict review(Monitor monitor, Verdict verdict, Moment here, Past past, @Nullable SimTime submitted) {
@@ -52,7 +74,7 @@ final class EvidenceReview {
                 && check.tense().isDeed()
                 && steps.find(check.step()).filter(StepWatch::hasBegun).isEmpty()) {
             // Its own message would claim an observation that nobody has made.
-            return new Ruling(Verdict.State.OPEN, "Not checked: an earlier step is not complete.", null, 0).of(check);
+            return new Ruling(Verdict.State.OPEN, notReached(check), null, 0).of(check);
         }
         if (verdict.state() == Verdict.State.NOT_GRADABLE) {
             return new Ruling(

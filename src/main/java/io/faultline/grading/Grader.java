@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// watch from the beginning to the end. After handing in, nothing changes any more.
 ///
 /// By the third rules, required actions do not wait for questions, and earlier work counts: see [StepWatch].
-/// By the fourth, [EvidenceReview] checks lasting states again.
+/// By the fourth, [EvidenceReview] checks lasting states again. By the sixth, a task can be skipped.
 public final class Grader {
 
     private final Lab lab;
@@ -65,7 +65,8 @@ public final class Grader {
         this.now = now;
         this.setupCommands = setupCommands;
         this.steps = new StepSequence(lab, variant, mode, state, Moment.quiet(now, state, views));
-        this.evidence = new EvidenceReview(steps);
+        this.evidence = new EvidenceReview(lab.scoring().rules().allowsSkipping() ? lab.filled(variant) : lab, steps);
+        evidence.observe(Moment.quiet(now, state, views));
     }
 
     /// At the beginning of an attempt.
@@ -91,6 +92,7 @@ public final class Grader {
         }
         guards.see(moment);
         steps.see(entry, before, after, moment);
+        evidence.observe(moment);
     }
 
     /// Time has come so far: what had to happen before and did not is lost. Everything at `time` itself may still come.
@@ -158,6 +160,38 @@ public final class Grader {
             }
         }
         return false;
+    }
+
+    /// Lets the lab go on without a task. A question is lost for good, but an action still counts if it is done later.
+    ///
+    /// @return false if the lab has older rules, the task's step is not reached, or the task holds up nothing
+    public boolean skip(String check) {
+        Monitor monitor = steps.monitor(check).orElse(null);
+        if (handedIn != null
+                || monitor == null
+                || !lab.scoring().rules().allowsSkipping()
+                || !monitor.check().isSkippable()) {
+            return false;
+        }
+        StepWatch step = steps.find(monitor.check().step()).orElseThrow();
+        boolean available = step.opened().isPresent()
+                || monitor.check().question().isEmpty()
+                || monitor.check().isPrediction();
+        if (!available || !step.skip(monitor, now)) {
+            return false;
+        }
+        sheet = null;
+        Moment moment = Moment.quiet(now, state, views);
+        steps.advance(state, moment);
+        evidence.observe(moment);
+        return true;
+    }
+
+    List<String> skipped() {
+        return steps.all().stream()
+                .flatMap(step -> step.monitors().stream().filter(step::wasSkipped))
+                .map(monitor -> monitor.check().id())
+                .toList();
     }
 
     /// The learner reads a hint now. Reading it again costs nothing.
@@ -271,7 +305,7 @@ public final class Grader {
             steps.monitors().forEach(monitor -> monitor.submitted(health, now));
             steps.advance(state, Moment.quiet(now, state, views));
         }
-        steps.watched().forEach(StepWatch::gradePredictions);
+        steps.watched().forEach(step -> step.submit(state, Moment.quiet(now, state, views)));
     }
 
     HealthResult health() {
@@ -288,7 +322,7 @@ public final class Grader {
     }
 
     private List<Verdict> verdicts(boolean asSubmitted) {
-        return evidence.verdicts(lab, Moment.quiet(now, state, views), asSubmitted, handedIn).stream()
+        return evidence.verdicts(Moment.quiet(now, state, views), asSubmitted, handedIn).stream()
                 .map(verdict -> health.review(verdict, handedIn))
                 .toList();
     }
@@ -357,7 +391,7 @@ public final class Grader {
         return known;
     }
 
-    /// Returns the results with the [LaterStepCredit] that a submission would add, for the health check.
+    /// Returns the results with the states of later steps that a submission would add, for the health check.
     public Sheet sheetAtSubmission() {
         return Sheet.of(lab, this, verdicts(true));
     }

@@ -91,6 +91,10 @@ final class Moment {
         return at;
     }
 
+    FabricState state() {
+        return state;
+    }
+
     /// A line that the learner gave stands at the root of the entry's chain of causes.
     boolean byLearner() {
         return byLearner;

@@ -80,6 +80,14 @@ sealed interface Monitor
     /// @param deeds the step was done and not only given up: all its deeds hold, or by the second rules any of them
     default void stepDone(Moment moment, Past past, boolean deeds) {}
 
+    /// Like [#stepDone], but an action of its step was skipped or is still open at submission.
+    ///
+    /// @param anyPassed whether another action of the step has passed
+    default void stepCutShort(Moment moment, Past past, boolean anyPassed) {}
+
+    /// A skipped action of its step has passed after all.
+    default void skippedActionPassed(Moment moment, Past past) {}
+
     /// How its question stands, if it asks one.
     default Optional<Answered> answered() {
         return Optional.empty();

@@ -13,7 +13,8 @@ import java.util.Optional;
 /// @param done    steps that are done, by id
 /// @param hinting  hints that may be read now whatever time it is, by step and number, `move#1`
 /// @param passable checks that an upgrade has made impossible, and that may be passed
-/// @param passing  the points that decide whether it passes: all, or by the second rules all but those of predictions
+/// @param skipped  checks that the learner skipped, including actions that were done later
+/// @param passing   the points that decide whether it passes: all, or by the second rules all but those of predictions
 public record Sheet(
         List<Verdict> verdicts,
         List<Verdict> guards,
@@ -23,6 +24,7 @@ public record Sheet(
         List<String> done,
         List<String> hinting,
         List<String> passable,
+ List<String> skipped,
         boolean handedIn,
         Score score,
         Score passing,
@@ -36,6 +38,7 @@ public record Sheet(
         done = List.copyOf(done);
         hinting = List.copyOf(hinting);
         passable = List.copyOf(passable);
+skipped = List.copyOf(skipped);
     }
 
     static Sheet of(Lab lab, Grader grader, List<Verdict> verdicts) {
@@ -50,6 +53,7 @@ public record Sheet(
                 steps.stream().filter(grader::isDone).toList(),
                 grader.hinting(),
                 grader.passable(),
+grader.skipped(),
                 grader.isHandedIn(),
                 grader.score(verdicts),
                 grader.passing(verdicts),
@@ -79,8 +83,7 @@ public record Sheet(
                 open,
                 done,
                 hinting,
-                passable,
-                handedIn,
+                passable, skipped, handedIn,
                 rescore(score, judged),
                 rescore(passing, counted),
                 health);

@@ -53,7 +53,7 @@ final class StepSequence {
         return steps.values();
     }
 
-    /// Returns the steps that have begun and are not done.
+    /// Returns the steps that have begun and are not done, or have a skipped action that can still pass.
     List<StepWatch> watched() {
         return watched;
     }
@@ -68,6 +68,15 @@ final class StepSequence {
 
     Optional<StepWatch> find(String id) {
         return Optional.ofNullable(steps.get(id));
+    }
+
+    Optional<Monitor> monitor(String check) {
+        return monitors().filter(monitor -> monitor.check().id().equals(check)).findFirst();
+    }
+
+    /// Returns an empty history, as a step would have that begins now.
+    Past emptyPast(Moment moment) {
+        return new Chronicle(moment.state(), moment.at(), moments);
     }
 
     /// Keeps the environment for `at(name)`.
@@ -87,6 +96,12 @@ final class StepSequence {
                 if (claimed && step.isReached()) {
                     break;
                 }
+            }
+        }
+        for (StepWatch step : watched) {
+            if (step.watchesSkippedActions() && step.seeAfterSkip(entry, after, moment, isClaimed(moment))) {
+                remember(step.step.id(), after, moment.at());
+                reached = true;
             }
         }
         watched.forEach(step -> step.see(entry, before, after, moment));
@@ -124,6 +139,7 @@ final class StepSequence {
         boolean any = false;
         for (StepWatch step : watched) {
             if (rules.creditsEarlyWork() && step.finishActions(state, moment)) {
+                watched.forEach(StepWatch::otherStepFinished);
                 remember(step.step.id(), state, moment.at());
                 any = true;
             }
@@ -156,7 +172,7 @@ final class StepSequence {
     }
 
     private boolean acceptsEarlyWork(StepWatch step) {
-        return allNeeded(step, this::isReachedOrSkippable)
+        return (!rules.allowsSkipping() && allNeeded(step, this::isReachedOrSkippable))
                 || step.step
                         .countsFrom()
                         .flatMap(this::find)

@@ -1,4 +1,7 @@
 package io.faultline.grading;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.Objects;
 
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
@@ -30,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// By the first and second rules, a step begins when it opens, and its actions are finished when it is done. By the
 /// third rules, only `opened` and `done` wait for questions. While a step is *next*, the step before it is still being
-/// worked on, and events can earn its points but not lose them.
+/// worked on, and events can earn its points but not lose them. From the sixth rules, only `countsFrom` makes a step
+/// next, and its actions are also finished when the open ones are skipped; [SkippedActions] then goes on watching them.
 final class StepWatch {
     final Step step;
     private final MarkingRules rules;
@@ -38,6 +42,8 @@ final class StepWatch {
     private final List<Monitor> timed;
     private final boolean movesWithTime;
     private final Set<Integer> refused = new TreeSet<>();
+    private final Map<String, SimTime> skipped = new TreeMap<>();
+    private @Nullable SkippedActions late;
     private @Nullable Chronicle chronicle;
     private @Nullable SimTime opened;
     private @Nullable SimTime done;
@@ -49,6 +55,7 @@ final class StepWatch {
     private final boolean hasActions;
     private boolean begun;
     private boolean workedAhead;
+    private boolean attempted;
     private int lastEarlierLine;
 
     /// @param situation what the step is about, if it is about one
@@ -102,7 +109,7 @@ final class StepWatch {
     }
 
     boolean isWatched() {
-        return begun && done == null;
+        return begun && (done == null || late != null);
     }
 
     boolean isNext() {
@@ -130,6 +137,39 @@ final class StepWatch {
 
     Past past() {
         return chronicle == null ? Past.NOTHING : chronicle;
+    }
+
+    /// Returns its history including what happened after a skip.
+    Past latestPast() {
+        return late == null ? past() : late.history();
+    }
+
+    /// Returns whether the learner has run a command while its actions were open.
+    boolean wasAttempted() {
+        return attempted;
+    }
+
+    /// Lets the step go on without a check, and returns whether that changed anything.
+    boolean skip(Monitor monitor, SimTime now) {
+        return monitor instanceof AnswerMonitor question
+                ? question.skip(now)
+                : begun && skipped.putIfAbsent(monitor.check().id(), now) == null;
+    }
+
+    boolean wasSkipped(Monitor monitor) {
+        return monitor instanceof AnswerMonitor question
+                ? question.wasSkipped()
+                : skippedAt(monitor).isPresent();
+    }
+
+    Optional<SimTime> skippedAt(Monitor action) {
+        return Optional.ofNullable(skipped.get(action.check().id()));
+    }
+
+    void otherStepFinished() {
+        if (late != null) {
+            late.otherStepFinished();
+        }
     }
 
     /// Starts to look for work that is done ahead.
@@ -207,7 +247,34 @@ final class StepWatch {
         }
     }
 
+    boolean watchesSkippedActions() {
+        return late != null;
+    }
+
+    /// Grades the step again if the event completes a skipped action.
+    ///
+    /// @param claimed whether a later step was waiting for an event of the same command
+    /// @return whether it does
+    boolean seeAfterSkip(Recorded<Event> entry, FabricState after, Moment moment, boolean claimed) {
+        SkippedActions watching = late;
+        boolean completed = watching != null && watching.see(entry, after, moment, claimed);
+        if (watching != null && completed) {
+            Chronicle history = watching.history().copy();
+            chronicle = history;
+            outcome = moment.quietIn(after);
+            monitors.stream()
+                    .filter(monitor -> done != null || !(monitor instanceof AnswerMonitor))
+                    .forEach(monitor -> monitor.skippedActionPassed(moment, history));
+        }
+        late = watching == null || watching.isOver() ? null : watching;
+        return completed;
+    }
+
     void see(Recorded<Event> entry, FabricState before, FabricState after, Moment moment) {
+        if (done != null) {
+            return;
+        }
+        attempted |= actionsFinished == null && moment.byLearner() && entry.line() > lastEarlierLine;
         if (opened != null && moment.byLearner() && entry.event() instanceof Event.CommandRefused) {
             refused.add(entry.line());
         }
@@ -238,6 +305,9 @@ final class StepWatch {
         if (chronicle != null && !isFrozen()) {
             chronicle.passTo(time);
         }
+        if (late != null) {
+            late.history().passTo(time);
+        }
     }
 
     /// Returns the earliest of `other` and the instants at which time alone may end a check; null if there is none.
@@ -258,7 +328,7 @@ final class StepWatch {
         monitors.stream()
                 .filter(monitor ->
                         monitor.deadline().filter(moment.at()::equals).isPresent())
-                .forEach(monitor -> monitor.expire(moment, past()));
+                .forEach(monitor -> monitor.expire(moment, latestPast()));
     }
 
     /// Makes the results of its actions final if all of them are decided, without waiting for its questions.
@@ -269,20 +339,41 @@ final class StepWatch {
             return false;
         }
         for (Monitor monitor : monitors) {
-            if (monitor.check().tense().isDeed() && !monitor.isSettled()) {
+            if (monitor.check().tense().isDeed() && !monitor.isSettled() && !wasSkipped(monitor)) {
                 return false;
             }
         }
+        finish(state, moment);
+        return true;
+    }
+
+    private void finish(FabricState state, Moment moment) {
         actionsFinished = moment.at();
         if (hasActions) {
             monitors.forEach(monitor -> monitor.earlyWorkCredited(moment));
             outcome = moment.quietIn(state);
-            boolean deeds = isDone();
-            monitors.stream()
-                    .filter(monitor -> !(monitor instanceof AnswerMonitor))
-                    .forEach(monitor -> monitor.stepDone(moment, past(), deeds));
+            List<Monitor> open = openActions();
+            late = open.isEmpty() || chronicle == null ? null : new SkippedActions(open, monitors, chronicle);
+            conclude(moment, monitor -> !(monitor instanceof AnswerMonitor));
         }
-        return true;
+    }
+
+    private List<Monitor> openActions() {
+        return monitors.stream()
+                .filter(monitor -> monitor.check().tense().isDeed() && !monitor.isSettled())
+                .toList();
+    }
+
+    private void conclude(Moment moment, Predicate<Monitor> concerned) {
+        boolean deeds = isDone();
+        boolean complete = openActions().isEmpty();
+        for (Monitor monitor : monitors) {
+            if (concerned.test(monitor) && complete) {
+                monitor.stepDone(moment, past(), deeds);
+            } else if (concerned.test(monitor)) {
+                monitor.stepCutShort(moment, past(), deeds);
+            }
+        }
     }
 
     /// Done as soon as nothing stands in the way any more.
@@ -292,25 +383,25 @@ final class StepWatch {
         if (!isOpen() || !isSettled()) {
             return false;
         }
-        boolean deeds = isDone();
-        Moment judged = hasActions && outcome != null ? outcome : moment;
-        monitors.forEach(monitor -> monitor.stepDone(judged, past(), deeds));
+        conclude(hasActions && outcome != null ? outcome : moment, _ -> true);
         done = moment.at();
         return true;
     }
 
-    /// Grades the predictions whose outcome is known, if the attempt is submitted while a question keeps the step open.
-    void gradePredictions() {
-        Moment judged = outcome;
-        if (isFrozen() && judged != null) {
-            boolean deeds = isDone();
-            monitors.forEach(monitor -> monitor.stepDone(judged, past(), deeds));
+    /// Grades what can be graded if the attempt is submitted before the step is done.
+    void submit(FabricState state, Moment moment) {
+        if (rules.allowsSkipping() && actionsFinished == null) {
+            finish(state, moment);
+        }
+        Moment judged = hasActions || !rules.allowsSkipping() ? outcome : Objects.requireNonNullElse(outcome, moment);
+        if ((isFrozen() || rules.allowsSkipping()) && judged != null) {
+            conclude(judged, _ -> true);
         }
     }
 
     private boolean isSettled() {
         for (Monitor monitor : monitors) {
-            if (!monitor.isSettled()) {
+            if (!monitor.isSettled() && !wasSkipped(monitor)) {
                 return false;
             }
         }

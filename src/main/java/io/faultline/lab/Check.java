@@ -37,6 +37,18 @@ public record Check(
         return tense instanceof Tense.Answer answer ? Optional.of(answer.question()) : Optional.empty();
     }
 
+    /// Returns the IDs of the actions without which it cannot be done.
+    public List<String> needs() {
+        return evidence.needs();
+    }
+
+    /// Returns whether it holds up the next step until it is decided or skipped.
+    public boolean isSkippable() {
+        return question()
+                .map(asked -> asked.kind() != Question.Kind.TEXT)
+                .orElse(tense.isDeed() && !isAcceptance());
+    }
+
     /// It asks beforehand for what will come. A text does not: a person marks it.
     public boolean isPrediction() {
         return question()

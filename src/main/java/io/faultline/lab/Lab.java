@@ -1,4 +1,5 @@
 package io.faultline.lab;
+import org.jsoup.Jsoup;
 
 import io.faultline.blueprint.Blueprint;
 import io.faultline.fabric.WindowsVersion;
@@ -87,6 +88,18 @@ public record Lab(
 
     public Optional<Check> check(String id) {
         return checks.stream().filter(check -> check.id().equals(id)).findFirst();
+    }
+
+    /// Returns the plain wording of the task that a check belongs to, or else its ID.
+    public String taskText(Check check) {
+        return step(check.step()).stream()
+                .flatMap(step -> step.text().stream())
+                .filter(TextBlock.Task.class::isInstance)
+                .map(TextBlock.Task.class::cast)
+                .filter(task -> task.checks().contains(check.id()))
+                .map(task -> Jsoup.parseBodyFragment(task.html()).text())
+                .findFirst()
+                .orElse(check.id());
     }
 
     public boolean hasAcceptanceTests() {

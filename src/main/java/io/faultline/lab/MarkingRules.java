@@ -55,9 +55,14 @@ public enum MarkingRules {
         return compareTo(FIFTH) >= 0;
     }
 
-    /// Returns whether a submission earns the states of later steps although an earlier task is open.
+    /// Returns whether a task can be skipped. A step is then watched only once it is reached.
+    public boolean allowsSkipping() {
+        return compareTo(SIXTH) >= 0;
+    }
+
+    /// Returns whether a submission looks for evidence of work in the steps after an open task.
     public boolean creditsLaterSteps() {
-        return compareTo(FIFTH) >= 0;
+        return this == FIFTH;
     }
 
     /// Returns whether learners get the setup as a starting state, without its commands and events.
@@ -76,7 +81,7 @@ public enum MarkingRules {
         return compareTo(FOURTH) >= 0;
     }
 
-    /// Returns whether work on a step counts before the step is open.
+    /// Returns whether work on a step counts while questions of the step before it are still open.
     public boolean creditsEarlyWork() {
         return compareTo(THIRD) >= 0;
     }
@@ -88,7 +93,7 @@ public enum MarkingRules {
 
     /// Whether the points of a check count towards the pass.
     public boolean counts(Check check) {
-        return this == FIRST || !check.isPrediction();
+        return this == FIRST || hasFinalPredictions() || !check.isPrediction();
     }
 
     /// How often a question that is judged at once may be answered. Another try would tell that the first was wrong,

@@ -1,14 +1,16 @@
 package io.faultline.lab;
+import java.util.List;
 
 import java.util.Optional;
 
-/// What a required action needs beyond its event or condition, from scoring rules 4.
+/// What a check needs beyond its event or condition, from scoring rules 4.
 ///
 /// @param precondition must be true when the deciding event occurs
 /// @param lasting      must still be true at submission
 /// @param keptOnRetry  whether a pass carries over to the next try
-public record TaskEvidence(Optional<Expression> precondition, Optional<LastingState> lasting, boolean keptOnRetry) {
-    public static final TaskEvidence NONE = new TaskEvidence(Optional.empty(), Optional.empty(), false);
+/// @param needs        the IDs of the actions without which it cannot be done, from scoring rules 6
+public record TaskEvidence(Optional<Expression> precondition, Optional<LastingState> lasting, boolean keptOnRetry, List<String> needs) {
+    public static final TaskEvidence NONE = new TaskEvidence(Optional.empty(), Optional.empty(), false, List.of());
 
     /// A state that is checked again after its task has passed.
     ///

@@ -76,7 +76,8 @@ final class LabRun {
         Scene scene = LabView.scene(rehearsal.state(), rehearsal.now(), play.variant());
         switch (move) {
             case Move.Typed typed -> rehearsal.play(allowed(typed.about(scene)));
-            case Move.Said said ->
+            case Move.Skip skip -> grader().skip(skip.check());
+case Move.Said said ->
                 said.answers()
                         .forEach((check, text) -> rehearsal.stage().answer(check, text.about(about(check, scene))));
         }

@@ -1,4 +1,5 @@
 package io.faultline.rehearsal;
+import io.faultline.lab.Check;
 
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.lab.Lab;
@@ -41,6 +42,26 @@ sealed interface Move {
         }
     }
 
+    /// Skips a task.
+    record Skip(String file, int line, String text, String check) implements Move {
+        @Override
+        public boolean does() {
+            return false;
+        }
+    }
+
+    private static Move skip(YamlNode node, Lab lab) {
+        YamlNode check = node.required("skip");
+        List<String> skippable =
+                lab.checks().stream().filter(Check::isSkippable).map(Check::id).toList();
+        if (!lab.scoring().rules().allowsSkipping()) {
+            check.report("'skip' requires scoring rules 6.", "Set 'scoring: { rules: 6 }' in lab.yaml.");
+        } else if (!skippable.contains(check.text())) {
+            check.reportUnknown("The action or question", skippable);
+        }
+        return new Skip(node.file(), node.line(), "skip: " + check.text(), check.text());
+    }
+
     /// @param checks ids that may be answered
     static Move of(YamlNode node, Lab lab, List<String> checks) {
         if (!node.isMap()) {
@@ -50,7 +71,10 @@ sealed interface Move {
             }
             return new Typed(node.file(), node.line(), node.text(), sentence);
         }
-        node.onlyKeys("answer", "goto");
+        node.onlyKeys("answer", "goto", "skip");
+        if (node.has("skip")) {
+            return skip(node, lab);
+        }
         if (node.has("goto")) {
             YamlNode step = node.required("goto");
             if (lab.step(step.text()).isEmpty()) {

@@ -20,6 +20,8 @@ public final class SolutionPlayer {
         void run(String command);
 
         void answer(String check, String value);
+
+ void skip(String check);
     }
 
     private SolutionPlayer() {}
@@ -40,7 +42,11 @@ public final class SolutionPlayer {
             Scene scene = LabView.scene(rehearsal.state(), rehearsal.now(), play.variant());
             switch (move) {
                 case Move.Typed typed -> playLine(typed.about(scene), rehearsal, target);
-                case Move.Said said ->
+                case Move.Skip skip -> {
+ grader.skip(skip.check());
+ target.skip(skip.check());
+ }
+ case Move.Said said ->
                     said.answers().forEach((check, text) -> {
                         String value = text.about(scene);
                         rehearsal.stage().answer(check, value);

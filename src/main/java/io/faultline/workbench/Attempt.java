@@ -279,6 +279,11 @@ public final class Attempt {
         return ifAccepted(live -> live.pass(check));
     }
 
+    /// Skips a task; see [io.faultline.grading.Grader#skip].
+    public CompletableFuture<Void> skip(String check) {
+        return ifAccepted(live -> live.skip(check));
+    }
+
     /// Where upgrades led it elsewhere, in order.
     public List<Stretch> stretches() {
         return live().stretches();

@@ -74,6 +74,7 @@ final class ExamRedaction {
                 sheet.done(),
                 List.of(),
                 sheet.passable(),
+sheet.skipped(),
                 sheet.handedIn(),
                 score(sheet.score()),
                 score(sheet.passing()),

@@ -43,7 +43,8 @@ final class CheckReader {
             "read",
             "ledger",
             "timing",
-            "lasts",
+            "needs",
+"lasts",
             "requires",
             "while",
             "keepOnRetry");
@@ -100,6 +101,7 @@ final class CheckReader {
                 unread.put(id(node), step.text());
             }
         }
+        evidence.validateNeeds(list, checks, ids());
         return checks;
     }
 
@@ -172,7 +174,7 @@ final class CheckReader {
                 node.line());
     }
 
-    private static boolean isPrediction(Tense tense) {
+    static boolean isPrediction(Tense tense) {
         return tense instanceof Tense.Answer(var question, var _)
                 && question.isPrediction()
                 && question.kind() != Question.Kind.TEXT;

@@ -1,4 +1,5 @@
 package io.faultline.lab.reader;
+import io.faultline.lab.Check;
 
 import io.faultline.lab.MarkingRules;
 import io.faultline.lab.TaskEvidence;
@@ -10,16 +11,23 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads `lasts`, `while` and `keepOnRetry` of a check, and `equallyValid` of a lab.
+/// Reads `needs`, `lasts`, `while` and `keepOnRetry` of a check, and `equallyValid` of a lab.
 record EvidenceReader(MarkingRules rules, Collection<String> steps) {
     TaskEvidence read(YamlNode check, Tense tense, Wording wording) {
+        if (!rules.allowsSkipping()) {
+            refuse(check, "requires scoring rules 6.", "Set 'scoring: { rules: 6 }'.", "needs");
+            if (CheckReader.isPrediction(tense) && check.required("points").text().equals("0")) {
+                refuse(check, "can be 0 only with scoring rules 6.", "Set 'scoring: { rules: 6 }'.", "points");
+            }
+        }
+        List<String> needs = needs(check).stream().map(YamlNode::text).toList();
         if (!rules.requiresEvidence()) {
             refuse(check, "requires scoring rules 4.", "Set 'scoring: { rules: 4 }'.", "lasts", "while", "keepOnRetry");
             return TaskEvidence.NONE;
         }
         if (!tense.isDeed()) {
             refuse(check, "applies only to a required action.", "Remove it.", "lasts", "while", "keepOnRetry");
-            return TaskEvidence.NONE;
+            return new TaskEvidence(Optional.empty(), Optional.empty(), false, needs);
         }
         if (tense instanceof Tense.Now) {
             refuse(check, "applies only to an event.", "Use 'happened', or remove this key.", "while", "keepOnRetry");
@@ -27,7 +35,38 @@ record EvidenceReader(MarkingRules rules, Collection<String> steps) {
         return new TaskEvidence(
                 check.optional("while").flatMap(wording::condition),
                 lastingState(check, tense, wording),
-                check.optional("keepOnRetry").map(YamlNode::bool).orElse(false));
+                check.optional("keepOnRetry").map(YamlNode::bool).orElse(false), needs);
+    }
+
+    private static List<YamlNode> needs(YamlNode check) {
+        return check.optional("needs")
+                .map(node -> node.isList() ? node.list() : List.of(node))
+                .orElse(List.of());
+    }
+
+    /// Reports each entry of `needs` that is not another required action of the same or an earlier step.
+    ///
+    /// @param ids of all checks, including those that could not be read
+    void validateNeeds(YamlNode list, List<Check> checks, List<String> ids) {
+        List<String> order = List.copyOf(steps);
+        for (YamlNode node : list.list()) {
+            List<String> actions = checks.stream()
+                    .filter(check -> check.tense().isDeed() && !check.isAcceptance())
+                    .filter(check -> order.indexOf(check.step()) <= order.indexOf(node.required("step").text()))
+                    .map(Check::id)
+                    .filter(id -> !id.equals(node.required("id").text()))
+                    .toList();
+            for (YamlNode need : needs(node)) {
+                if (!ids.contains(need.text())) {
+                    need.reportUnknown("The check", actions);
+                } else if (!actions.contains(need.text())
+                        && checks.stream().anyMatch(check -> check.id().equals(need.text()))) {
+                    need.report(
+                            "'" + need.text() + "' is not another required action of this step or an earlier one.",
+                            actions.isEmpty() ? "Remove it." : "Valid values: " + String.join(", ", actions) + ".");
+                }
+            }
+        }
     }
 
     private Optional<TaskEvidence.LastingState> lastingState(YamlNode check, Tense tense, Wording wording) {

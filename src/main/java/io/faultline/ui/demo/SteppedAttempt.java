@@ -37,6 +37,11 @@ final class SteppedAttempt implements SolutionPlayer.Target {
         await(attempt.answer(check, value));
     }
 
+    @Override
+    public void skip(String check) {
+        await(attempt.skip(check));
+    }
+
     void submit() {
         await(attempt.handIn());
     }

@@ -129,6 +129,13 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     }
 
     @Override
+    public void skip(String check) {
+        if (!isReadOnly()) {
+            attempt().skip(check);
+        }
+    }
+
+    @Override
     public void hint(String step, int number) {
         if (!isReadOnly()) {
             attempt().hint(step, number);

@@ -186,6 +186,10 @@ public final class LiveAttempt {
         return say(JournalLine.Kind.PASS, id(check));
     }
 
+    public CompletableFuture<Void> skip(String check) {
+        return say(JournalLine.Kind.SKIP, id(check));
+    }
+
     private static String id(String text) {
         return StorableText.clean(text, LONGEST_ANSWER);
     }

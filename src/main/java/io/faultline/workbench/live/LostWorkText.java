@@ -44,7 +44,7 @@ final class LostWorkText {
             case COMMAND -> "“" + StorableText.clean(line.text(), MAX_COMMAND_LENGTH) + "”";
             case ANSWER, CARRIED -> "an answer";
             case HINT -> "a hint";
-            case PASS -> "a skipped task";
+            case PASS, SKIP -> "a skipped task";
             case HAND_IN -> "your submission";
         };
     }

@@ -22,6 +22,8 @@ public record JournalLine(long seq, SimTime at, Kind kind, String text, String s
         HINT,
         /// A check that an upgrade has made impossible was passed.
         PASS,
+        /// A task was skipped. Its text is the ID of the check.
+        SKIP,
         /// An answer from an earlier try, as a [CarriedLine].
         CARRIED,
         /// The lab was handed in: nothing after it counts. Its text is a [SubmissionLine].

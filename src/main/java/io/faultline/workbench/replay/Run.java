@@ -194,6 +194,7 @@ public final class Run {
                         .ifPresent(
                                 grader -> grader.restore(CarriedLine.parse(text).answer()));
             case PASS -> stage.grader().ifPresent(grader -> grader.pass(text));
+case SKIP -> stage.grader().ifPresent(grader -> grader.skip(text));
         }
     }
 
@@ -235,7 +236,7 @@ public final class Run {
         if (!line.isSpoiled()) {
             switch (line.kind()) {
                 case COMMAND -> submit(command(line.text(), state(), now()), line.text(), line.typed());
-                case ANSWER, HINT, PASS, CARRIED, HAND_IN -> say(line);
+                case ANSWER, HINT, PASS, SKIP, CARRIED, HAND_IN -> say(line);
             }
         }
     }

@@ -33,6 +33,9 @@ public interface Bench {
     /// Answers a question of the lab, and then reports on the page's thread whether the answer is stored.
     void answer(String check, String value, Consumer<Boolean> stored);
 
+    /// Lets the lab go on without a task.
+    default void skip(String check) {}
+
     /// Passes a check that an upgrade has made impossible.
     void pass(String check);
 

@@ -1,0 +1,122 @@
+package io.faultline.grading;
+
+import io.faultline.lab.Check;
+import io.faultline.lab.Expression;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Past;
+import io.faultline.lab.Tense;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Applies the `needs` of checks. A result names the missing task that explains a loss. Without that task, a state
+/// that held all along is no achievement: a host that never failed has not been repaired.
+final class TaskDependencies {
+    private final Lab lab;
+    private final StepSequence steps;
+    private final List<Unchanged> unchanged = new ArrayList<>();
+
+    /// A `now` check whose condition has not been false since the step of a task that it needs was reached.
+    private record Unchanged(Check check, List<StepWatch> needed, CachedEvaluation<Boolean> condition) {}
+
+    /// Creates the dependencies of a lab whose drawn values are filled in.
+    TaskDependencies(Lab lab, StepSequence steps) {
+        this.lab = lab;
+        this.steps = steps;
+        for (Check check : lab.checks()) {
+            if (check.tense() instanceof Tense.Now(Expression condition)
+                    && !check.needs().isEmpty()) {
+                List<StepWatch> needed = check.needs().stream()
+                        .flatMap(id -> lab.check(id).flatMap(task -> steps.find(task.step())).stream())
+                        .toList();
+                unchanged.add(new Unchanged(check, needed, new CachedEvaluation<>(condition::isConfirmed)));
+            }
+        }
+    }
+
+    /// Looks at the environment after an event or a skip.
+    void observe(Moment moment) {
+        unchanged.removeIf(state -> state.needed().stream().anyMatch(StepWatch::hasBegun)
+                && !state.condition().get(moment, historyOf(state.check())));
+    }
+
+    private Past historyOf(Check check) {
+        return steps.find(check.step()).map(StepWatch::latestPast).orElse(Past.NOTHING);
+    }
+
+    /// Changes the verdicts of the checks whose needed tasks are not done.
+    ///
+    /// @param verdicts all verdicts by check ID
+    void review(Map<String, Verdict> verdicts, boolean submitted) {
+        Set<String> reviewed = new TreeSet<>();
+        lab.checks().forEach(check -> review(check, verdicts, submitted, reviewed));
+    }
+
+    private void review(Check check, Map<String, Verdict> verdicts, boolean submitted, Set<String> reviewed) {
+        if (check.needs().isEmpty() || !reviewed.add(check.id())) {
+            return;
+        }
+        List<Check> missing = new ArrayList<>();
+        for (String id : check.needs()) {
+            Check task = lab.check(id).orElseThrow();
+            review(task, verdicts, submitted, reviewed);
+            if (!wasDone(Objects.requireNonNull(verdicts.get(id)))) {
+                missing.add(task);
+            }
+        }
+        Verdict verdict = Objects.requireNonNull(verdicts.get(check.id()));
+        if (missing.isEmpty() || verdict.state().costsNothing() || verdict.state() == Verdict.State.WAITING) {
+            return;
+        }
+        if (verdict.points() > 0 && isUnearned(check)) {
+            verdicts.put(check.id(), new Ruling(Verdict.State.OPEN, cause(missing), null, 0).of(check));
+        } else if (verdict.state() != Verdict.State.PASSED && (submitted || isGivenUp(check, missing, verdicts))) {
+            verdicts.put(check.id(), explain(check, verdict, cause(missing), submitted));
+        }
+    }
+
+    private static boolean wasDone(Verdict verdict) {
+        return verdict.state() == Verdict.State.PASSED
+                || verdict.state().costsNothing()
+                || verdict.wasUndone();
+    }
+
+    private boolean isUnearned(Check check) {
+        return check.tense() instanceof Tense.Metric
+                || unchanged.stream().anyMatch(state -> state.check().id().equals(check.id()));
+    }
+
+    /// An open question says nothing before submission, because an exam shows its message.
+    private static boolean isGivenUp(Check check, List<Check> missing, Map<String, Verdict> verdicts) {
+        return check.question().isEmpty()
+                && missing.stream()
+                        .map(task -> Objects.requireNonNull(verdicts.get(task.id())))
+                        .anyMatch(task -> task.state() == Verdict.State.FAILED);
+    }
+
+    /// An action that could not be done counts as not reached. A wrong answer or a violation stays wrong.
+    private Verdict explain(Check check, Verdict verdict, String cause, boolean submitted) {
+        Optional<Monitor> monitor = steps.monitor(check.id());
+        boolean undecided = monitor.filter(found -> found.ruling().isOpen()).isPresent();
+        if (verdict.wasUndone()
+                || (undecided && monitor.flatMap(Monitor::answered).filter(answer -> !answer.isGiven()).isPresent())) {
+            return verdict;
+        }
+        return undecided && submitted
+                ? new Ruling(Verdict.State.OPEN, cause, null, 0).of(check)
+                : new Ruling(verdict.state(), (verdict.seen() + " " + cause).strip(), verdict.at(), verdict.points())
+                        .of(check);
+    }
+
+    private String cause(List<Check> missing) {
+        return missing.stream()
+                .map(task -> "“" + lab.taskText(task).replaceFirst("\\.$", "") + "”")
+                .distinct()
+                .collect(Collectors.joining(" and ", "This depends on ", ", which you have not completed."));
+    }
+}

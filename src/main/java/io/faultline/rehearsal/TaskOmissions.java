@@ -1,0 +1,167 @@
+package io.faultline.rehearsal;
+
+import io.faultline.grading.Grader;
+import io.faultline.grading.Sheet;
+import io.faultline.grading.Verdict;
+import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// Plays the reference solution without one of its tasks, as a learner does who skips that task and goes on.
+///
+/// A command belongs to the first action that is not completed without it.
+final class TaskOmissions {
+    private final Play play;
+    private final Lab lab;
+    private final LabSolution reference;
+    private final List<Progress> progress = new ArrayList<>();
+    private final Map<String, Integer> completedBy = new TreeMap<>();
+    private final Map<String, Move> earnedTooEarly = new LinkedHashMap<>();
+    private final Map<String, Set<Integer>> commands = new TreeMap<>();
+    private final Map<Set<Integer>, Outcome> outcomes = new LinkedHashMap<>();
+
+    /// The steps whose actions the reference solution has finished after a move, and those that are done.
+    private record Progress(List<Step> finished, List<String> done) {}
+
+    /// The actions that had to be skipped, and the checks that did not earn their points at submission.
+    private record Outcome(List<String> skipped, List<String> lost) {}
+
+    TaskOmissions(Play play, LabSolution reference) {
+        this.play = play;
+        this.lab = play.lab();
+        this.reference = reference;
+        traceReference();
+        for (int i = 0; i < reference.moves().size(); i++) {
+            if (reference.moves().get(i) instanceof Move.Typed typed && typed.does()) {
+                int line = i;
+                without(Set.of(line)).skipped().stream()
+                        .min(Comparator.comparing(this::completion))
+                        .ifPresent(task -> commands.computeIfAbsent(task, _ -> new TreeSet<>())
+                                .add(line));
+            }
+        }
+    }
+
+    private void traceReference() {
+        LabRun run = LabRun.start(play).answering(reference.implied());
+        for (Move move : reference.moves()) {
+            findUnreachedPoints(run.grader(), move);
+            run.make(move);
+            ReferenceTrace.passedActions(lab, run).forEach(task -> completedBy.putIfAbsent(task, progress.size()));
+            progress.add(new Progress(
+                    lab.steps().stream()
+                            .filter(step ->
+                                    run.grader().actionsFinishedAt(step.id()).isPresent())
+                            .toList(),
+                    run.grader().sheet().done()));
+        }
+    }
+
+    private void findUnreachedPoints(Grader grader, Move next) {
+        for (Verdict verdict : grader.sheetAtSubmission().verdicts()) {
+            if (verdict.state() == Verdict.State.PASSED
+                    && grader.sheet().verdict(verdict.checkId()).orElseThrow().state() == Verdict.State.OPEN) {
+                earnedTooEarly.putIfAbsent(verdict.checkId(), next);
+            }
+        }
+    }
+
+    /// Returns the index of the move by which the reference solution completes an action.
+    int completion(String task) {
+        return completedBy.getOrDefault(task, Integer.MAX_VALUE);
+    }
+
+    /// Returns the tasks that a learner earns by submitting before their step, each with the first move not yet made.
+    Map<String, Move> earnedTooEarly() {
+        return earnedTooEarly;
+    }
+
+    /// Returns whether an action has commands of its own, and is not only the result of another action.
+    boolean hasCommands(Check task) {
+        return commands.containsKey(task.id());
+    }
+
+    /// Returns the IDs of the other checks that are lost if a task is left out.
+    List<String> lostWithout(Check task) {
+        Outcome outcome = hasCommands(task)
+                ? without(Objects.requireNonNull(commands.get(task.id())))
+                : play(Set.of(), Optional.of(task));
+        return outcome.lost().stream().filter(id -> !id.equals(task.id())).toList();
+    }
+
+    private Outcome without(Set<Integer> lines) {
+        return outcomes.computeIfAbsent(lines, _ -> play(lines, Optional.empty()));
+    }
+
+    /// Plays the moves other than the omitted ones.
+    ///
+    /// @param givenUp a task to skip as soon as its step is reached
+    private Outcome play(Set<Integer> omitted, Optional<Check> givenUp) {
+        LabRun run = LabRun.start(play)
+                .answering(reference.implied().stream()
+                        .filter(question -> !givenUp.equals(Optional.of(question)))
+                        .toList());
+        List<String> skipped = new ArrayList<>();
+        for (int i = 0; i < reference.moves().size(); i++) {
+            Move move = reference.moves().get(i);
+            givenUp.filter(task -> run.grader().hasBegun(task.step()))
+                    .ifPresent(task -> run.grader().skip(task.id()));
+            if (!omitted.contains(i)) {
+                run.attempt(move);
+            }
+            List<String> behind = catchUp(run.grader(), progress.get(i));
+            skipped.addAll(behind);
+            if (!behind.isEmpty() && !move.does() && run.stage().nextFault().isPresent()) {
+                run.attempt(move); // the reference solution spent this wait on a fault of the next step
+            }
+        }
+        run.grader().handIn(); // without the health check, because damage is charged in its own right
+        Sheet sheet = run.grader().sheet();
+        List<String> lost = lab.checks().stream()
+                .filter(check -> !check.isAcceptance())
+                .filter(check -> isLost(check, sheet.verdict(check.id()).orElseThrow()))
+                .map(Check::id)
+                .toList();
+        return new Outcome(skipped, lost);
+    }
+
+    /// The answer to an implied question is arbitrary, so it is lost only if it was not graded.
+    private boolean isLost(Check check, Verdict verdict) {
+        return reference.implied().contains(check) ? verdict.state() == Verdict.State.OPEN : !LabRun.isEarned(verdict);
+    }
+
+    /// Skips what holds up the steps that the reference solution has left behind, and returns those actions.
+    private List<String> catchUp(Grader grader, Progress target) {
+        List<String> skipped = new ArrayList<>();
+        for (Step step : target.finished()) {
+            skipped.addAll(skipOpen(grader, step, check -> check.tense().isDeed()));
+            if (target.done().contains(step.id()) && !grader.isDone(step.id())) {
+                skipOpen(grader, step, check -> check.question().isPresent());
+            }
+        }
+        return skipped;
+    }
+
+    private List<String> skipOpen(Grader grader, Step step, Predicate<Check> kind) {
+        List<String> skipped = new ArrayList<>();
+        for (Check check : lab.checksOf(step)) {
+            if (kind.test(check)
+                    && !LabRun.isEarned(grader.sheet().verdict(check.id()).orElseThrow())
+                    && grader.skip(check.id())) {
+                skipped.add(check.id());
+            }
+        }
+        return skipped;
+    }
+}
