@@ -280,7 +280,10 @@ final class AnswerMonitor implements Monitor {
     public void skippedActionPassed(Moment moment, Past past) {
         Ruling atSkip = ruling;
         String truthAtSkip = truth;
-        if (!check.isPrediction() || wasSkipped() || (carriedAt != null && !atSkip.isOpen()) || atSkip.state() == Verdict.State.PASSED) {
+        if (!check.isPrediction()
+                || wasSkipped()
+                || (carriedAt != null && !atSkip.isOpen())
+                || atSkip.state() == Verdict.State.PASSED) {
             return;
         }
         ruling = Ruling.OPEN;
@@ -350,7 +353,9 @@ final class AnswerMonitor implements Monitor {
 
     @Override
     public Verdict verdict(Moment here, Past past) {
-        return missed && ruling.isOpen() ? (check.points() > 0 ? LATE : LATE_WITHOUT_POINTS).of(check) : ruling.of(check);
+        return missed && ruling.isOpen()
+                ? (check.points() > 0 ? LATE : LATE_WITHOUT_POINTS).of(check)
+                : ruling.of(check);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.faultline.grading;
-import org.jspecify.annotations.Nullable;
 
 import io.faultline.lab.Check;
 import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Past;
 import io.faultline.lab.Scene;
 import io.faultline.lab.Tense;
+import org.jspecify.annotations.Nullable;
 
 /// Watches how a step is done. It earns when the step is done with all its deeds, so that whoever does nothing
 /// earns nothing.

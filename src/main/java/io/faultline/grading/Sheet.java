@@ -24,7 +24,7 @@ public record Sheet(
         List<String> done,
         List<String> hinting,
         List<String> passable,
- List<String> skipped,
+        List<String> skipped,
         boolean handedIn,
         Score score,
         Score passing,
@@ -38,7 +38,7 @@ public record Sheet(
         done = List.copyOf(done);
         hinting = List.copyOf(hinting);
         passable = List.copyOf(passable);
-skipped = List.copyOf(skipped);
+        skipped = List.copyOf(skipped);
     }
 
     static Sheet of(Lab lab, Grader grader, List<Verdict> verdicts) {
@@ -53,7 +53,7 @@ skipped = List.copyOf(skipped);
                 steps.stream().filter(grader::isDone).toList(),
                 grader.hinting(),
                 grader.passable(),
-grader.skipped(),
+                grader.skipped(),
                 grader.isHandedIn(),
                 grader.score(verdicts),
                 grader.passing(verdicts),
@@ -83,7 +83,9 @@ grader.skipped(),
                 open,
                 done,
                 hinting,
-                passable, skipped, handedIn,
+                passable,
+                skipped,
+                handedIn,
                 rescore(score, judged),
                 rescore(passing, counted),
                 health);

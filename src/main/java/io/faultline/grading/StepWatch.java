@@ -1,7 +1,4 @@
 package io.faultline.grading;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.Objects;
 
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
@@ -19,9 +16,12 @@ import io.faultline.lab.view.LabView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// One step: its monitors, and what has happened since it began to be watched.

@@ -81,9 +81,7 @@ final class TaskDependencies {
     }
 
     private static boolean wasDone(Verdict verdict) {
-        return verdict.state() == Verdict.State.PASSED
-                || verdict.state().costsNothing()
-                || verdict.wasUndone();
+        return verdict.state() == Verdict.State.PASSED || verdict.state().costsNothing() || verdict.wasUndone();
     }
 
     private boolean isUnearned(Check check) {
@@ -104,7 +102,10 @@ final class TaskDependencies {
         Optional<Monitor> monitor = steps.monitor(check.id());
         boolean undecided = monitor.filter(found -> found.ruling().isOpen()).isPresent();
         if (verdict.wasUndone()
-                || (undecided && monitor.flatMap(Monitor::answered).filter(answer -> !answer.isGiven()).isPresent())) {
+                || (undecided
+                        && monitor.flatMap(Monitor::answered)
+                                .filter(answer -> !answer.isGiven())
+                                .isPresent())) {
             return verdict;
         }
         return undecided && submitted

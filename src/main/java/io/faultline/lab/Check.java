@@ -44,9 +44,7 @@ public record Check(
 
     /// Returns whether it holds up the next step until it is decided or skipped.
     public boolean isSkippable() {
-        return question()
-                .map(asked -> asked.kind() != Question.Kind.TEXT)
-                .orElse(tense.isDeed() && !isAcceptance());
+        return question().map(asked -> asked.kind() != Question.Kind.TEXT).orElse(tense.isDeed() && !isAcceptance());
     }
 
     /// It asks beforehand for what will come. A text does not: a person marks it.

@@ -1,5 +1,4 @@
 package io.faultline.lab;
-import org.jsoup.Jsoup;
 
 import io.faultline.blueprint.Blueprint;
 import io.faultline.fabric.WindowsVersion;
@@ -12,6 +11,7 @@ import io.faultline.source.YamlNode;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
+import org.jsoup.Jsoup;
 
 /// A lab as it was read and found sound. What it is worth is the sum of its checks.
 ///

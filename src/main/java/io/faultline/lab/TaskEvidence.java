@@ -1,6 +1,6 @@
 package io.faultline.lab;
-import java.util.List;
 
+import java.util.List;
 import java.util.Optional;
 
 /// What a check needs beyond its event or condition, from scoring rules 4.
@@ -9,7 +9,8 @@ import java.util.Optional;
 /// @param lasting      must still be true at submission
 /// @param keptOnRetry  whether a pass carries over to the next try
 /// @param needs        the IDs of the actions without which it cannot be done, from scoring rules 6
-public record TaskEvidence(Optional<Expression> precondition, Optional<LastingState> lasting, boolean keptOnRetry, List<String> needs) {
+public record TaskEvidence(
+        Optional<Expression> precondition, Optional<LastingState> lasting, boolean keptOnRetry, List<String> needs) {
     public static final TaskEvidence NONE = new TaskEvidence(Optional.empty(), Optional.empty(), false, List.of());
 
     /// A state that is checked again after its task has passed.

@@ -60,9 +60,8 @@ final class LabLintDependencies {
 
     private void compare(Check check) {
         Set<String> causes = causesOf(check.id());
-        List<String> undeclared = causes.stream()
-                .filter(task -> !allNeeds(check).contains(task))
-                .toList();
+        List<String> undeclared =
+                causes.stream().filter(task -> !allNeeds(check).contains(task)).toList();
         if (!undeclared.isEmpty()) {
             report(
                     "W028",

@@ -76,7 +76,7 @@ final class LabLintRuns {
                 LabLintLearners.check(lab, golden, seeds, findings);
                 if (lab.hasFabric()) {
                     LabLintCareless.check(lab, golden, seeds.size(), findings);
-LabLintDependencies.check(lab, golden, seeds, findings);
+                    LabLintDependencies.check(lab, golden, seeds, findings);
                 }
                 for (int i = 0; i < goldenRuns.size(); i++) {
                     progress.accept(60 + 40 * i / goldenRuns.size());

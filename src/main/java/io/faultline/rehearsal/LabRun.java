@@ -77,7 +77,7 @@ final class LabRun {
         switch (move) {
             case Move.Typed typed -> rehearsal.play(allowed(typed.about(scene)));
             case Move.Skip skip -> grader().skip(skip.check());
-case Move.Said said ->
+            case Move.Said said ->
                 said.answers()
                         .forEach((check, text) -> rehearsal.stage().answer(check, text.about(about(check, scene))));
         }

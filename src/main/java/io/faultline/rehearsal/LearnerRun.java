@@ -55,7 +55,7 @@ final class LearnerRun {
     private void make(Played played) {
         switch (played.move()) {
             case Move.Said said -> answer(said);
-case Move.Skip skip -> run.attempt(skip);
+            case Move.Skip skip -> run.attempt(skip);
             case Move.Typed typed when played.keepsTiming() -> run.attempt(typed);
             case Move.Typed typed when typed.does() -> command(typed, played);
             case Move.Typed _ -> await(played);

@@ -1,7 +1,7 @@
 package io.faultline.rehearsal;
-import io.faultline.lab.Check;
 
 import io.faultline.blueprint.ScriptLine;
+import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Scene;
 import io.faultline.lab.Sentence;

@@ -21,7 +21,7 @@ public final class SolutionPlayer {
 
         void answer(String check, String value);
 
- void skip(String check);
+        void skip(String check);
     }
 
     private SolutionPlayer() {}
@@ -43,10 +43,10 @@ public final class SolutionPlayer {
             switch (move) {
                 case Move.Typed typed -> playLine(typed.about(scene), rehearsal, target);
                 case Move.Skip skip -> {
- grader.skip(skip.check());
- target.skip(skip.check());
- }
- case Move.Said said ->
+                    grader.skip(skip.check());
+                    target.skip(skip.check());
+                }
+                case Move.Said said ->
                     said.answers().forEach((check, text) -> {
                         String value = text.about(scene);
                         rehearsal.stage().answer(check, value);

@@ -6,6 +6,8 @@ import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
+import io.faultline.lab.Tense;
+import io.faultline.lab.TextBlock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,13 +22,14 @@ import java.util.function.Predicate;
 
 /// Plays the reference solution without one of its tasks, as a learner does who skips that task and goes on.
 ///
-/// A command belongs to the first action that is not completed without it.
+/// A command belongs to the first action in the text that is not completed without it. A `before` check comes last in
+/// its step, because it is about the order of other tasks.
 final class TaskOmissions {
     private final Play play;
     private final Lab lab;
     private final LabSolution reference;
     private final List<Progress> progress = new ArrayList<>();
-    private final Map<String, Integer> completedBy = new TreeMap<>();
+
     private final Map<String, Move> earnedTooEarly = new LinkedHashMap<>();
     private final Map<String, Set<Integer>> commands = new TreeMap<>();
     private final Map<Set<Integer>, Outcome> outcomes = new LinkedHashMap<>();
@@ -42,12 +45,25 @@ final class TaskOmissions {
         this.lab = play.lab();
         this.reference = reference;
         traceReference();
+        assignCommands();
+    }
+
+    private void assignCommands() {
+        List<Check> candidates = lab.steps().stream()
+                .flatMap(step -> step.text().stream()
+                        .filter(TextBlock.Task.class::isInstance)
+                        .flatMap(task -> ((TextBlock.Task) task).checks().stream())
+                        .flatMap(id -> lab.check(id).stream())
+                        .sorted(Comparator.comparing(check -> check.tense() instanceof Tense.Before)))
+                .toList();
         for (int i = 0; i < reference.moves().size(); i++) {
             if (reference.moves().get(i) instanceof Move.Typed typed && typed.does()) {
                 int line = i;
-                without(Set.of(line)).skipped().stream()
-                        .min(Comparator.comparing(this::completion))
-                        .ifPresent(task -> commands.computeIfAbsent(task, _ -> new TreeSet<>())
+                List<String> undone = without(Set.of(line)).skipped();
+                candidates.stream()
+                        .filter(task -> undone.contains(task.id()))
+                        .findFirst()
+                        .ifPresent(task -> commands.computeIfAbsent(task.id(), _ -> new TreeSet<>())
                                 .add(line));
             }
         }
@@ -58,7 +74,7 @@ final class TaskOmissions {
         for (Move move : reference.moves()) {
             findUnreachedPoints(run.grader(), move);
             run.make(move);
-            ReferenceTrace.passedActions(lab, run).forEach(task -> completedBy.putIfAbsent(task, progress.size()));
+
             progress.add(new Progress(
                     lab.steps().stream()
                             .filter(step ->
@@ -75,11 +91,6 @@ final class TaskOmissions {
                 earnedTooEarly.putIfAbsent(verdict.checkId(), next);
             }
         }
-    }
-
-    /// Returns the index of the move by which the reference solution completes an action.
-    int completion(String task) {
-        return completedBy.getOrDefault(task, Integer.MAX_VALUE);
     }
 
     /// Returns the tasks that a learner earns by submitting before their step, each with the first move not yet made.
@@ -129,7 +140,7 @@ final class TaskOmissions {
         run.grader().handIn(); // without the health check, because damage is charged in its own right
         Sheet sheet = run.grader().sheet();
         List<String> lost = lab.checks().stream()
-                .filter(check -> !check.isAcceptance())
+                .filter(check -> !check.isAcceptance() && check.points() > 0)
                 .filter(check -> isLost(check, sheet.verdict(check.id()).orElseThrow()))
                 .map(Check::id)
                 .toList();

@@ -59,7 +59,7 @@ public final class AnswerRedaction {
                 sheet.done(),
                 sheet.hinting(),
                 sheet.passable(),
-sheet.skipped(),
+                sheet.skipped(),
                 sheet.handedIn(),
                 sheet.score(),
                 sheet.passing(),

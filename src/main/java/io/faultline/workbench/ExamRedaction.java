@@ -74,7 +74,7 @@ final class ExamRedaction {
                 sheet.done(),
                 List.of(),
                 sheet.passable(),
-sheet.skipped(),
+                sheet.skipped(),
                 sheet.handedIn(),
                 score(sheet.score()),
                 score(sheet.passing()),

@@ -47,10 +47,10 @@ class ImpliedAnswersTest {
         Play play = Play.of(library.lab(DraftLab.ID), 1, Mode.ASSISTED);
         Rehearsal attempt = Rehearsal.of(play);
         SolutionPlayer.play(library.folder(DraftLab.ID), play, "golden", 100, new SolutionPlayer.Target() {
-@Override
-public void skip(String check) {
-throw new AssertionError("The solution skips " + check);
-}
+            @Override
+            public void skip(String check) {
+                throw new AssertionError("The solution skips " + check);
+            }
 
             @Override
             public SimTime advanceTo(SimTime time) {

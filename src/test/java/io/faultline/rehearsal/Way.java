@@ -112,7 +112,7 @@ public final class Way {
                         })
                         .toList();
             case Move.Typed typed -> deeds(typed.about(scene));
-case Move.Skip skip -> throw new IllegalArgumentException("Not played on a screen: " + skip.text());
+            case Move.Skip skip -> throw new IllegalArgumentException("Not played on a screen: " + skip.text());
         };
     }
 

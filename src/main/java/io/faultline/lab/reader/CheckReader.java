@@ -44,7 +44,7 @@ final class CheckReader {
             "ledger",
             "timing",
             "needs",
-"lasts",
+            "lasts",
             "requires",
             "while",
             "keepOnRetry");

@@ -1,6 +1,6 @@
 package io.faultline.lab.reader;
-import io.faultline.lab.Check;
 
+import io.faultline.lab.Check;
 import io.faultline.lab.MarkingRules;
 import io.faultline.lab.TaskEvidence;
 import io.faultline.lab.Tense;
@@ -16,7 +16,8 @@ record EvidenceReader(MarkingRules rules, Collection<String> steps) {
     TaskEvidence read(YamlNode check, Tense tense, Wording wording) {
         if (!rules.allowsSkipping()) {
             refuse(check, "requires scoring rules 6.", "Set 'scoring: { rules: 6 }'.", "needs");
-            if (CheckReader.isPrediction(tense) && check.required("points").text().equals("0")) {
+            if (CheckReader.isPrediction(tense)
+                    && check.required("points").text().equals("0")) {
                 refuse(check, "can be 0 only with scoring rules 6.", "Set 'scoring: { rules: 6 }'.", "points");
             }
         }
@@ -35,7 +36,8 @@ record EvidenceReader(MarkingRules rules, Collection<String> steps) {
         return new TaskEvidence(
                 check.optional("while").flatMap(wording::condition),
                 lastingState(check, tense, wording),
-                check.optional("keepOnRetry").map(YamlNode::bool).orElse(false), needs);
+                check.optional("keepOnRetry").map(YamlNode::bool).orElse(false),
+                needs);
     }
 
     private static List<YamlNode> needs(YamlNode check) {
@@ -52,7 +54,8 @@ record EvidenceReader(MarkingRules rules, Collection<String> steps) {
         for (YamlNode node : list.list()) {
             List<String> actions = checks.stream()
                     .filter(check -> check.tense().isDeed() && !check.isAcceptance())
-                    .filter(check -> order.indexOf(check.step()) <= order.indexOf(node.required("step").text()))
+                    .filter(check -> order.indexOf(check.step())
+                            <= order.indexOf(node.required("step").text()))
                     .map(Check::id)
                     .filter(id -> !id.equals(node.required("id").text()))
                     .toList();

@@ -50,13 +50,21 @@ final class SubmitSummary extends Div {
                 "These tasks no longer hold and earn no points",
                 undone);
         addList("This task is not complete", "These tasks are not complete", incomplete);
+        List<String> skipped = skippedActions();
+        addList(
+                "You skipped this task, and can still do it",
+                "You skipped these tasks, and can still do them",
+                skipped);
         String state = openTasks.isEmpty() ? "not complete" : "also not complete";
         addList("This step is " + state, "These steps are " + state, otherSteps(open, openTasks));
         addList("This question is not answered", "These questions are not answered", open.questions());
         if (lab.hasAcceptanceTests()) {
             addTests(health.tests());
         } else if (open.isNothing() && undone.isEmpty() && incomplete.isEmpty()) {
-            add(new Paragraph("All steps are complete and all questions are answered."));
+            add(new Paragraph(
+                    sheet.skipped().isEmpty()
+                            ? "All steps are complete and all questions are answered."
+                            : "No step or question is open."));
         }
         addHealthNote(health);
         if (!(telling.ticks() ? openTasks : open.steps()).isEmpty() && lab.hasFabric()) {
@@ -100,6 +108,18 @@ final class SubmitSummary extends Div {
         return health.deductions().stream()
                 .map(damage -> damage.text() + " Cost: "
                         + (damage.isCritical() ? "all points" : Points.of(damage.points(lab.points()))) + ".")
+                .toList();
+    }
+
+    /// An exam does not reveal which of them were done after all.
+    private List<String> skippedActions() {
+        return lab.checks().stream()
+                .filter(check -> check.question().isEmpty() && sheet.skipped().contains(check.id()))
+                .filter(check -> sheet.verdict(check.id())
+                        .filter(verdict -> verdict.state() != Verdict.State.PASSED && !verdict.wasUndone())
+                        .isPresent())
+                .map(check -> TaskWords.plain(TaskWords.html(lab, check)))
+                .distinct()
                 .toList();
     }
 

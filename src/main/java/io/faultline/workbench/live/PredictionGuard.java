@@ -39,7 +39,7 @@ final class PredictionGuard {
                 ? Optional.empty()
                 : Optional.of("The command was not run, because it would show the outcome of "
                         + (forfeited.size() == 1 ? "a prediction" : forfeited.size() + " predictions")
-                        + " that you have not entered. Answer first to earn full points, or run the command again.");
+                        + " that you have not entered. Answer first, or run the command again.");
     }
 
     private static List<String> forfeited(Run run, Grader grader, List<Command> commands, List<Check> predictions) {

@@ -194,7 +194,7 @@ public final class Run {
                         .ifPresent(
                                 grader -> grader.restore(CarriedLine.parse(text).answer()));
             case PASS -> stage.grader().ifPresent(grader -> grader.pass(text));
-case SKIP -> stage.grader().ifPresent(grader -> grader.skip(text));
+            case SKIP -> stage.grader().ifPresent(grader -> grader.skip(text));
         }
     }
 

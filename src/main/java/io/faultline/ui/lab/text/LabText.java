@@ -145,7 +145,8 @@ public final class LabText extends Div implements Pane {
                     sheet.verdicts().stream().anyMatch(Verdict::wasUndone)
                             ? "A task no longer holds. Restore it before you submit the lab."
                             : sheet.answers().stream().allMatch(answer -> answer.isGiven() || answer.isLocked())
-                                    ? "All steps are complete. You can submit the lab."
+                                    ? (sheet.skipped().isEmpty() ? "All steps are complete." : "No step is open.")
+                                            + " You can submit the lab."
                                     : "Some questions are not answered yet. Answer them before you submit the lab.");
             end.setVisible(!next.isVisible()
                     && !sheet.handedIn()

@@ -60,9 +60,13 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
         if (costless || answered.isLocked() || sheet.handedIn()) {
             String told = judged && (telling.seen() || costless) ? seen : "";
             boolean comes = telling.ticks() && !judged && !sheet.handedIn() && question.isPrediction();
-            String note = answered.isGiven() || costless
-                    ? comes && told.isEmpty() ? "The result appears after this step." : told
+            String unanswered = sheet.skipped().contains(check.id())
+                    ? "Skipped."
                     : "Not answered" + (locked.isEmpty() ? "." : " before the event happened.");
+            String pending = sheet.done().contains(check.step())
+                    ? "This is graded if you do the skipped task."
+                    : "The result appears after this step.";
+            String note = answered.isGiven() || costless ? (comes && told.isEmpty() ? pending : told) : unanswered;
             return new QuestionState(Phase.OVER, answered, judged, note, locked);
         }
         Phase phase = phase(check, question, rules, answered, sheet);
@@ -71,7 +75,9 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
             case ASKS ->
                 question.isPrediction() && !seen.isEmpty()
                         ? seen
-                        : before(check, question, answered.triesLeft(), telling);
+                        : check.isPrediction() && rules.hasFinalPredictions()
+                                ? finalPrediction(check)
+                                : before(check, question, answered.triesLeft(), telling);
             case KEPT ->
                 (answered.isCarried(answered.at())
                                 ? "Saved in an earlier try. "
@@ -100,6 +106,10 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
             return Phase.ASKS;
         }
         return question.isPrediction() || question.kind() == Question.Kind.TEXT ? Phase.KEPT : Phase.AGAIN;
+    }
+
+    private static String finalPrediction(Check check) {
+        return "A saved prediction is final." + (check.points() == 0 ? " This one carries no points." : "");
     }
 
     private static String before(Check check, Question question, int tries, Telling telling) {

@@ -5,6 +5,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.CommandCode;
+import java.util.Optional;
 
 /// A line of the text that a click gives to the console, or copies into the command line.
 final class RunLine extends NativeButton {
@@ -16,7 +17,7 @@ final class RunLine extends NativeButton {
 
     private final Bench bench;
     private final Span key = new Span("Enter");
-    private final Span held = new Span("Enter your prediction first.");
+    private final Span held = new Span();
     private final Span output = new Span("The output is on the Console tab.");
     private boolean run;
     private boolean waits;
@@ -58,10 +59,11 @@ final class RunLine extends NativeButton {
     }
 
     /// @param given it was given, here or in the console
-    /// @param held  a question above must be answered first; what was given all the same is held no more
-    void show(boolean given, boolean held) {
+    /// @param held  what must be done first; what was given all the same is held no more
+    void show(boolean given, Optional<String> held) {
         run = given;
-        waits = held && !given;
+        waits = held.isPresent() && !given;
+        held.ifPresent(this.held::setText);
         setClassName("ran", run);
         setClassName("held", waits);
         this.held.setVisible(waits);

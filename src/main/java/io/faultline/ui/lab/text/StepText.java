@@ -28,7 +28,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,10 +43,10 @@ final class StepText extends Div {
     private final List<Placed> runs = new ArrayList<>();
     private final HintsRead hints;
     private final TermMarker terms = new TermMarker();
-    private final Paragraph waits = new Paragraph();
+    private final StepWaitNotice waits;
     private final Paragraph hiddenCommands =
             new Paragraph("Some commands appear only after you have answered the questions in the earlier steps.");
-    private String waitsFor = "";
+
     private @Nullable Component retryParagraph;
     private Optional<TestRunPanel> testPanel = Optional.empty();
     /// How many lines were given before the step was open, and read in it all the same: they do not count here.
@@ -74,8 +73,7 @@ final class StepText extends Div {
         this.startsAt = startsAt;
         this.hints = new HintsRead(lab, step.id());
         addClassName("step-text");
-        waits.addClassNames("told", "ours");
-        waits.setVisible(false);
+        waits = new StepWaitNotice(step, lab, bench);
         hiddenCommands.addClassNames("told", "ours");
         hiddenCommands.setVisible(false);
         add(new H2(step.title()), waits, hiddenCommands);
@@ -189,13 +187,6 @@ final class StepText extends Div {
         return needed.stream().filter(sheet.open()::contains).toList();
     }
 
-    private String earlyWorkNote() {
-        return step.countsFrom()
-                .flatMap(lab::step)
-                .map(from -> "You can do these tasks at any time after you reach “" + from.title() + "”.")
-                .orElse("You can enter predictions and work one step ahead; work further ahead may not count.");
-    }
-
     boolean isDone(Sheet sheet) {
         return sheet.done().contains(step.id());
     }
@@ -208,21 +199,13 @@ final class StepText extends Div {
         }
         hints.show(sheet);
         testPanel.ifPresent(panel -> panel.setVisible(!sheet.handedIn()));
-        String needed = blockingSteps(sheet).stream()
-                .map(id -> lab.step(id).map(Step::title).orElse(id))
-                .map(title -> "“" + title + "”")
-                .collect(Collectors.joining(" and "));
-        boolean creditsEarlyWork = lab.scoring().rules().creditsEarlyWork();
-        if (!step.hidden() && !needed.equals(waitsFor)) {
-            waitsFor = needed;
-            waits.setVisible(!needed.isEmpty());
-            waits.setText(
-                    creditsEarlyWork
-                            ? earlyWorkNote() + " This step is complete only after you finish " + needed + "."
-                            : "You can read ahead. These tasks are marked complete only after you finish " + needed
-                                    + ".");
+        List<Step> needed = blockingSteps(sheet).stream()
+                .flatMap(id -> lab.step(id).stream())
+                .toList();
+        if (!step.hidden()) {
+            waits.show(needed, sheet, telling);
         }
-        if (!needed.isEmpty() && !creditsEarlyWork) {
+        if (!needed.isEmpty() && !lab.scoring().rules().creditsEarlyWork()) {
             early = typed.size();
         }
         OpenChoices choices = OpenChoices.of(lab, blockingSteps(sheet), sheet);
@@ -233,7 +216,7 @@ final class StepText extends Div {
                 .show(
                         Collections.frequency(typed, run.text()) >= run.time()
                                 && (early == 0 || since.contains(run.text())),
-                        isHeld(run, sheet) || !run.place().isVisible()));
+                        holdReason(run, sheet)));
         OptionalInt now = now(sheet, telling);
         Placed next = next(now, isDone(sheet));
         Placed inSight = next != null ? next : lastOf(now);
@@ -244,6 +227,7 @@ final class StepText extends Div {
         }
         for (int i = 0; i < tasks.size(); i++) {
             tasks.get(i).now(now.isPresent() && now.getAsInt() == i);
+            tasks.get(i).offerSkip(sheet, telling, now.isPresent() && now.getAsInt() == i);
         }
     }
 
@@ -300,6 +284,14 @@ final class StepText extends Div {
         return tasks.get(task).isDecidedLater()
                 && !its.isEmpty()
                 && its.stream().allMatch(run -> run.line().isRun());
+    }
+
+    private Optional<String> holdReason(Placed run, Sheet sheet) {
+        if (waits.isWorkLost() && !run.readOnly()) {
+            return Optional.of("Start this step first.");
+        }
+        return Optional.of("Enter your prediction first.")
+                .filter(_ -> isHeld(run, sheet) || !run.place().isVisible());
     }
 
     /// Nobody shall see what comes before having said what they expect. A read-only command causes no event.

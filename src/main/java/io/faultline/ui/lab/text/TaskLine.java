@@ -44,6 +44,7 @@ final class TaskLine extends ListItem {
     private final Div passes = new Div();
     private final TaskDiagnosis diagnosis = new TaskDiagnosis();
     private final List<QuestionCard> questions = new ArrayList<>();
+    private final SkipControl skip;
     private @Nullable Shown shown;
 
     /// What is on the screen; the same again needs no work.
@@ -75,6 +76,10 @@ final class TaskLine extends ListItem {
                 questions.add(card);
                 add(card);
             });
+        }
+        skip = new SkipControl(bench, TaskWords.plain(task.html()));
+        if (lab.scoring().rules().allowsSkipping()) {
+            add(skip);
         }
     }
 
@@ -144,6 +149,34 @@ final class TaskLine extends ListItem {
         }
     }
 
+    /// Offers to skip it if it is the current task. An exam does not tell which action is open, and offers each.
+    void offerSkip(Sheet sheet, Telling telling, boolean current) {
+        if (!lab.scoring().rules().allowsSkipping()) {
+            return;
+        }
+        List<Check> checks = checks();
+        List<Check> open = checks.stream()
+                .filter(check -> check.isSkippable() && (current || !telling.ticks()) && !bench.isReadOnly())
+                .filter(check ->
+                        sheet.open().contains(check.step()) && !sheet.skipped().contains(check.id()))
+                .filter(check -> sheet.answer(check.id())
+                        .map(answer -> !answer.isLocked())
+                        .orElseGet(() -> hasState(sheet, check, Verdict.State.OPEN)))
+                .toList();
+        boolean skipped = !sheet.handedIn()
+                && checks.stream()
+                        .anyMatch(check -> check.question().isEmpty()
+                                && sheet.skipped().contains(check.id())
+                                && !hasState(sheet, check, Verdict.State.PASSED));
+        skip.show(open, skipped);
+    }
+
+    private static boolean hasState(Sheet sheet, Check check, Verdict.State state) {
+        return sheet.verdict(check.id())
+                .filter(verdict -> verdict.state() == state)
+                .isPresent();
+    }
+
     /// Shows its results from a run of the acceptance tests, until its verdicts change.
     void showTests(List<TestResult> all) {
         List<TestResult> own = all.stream()
@@ -207,7 +240,8 @@ final class TaskLine extends ListItem {
         boolean answered = task.checks().stream()
                 .flatMap(check -> sheet.answer(check).stream())
                 .allMatch(answer -> answer.isGiven() || answer.isLocked());
-        return done && answered ? CheckState.DONE : CheckState.OPEN;
+        boolean skipped = task.checks().stream().anyMatch(sheet.skipped()::contains);
+        return done && answered && !skipped ? CheckState.DONE : CheckState.OPEN;
     }
 
     private String when(Sheet sheet, List<Verdict> verdicts) {
@@ -269,7 +303,7 @@ final class TaskLine extends ListItem {
 
     private Span worth(Verdict verdict) {
         int possible = lab.check(verdict.checkId()).map(Check::points).orElse(verdict.points());
-        Span worth = new Span(verdict.points() + " of " + possible + " points");
+        Span worth = new Span(possible == 0 ? "No points" : verdict.points() + " of " + possible + " points");
         worth.addClassNames("num", "faint");
         return worth;
     }
