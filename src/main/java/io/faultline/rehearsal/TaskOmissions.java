@@ -6,8 +6,6 @@ import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
-import io.faultline.lab.Tense;
-import io.faultline.lab.TextBlock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,8 +20,8 @@ import java.util.function.Predicate;
 
 /// Plays the reference solution without one of its tasks, as a learner does who skips that task and goes on.
 ///
-/// A command belongs to the first action in the text that is not completed without it. A `before` check comes last in
-/// its step, because it is about the order of other tasks.
+/// A command belongs to an action that is not completed without it: one in the earliest such step, and there the one
+/// that requires the fewest commands.
 final class TaskOmissions {
     private final Play play;
     private final Lab lab;
@@ -49,24 +47,32 @@ final class TaskOmissions {
     }
 
     private void assignCommands() {
-        List<Check> candidates = lab.steps().stream()
-                .flatMap(step -> step.text().stream()
-                        .filter(TextBlock.Task.class::isInstance)
-                        .flatMap(task -> ((TextBlock.Task) task).checks().stream())
-                        .flatMap(id -> lab.check(id).stream())
-                        .sorted(Comparator.comparing(check -> check.tense() instanceof Tense.Before)))
-                .toList();
+        Map<Integer, List<String>> unassigned = new TreeMap<>();
         for (int i = 0; i < reference.moves().size(); i++) {
             if (reference.moves().get(i) instanceof Move.Typed typed && typed.does()) {
-                int line = i;
-                List<String> undone = without(Set.of(line)).skipped();
-                candidates.stream()
-                        .filter(task -> undone.contains(task.id()))
-                        .findFirst()
-                        .ifPresent(task -> commands.computeIfAbsent(task.id(), _ -> new TreeSet<>())
-                                .add(line));
+                unassigned.put(i, without(Set.of(i)).skipped());
             }
         }
+        for (Step step : lab.steps()) {
+            List<String> tasks = lab.checksOf(step).stream()
+                    .map(Check::id)
+                    .sorted(Comparator.comparingLong(
+                            task -> requiredBy(task, unassigned).size()))
+                    .toList();
+            for (String task : tasks) {
+                Set<Integer> own = requiredBy(task, unassigned);
+                if (!own.isEmpty()) {
+                    commands.put(task, own);
+                    unassigned.keySet().removeAll(own);
+                }
+            }
+        }
+    }
+
+    private static Set<Integer> requiredBy(String task, Map<Integer, List<String>> undoneWithout) {
+        Set<Integer> lines = new TreeSet<>(undoneWithout.keySet());
+        lines.removeIf(line -> !undoneWithout.getOrDefault(line, List.of()).contains(task));
+        return lines;
     }
 
     private void traceReference() {
