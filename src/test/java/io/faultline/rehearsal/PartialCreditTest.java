@@ -6,6 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
+import io.faultline.lab.Lab;
+import io.faultline.lab.MarkingRules;
+import io.faultline.lab.Mode;
+import io.faultline.lab.incident.DraftCatalog;
+import io.faultline.lab.reader.IncidentLabs;
+import io.faultline.lab.reader.LabLibrary;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +62,19 @@ class PartialCreditTest {
         String lab = LAB.replaceAll("points: [27]5,?|perVm: .*", "").replace("{{vm}}", "SQL01");
 
         assertThat(submit(lab, "+1s").verdicts().getFirst().points()).isZero();
+    }
+
+    @Test
+    void aShippedIncidentUsesTheCurrentRulesAndEarnsAllOrNothing() {
+        Lab incident = IncidentLabs.forSeed(LabLibrary.shipped().lab(DraftCatalog.STANDARD), 1);
+
+        assertThat(incident.scoring().rules()).isEqualTo(MarkingRules.SIXTH);
+        assertThat(Rehearsal.of(Play.of(incident, 1, Mode.CHALLENGE))
+                        .stage()
+                        .previewAcceptance()
+                        .tests())
+                .isNotEmpty()
+                .allMatch(test -> test.possible() == 0);
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -101,6 +102,7 @@ final class ReplayedRecording {
             long before = run.stage().history().count();
             FabricState previous = run.state();
             changes.observe(run.state(), "");
+            changes.addCreationSettings(CreationSettings.find(command.text(), previous, line -> tryOnFork(run, line)));
             List<Command> issued = execute(run, command);
             changes.observe(run.state(), command.text());
             if (run.stage().refusals(before).size() < issued.size()) {
@@ -153,6 +155,17 @@ final class ReplayedRecording {
         var ahead = run.stage().fork(run.stage().snapshot());
         ahead.settle(run.now().plus(Rehearsal.SETTLE));
         return ahead.state();
+    }
+
+    /// Returns the state that a line would leave; empty if it changes nothing, as when it is refused.
+    private Optional<FabricState> tryOnFork(Rehearsal run, String line) {
+        checkpoint.run();
+        if (!(Shell.interpret(run.state(), run.now(), line) instanceof Reply.Commands reply)) {
+            return Optional.empty();
+        }
+        var fork = run.stage().fork(run.stage().snapshot());
+        reply.commands().forEach(fork::submit);
+        return Optional.of(fork.state()).filter(state -> !state.equals(run.state()));
     }
 
     /// Runs a line and returns its commands; none for a query or a line that the console rejects.

@@ -63,6 +63,7 @@ final class UngradedChanges {
     }
 
     private final Map<List<String>, Change> changes = new LinkedHashMap<>();
+    private final List<CreationSettings.Setting> creationSettings = new ArrayList<>();
     private FabricState latest;
 
     UngradedChanges(FabricState start) {
@@ -75,6 +76,21 @@ final class UngradedChanges {
     void observe(FabricState state, String command) {
         compare(List.of(), latest, state, command, "", "");
         latest = state;
+    }
+
+    /// Notes the settings that a command gave to new objects.
+    void addCreationSettings(List<CreationSettings.Setting> settings) {
+        creationSettings.addAll(settings);
+    }
+
+    /// Returns the parts in which two states differ, with their values in the first.
+    static List<CreationSettings.Alternative> differences(FabricState first, FabricState second) {
+        var comparison = new UngradedChanges(first);
+        comparison.observe(second, "");
+        return comparison.changes.entrySet().stream()
+                .map(change -> new CreationSettings.Alternative(
+                        change.getKey(), change.getValue().original()))
+                .toList();
     }
 
     private void compare(
@@ -145,6 +161,12 @@ final class UngradedChanges {
                         .add(entry.getKey().label());
             }
         }
+        for (CreationSettings.Setting setting : creationSettings) {
+            if (graded.contains(setting.command()) && isUngraded(setting, passes)) {
+                ungraded.computeIfAbsent(setting.command(), _ -> new TreeSet<>())
+                        .add(setting.parameter());
+            }
+        }
         List<UngradedChange> found = new ArrayList<>();
         ungraded.forEach((command, labels) -> {
             String note = (command.isEmpty() ? "Later effects: " : "Partly graded. No check for: ")
@@ -154,14 +176,33 @@ final class UngradedChanges {
         return found;
     }
 
-    private Coverage classify(List<String> path, Change change, Object parent, Predicate<FabricState> passes) {
+    /// Returns whether a setting has lasted, and the checks require no part of it.
+    private boolean isUngraded(CreationSettings.Setting setting, Predicate<FabricState> passes) {
+        List<Coverage> parts = setting.alternatives().stream()
+                .filter(part -> StateTree.find(
+                                latest, part.path().subList(0, part.path().size() - 1))
+                        != null)
+                .filter(part -> !Objects.equals(part.value(), StateTree.find(latest, part.path())))
+                .map(part -> replace(part.path(), part.value(), passes))
+                .toList();
+        return parts.contains(Coverage.UNGRADED) && !parts.contains(Coverage.GRADED);
+    }
+
+    /// Returns whether the checks notice another value at the path.
+    private Coverage replace(List<String> path, @Nullable Object value, Predicate<FabricState> passes) {
         try {
-            if (StateTree.replace(latest, path, change.original()) instanceof FabricState without
-                    && !passes.test(without)) {
-                return Coverage.GRADED;
-            }
+            return StateTree.replace(latest, path, value) instanceof FabricState other && !passes.test(other)
+                    ? Coverage.GRADED
+                    : Coverage.UNGRADED;
         } catch (ReflectiveOperationException | IndexOutOfBoundsException | NoSuchElementException cannotChangeAlone) {
             return Coverage.SIDE_EFFECT;
+        }
+    }
+
+    private Coverage classify(List<String> path, Change change, Object parent, Predicate<FabricState> passes) {
+        Coverage coverage = replace(path, change.original(), passes);
+        if (coverage != Coverage.UNGRADED) {
+            return coverage;
         }
         // A whole object can come or go with a graded one, as a replica VM does.
         return parent instanceof Rows<?> || parent instanceof Table<?> || SIDE_EFFECTS.contains(change.component())

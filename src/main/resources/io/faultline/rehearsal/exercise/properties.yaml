@@ -218,7 +218,7 @@ vms:
   - { setting: config.processors, label: virtual processor count, service: true }
   # A setting that can block a migration is only a means to an end if the VM has moved.
   - { setting: compatibility, label: processor compatibility mode, service: true, select: "!@changed(owner)" }
-  - { setting: config.switchName, label: virtual switch, service: true }
+  - { state: config.switchName, if: "@value != '' || @value != @old", select: "@value != @old", label: virtual switch, service: true }
   - { setting: config.vlan, label: VLAN ID, service: true }
   - { setting: protectedNetwork, label: protected network setting, service: true }
   - { setting: config.dvdPath, label: DVD image, service: true, select: "!@changed(owner)" }
@@ -231,10 +231,11 @@ vms:
     task: $ has @count(data disk).
     label: number of data disks
   - { setting: config.checkpoints, service: true, check: $.config.checkpoints @bound, task: $ has @count(checkpoint)., label: number of checkpoints }
-  - setting: config.diskSize
+  - state: config.diskSize
+    if: "@value > 0 || @value != @old"
     service: true
     check: $.config.diskSize >= @value
-    select: "!@changed(config.dataDisks)"
+    select: "@value != @old && !@changed(config.dataDisks)"
     task: $ has at least @size of virtual hard disks.
     fail: "$ has {$.config.diskSize / 1073741824} GB of virtual hard disks."
   - { state: clustered, check: $.clustered, task: $ is highly available., fail: $ is not a clustered role. }

@@ -3,6 +3,7 @@ package io.faultline.rehearsal.exercise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.lab.MarkingRules;
 import io.faultline.lab.view.RecoveryPlanView;
 import io.faultline.rehearsal.exercise.ExerciseProposal.UngradedChange;
 import java.util.List;
@@ -72,6 +73,47 @@ class RecordedPropertiesTest {
                         .ungraded())
                 .extracting(UngradedChange::note)
                 .containsExactly("Partly graded. No check for: any network of HV01.");
+    }
+
+    @Test
+    void theSettingsOfANewVmAreOfferedOrNamed() {
+        ExerciseProposal proposal = Exercises.propose(
+                Exercises.record(
+                        "four-nodes-san",
+                        "New-VMSwitch Test -SwitchType Private -ComputerName HV01",
+                        "New-VM 'A -B' -ComputerName HV01 -Generation 2 -SwitchName Test -NewVHDPath a.vhdx -NewVHDSizeBytes 1GB"));
+
+        assertThat(proposal.checks())
+                .extracting(ExerciseProposal.Item::text)
+                .contains("The virtual switch of A -B is Test.", "A -B has at least 1 GB of virtual hard disks.");
+        assertThat(proposal.ungraded())
+                .extracting(UngradedChange::note)
+                .containsExactly("Partly graded. No check for: -Generation, -Path.");
+    }
+
+    @Test
+    void aNewVmWithDefaultSettingsHasNothingUngraded() {
+        assertThat(propose("New-VM NEW01 -ComputerName HV01").ungraded()).isEmpty();
+    }
+
+    @Test
+    void requiredAndOptionalSettingsOfANewReplicationAreNamed() {
+        Demonstration recorded = Exercises.record(
+                "hosts: [HV01, { name: HV02, replicaServer: yes }]\nvms: [{ name: APP01, on: HV01 }]",
+                "",
+                "Enable-VMReplication APP01 HV02 80 Kerberos -ReplicationFrequencySec 30 -CompressionEnabled $false");
+
+        assertThat(Exercises.propose(recorded).ungraded())
+                .extracting(UngradedChange::note)
+                .containsExactly(
+                        "Partly graded. No check for: -AuthenticationType, -CompressionEnabled, -ReplicaServerPort.");
+    }
+
+    @Test
+    void aNewExerciseUsesTheCurrentScoringRules() {
+        var files = Exercises.generate(Exercises.record("four-nodes-san", "", "New-VM NEW01 -ComputerName HV01"));
+
+        assertThat(Exercises.read(files).scoring().rules()).isEqualTo(MarkingRules.SIXTH);
     }
 
     @Test
