@@ -4,6 +4,7 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.fabric.command.ReplicationCommand.OpenReplicaListener;
+import io.faultline.fabric.command.ResourceCommand;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.replica.ReplicaBroker;
 import io.faultline.fabric.replica.ReplicaServer;
@@ -12,6 +13,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.lab.wizards.ReplicaBrokerWizard;
 import io.faultline.ui.lab.wizards.ReplicaPartners;
 import io.faultline.ui.lab.wizards.ReplicaServerWizard;
+import io.faultline.ui.lab.words.BrokerFacts;
 import java.util.List;
 
 /// The menu actions that prepare a host or a cluster for Hyper-V Replica.
@@ -64,7 +66,12 @@ final class ReplicaServerActions {
     static List<Action> of(FabricState state, ReplicaBroker broker) {
         Cluster cluster = state.cluster(broker.cluster());
         return List.of(
-                settings(state, cluster),
+                BrokerFacts.isStopped(state, broker)
+                        ? new Action.Plain(
+                                "Start Role",
+                                new ResourceCommand.SetGroupState(cluster.id(), broker.name(), true),
+                                unavailable(cluster))
+                        : settings(state, cluster),
                 new Action.Risky(
                         "Remove Role…",
                         new ReplicationCommand.RemoveReplicaBroker(cluster.id(), broker.name()),

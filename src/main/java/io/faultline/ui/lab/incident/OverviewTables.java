@@ -56,7 +56,7 @@ final class OverviewTables {
         Stream<Item> vms = state.vms().stream()
                 .filter(vm -> vm.isClustered() && cluster.nodes().contains(vm.owner()))
                 .map(vm -> item(state, vm, role(vm)));
-        Stream<Item> brokers = state.replicas().ground().brokers().stream()
+        Stream<Item> brokers = BrokerFacts.roles(state)
                 .filter(broker -> broker.cluster().equals(cluster.id()))
                 .map(broker -> new Item(
                         broker.name(),

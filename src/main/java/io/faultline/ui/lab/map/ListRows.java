@@ -91,7 +91,7 @@ public final class ListRows {
         }
         ListCell type = text(BrokerFacts.ROLE_TYPE);
         ListCell priority = text("Medium"); // the default, which the simulator cannot change for this role
-        return state.replicas().ground().brokers().stream()
+        return BrokerFacts.roles(state)
                 .map(broker -> new ListRow(
                         "broker " + broker.cluster(),
                         Optional.of(Things.broker(broker.name())),

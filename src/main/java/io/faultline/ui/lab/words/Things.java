@@ -38,7 +38,7 @@ public final class Things {
     }
 
     public static Optional<ReplicaBroker> broker(FabricState state, String name) {
-        return state.replicas().ground().brokers().stream()
+        return BrokerFacts.roles(state)
                 .filter(broker -> broker.name().equals(name))
                 .findFirst();
     }

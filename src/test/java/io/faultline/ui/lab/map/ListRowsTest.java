@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.command.ReplicationCommand;
+import io.faultline.fabric.command.ResourceCommand;
 import io.faultline.testing.Fabrics;
 import io.faultline.testing.Sizes;
 import io.faultline.testing.Story;
@@ -35,6 +36,22 @@ class ListRowsTest {
                 .containsExactly("BROKER1", "Failed", "HV01", "Hyper-V Replica Broker", "", "Medium");
         assertThat(ListRows.roles(Glances.of(story), new VmFilter("no such VM", "", false)))
                 .isEmpty();
+    }
+
+    @Test
+    void aStoppedReplicaBrokerIsOfflineUntilItIsStartedOrRemoved() {
+        ClusterId cluster = story.state().clusters().getFirst().id();
+        story.when(new ReplicationCommand.AddReplicaBroker(cluster, "BROKER1"));
+
+        story.when(new ResourceCommand.SetGroupState(cluster, "BROKER1", false));
+        assertThat(texts(ListRows.roles(Glances.of(story)).getLast())).startsWith("BROKER1", "Offline", "HV01");
+
+        story.when(new ResourceCommand.SetGroupState(cluster, "BROKER1", true));
+        assertThat(texts(ListRows.roles(Glances.of(story)).getLast())).startsWith("BROKER1", "Running");
+
+        story.when(new ResourceCommand.SetGroupState(cluster, "BROKER1", false));
+        story.when(new ReplicationCommand.RemoveReplicaBroker(cluster, "BROKER1"));
+        assertThat(ListRows.roles(Glances.of(story))).hasSize(2);
     }
 
     @Test
