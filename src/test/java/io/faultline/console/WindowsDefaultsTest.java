@@ -332,11 +332,13 @@ class WindowsDefaultsTest {
     }
 
     @Test
-    void setVmHostCreatesItsDefaultFolder() {
+    void setVmHostCreatesItsDefaultFolderOnlyIfItSucceeds() {
         String folder = "C:\\ClusterStorage\\CSV1\\Hyper-V\\Disks";
         String exists = "Test-Path " + folder;
-        assertThat(run(CURRENT + CLUSTER, "mstsc HV01", exists, "Set-VMHost -VirtualHardDiskPath " + folder, exists))
-                .containsExactly("False", "True");
+        String set = "Set-VMHost -VirtualMachinePath " + folder;
+        String refused = set + " -VirtualHardDiskPath Q:\\Disks";
+        assertThat(run(CURRENT + CLUSTER, "mstsc HV01", refused, set + " -WhatIf", exists, set, exists))
+                .endsWith("False", "True");
     }
 
     @Test

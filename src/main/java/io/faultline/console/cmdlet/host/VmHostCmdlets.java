@@ -25,6 +25,7 @@ import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.VolumeFolder;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.HardwareCommand;
+import io.faultline.fabric.host.VmHostOptions;
 import io.faultline.fabric.migration.HostMigration;
 import io.faultline.fabric.migration.MigrationNetworkChange;
 import io.faultline.fabric.network.Network;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What hosts are told about migrations.
@@ -52,7 +54,7 @@ public final class VmHostCmdlets {
                         Module.HYPER_V,
                         "Configures the default paths and migration settings of Hyper-V hosts.",
                         "Set-VMHost -ComputerName HV01 -VirtualMachineMigrationPerformanceOption SMB",
-                        (Body.Action) VmHostCmdlets::set,
+                        Body.returning(VmHostCmdlets::set, (_, after, commands) -> createFolders(after, commands)),
                         computer().at(0).piped(Kind.VM_HOST),
                         Parameter.of(
                                 "VirtualMachinePath",
@@ -180,14 +182,29 @@ public final class VmHostCmdlets {
         return commands;
     }
 
-    /// Returns a path as it was typed, after checking that it is on a volume and creating the folder.
+    /// Returns a path as it was typed, after checking that it is on a volume.
     private static @Nullable String folder(Call call, String parameter, HostId host) {
         call.text(parameter).ifPresent(path -> {
             VolumeFolder folder = FolderPaths.parse(call, path, host);
             PathAccess.requireAccess(call, host, folder.volume());
-            TextFiles.of(call).keepFolder(call, host, FolderPaths.format(call.state(), folder));
         });
         return call.text(parameter).orElse(null);
+    }
+
+    /// Creates the default folders of the hosts that have accepted them.
+    private static Listing createFolders(Call after, List<Command> commands) {
+        for (Command command : commands) {
+            if (command instanceof HardwareCommand.SetVmHostOptions set) {
+                VmHostOptions options =
+                        after.state().host(set.host()).software().options();
+                List<String> accepted = List.of(options.virtualMachinePath(), options.virtualHardDiskPath());
+                Stream.concat(Stream.ofNullable(set.virtualMachinePath()), Stream.ofNullable(set.virtualHardDiskPath()))
+                        .filter(accepted::contains)
+                        .map(path -> FolderPaths.format(after.state(), FolderPaths.parse(after, path, set.host())))
+                        .forEach(path -> TextFiles.of(after).keepFolder(after, set.host(), path));
+            }
+        }
+        return Listing.of(List.of());
     }
 
     private static List<HostId> hosts(Call call) {
