@@ -1966,7 +1966,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 05_replica/interval
     test: io.faultline.simulation.replica.VmReplicationTest#whatABurningSiteTakesIsWhatWasWrittenSinceTheLastArrival
-    note: The default rate is 1 MB/s. A new VM with a small disk writes at most the size of that disk in an hour. Compression is 2:1, as for live migration.
+    note: The default rate is 1 MB/s. A new VM with small disks writes at most their size in an hour. Compression is 2:1, as for live migration.
 
   - id: replica.excluded
     behaviour: An excluded disk is not replicated and does not exist on the replica.

@@ -11,7 +11,6 @@ import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmDisks;
 import io.faultline.fabric.vm.VmDrives;
 import io.faultline.precondition.FilePreconditions;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -30,7 +29,8 @@ public final class VhdEvolution {
             return update(state, vhds -> vhds.without(file.path()).with(file));
         }
         Vm vm = users.getFirst();
-        return state.withVm(VmDrives.replace(vm, VmDrives.find(vm, file.path()).orElseThrow(), file));
+        return state.withVm(DefaultWriteRate.follow(
+                vm, VmDrives.replace(vm, VmDrives.find(vm, file.path()).orElseThrow(), file)));
     }
 
     static FabricState placed(FabricState state, HardwareEvent.VhdPlaced e) {
@@ -45,23 +45,14 @@ public final class VhdEvolution {
                 .find(new VhdPath(e.volume(), e.path()))
                 .orElseThrow();
         return update(state, vhds -> vhds.without(file.path()))
-                .withVm(e.vm(), vm -> VmDrives.attach(limitWrites(vm, file), e.driveSlot(), file));
-    }
-
-    /// A new VM writes at most the size of its first disk in an hour (ledger `replica.changes`). At the default rate,
-    /// one replication cycle would change more than half of a small disk and require a resynchronization.
-    private static Vm limitWrites(Vm vm, VhdFile firstDisk) {
-        VmDisks disks = vm.spec().disks();
-        double limit = firstDisk.bytes() / (double) Duration.ofHours(1).toSeconds();
-        return disks.bytes() == 0 && limit < disks.changes()
-                ? vm.withSpec(vm.spec().withDisks(disks.withChanges(limit)))
-                : vm;
+                .withVm(e.vm(), vm -> DefaultWriteRate.follow(vm, VmDrives.attach(vm, e.driveSlot(), file)));
     }
 
     static FabricState detached(FabricState state, HardwareEvent.VhdDetached e) {
         Vm vm = state.vm(e.vm());
         HardDrive drive = VmDrives.find(vm, new VhdPath(e.volume(), e.path())).orElseThrow();
-        return update(state, vhds -> vhds.with(drive.file())).withVm(VmDrives.detach(vm, drive));
+        return update(state, vhds -> vhds.with(drive.file()))
+                .withVm(DefaultWriteRate.follow(vm, VmDrives.detach(vm, drive)));
     }
 
     static FabricState resized(FabricState state, HardwareEvent.VhdResized e) {
@@ -75,14 +66,16 @@ public final class VhdEvolution {
         }
         Vm vm = state.vm(id);
         HardDrive drive = VmDrives.find(vm, path).orElseThrow();
-        FabricState next = state.withVm(VmDrives.replace(vm, drive, drive.file().resized(e.bytes())));
+        FabricState next = state.withVm(DefaultWriteRate.follow(
+                vm, VmDrives.replace(vm, drive, drive.file().resized(e.bytes()))));
         return e.bytes() < drive.file().bytes() ? withoutRecoveryPoints(next, id) : next;
     }
 
     static FabricState resized(FabricState state, HardwareEvent.VmDiskResized e) {
         Vm vm = state.vm(e.vm());
         VmDisks disks = vm.spec().disks();
-        FabricState next = state.withVm(vm.withSpec(vm.spec().withDisks(disks.withBytes(e.bytes()))));
+        FabricState next =
+                state.withVm(DefaultWriteRate.follow(vm, vm.withSpec(vm.spec().withDisks(disks.withBytes(e.bytes())))));
         return e.bytes() < disks.own() ? withoutRecoveryPoints(next, e.vm()) : next;
     }
 
