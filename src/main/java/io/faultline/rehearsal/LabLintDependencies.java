@@ -23,20 +23,27 @@ final class LabLintDependencies {
         this.findings = findings;
     }
 
-    /// Plays the first variant, or all of them if more seeds than usual were asked for.
+    /// Plays the first variant, or all of them if more seeds than usual were asked for. With fewer it plays none. In a
+    /// lab with one step, no task holds up another.
     static void check(Lab lab, LabSolution golden, List<Long> seeds, Findings findings) {
-        if (!lab.scoring().rules().allowsSkipping() || lab.steps().size() < 2) {
-            return;
+        if (lab.scoring().rules().allowsSkipping() && lab.steps().size() > 1 && seeds.size() >= LabLint.SEEDS) {
+            boolean thorough = seeds.size() > LabLint.SEEDS;
+            check(lab, golden, thorough ? seeds : seeds.subList(0, 1), thorough, findings);
         }
-        boolean thorough = seeds.size() > LabLint.SEEDS;
+    }
+
+    /// Plays these variants.
+    ///
+    /// @param thorough whether to leave out every task, and not only the actions that have commands of their own
+    static void check(Lab lab, LabSolution golden, List<Long> seeds, boolean thorough, Findings findings) {
         var lint = new LabLintDependencies(lab, findings);
-        for (long seed : thorough ? seeds : seeds.subList(0, 1)) {
+        for (long seed : seeds) {
             lint.play(Play.of(lab, seed, Mode.ASSISTED), golden, thorough);
         }
         lab.checks().forEach(lint::compare);
     }
 
-    /// Leaves out the actions that have commands, or if `thorough` every task.
+    
     private void play(Play play, LabSolution golden, boolean thorough) {
         var omissions = new TaskOmissions(play, golden);
         for (Check task : lab.checks()) {
