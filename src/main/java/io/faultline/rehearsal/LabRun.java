@@ -12,6 +12,7 @@ import io.faultline.lab.Check;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Scene;
 import io.faultline.lab.Sentence;
+import io.faultline.lab.Tense;
 import io.faultline.lab.view.LabView;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -143,12 +144,24 @@ final class LabRun {
         return line;
     }
 
-    /// Returns the results so far, with those that the acceptance tests would have now.
+    /// Returns the results at the end of the run, with those of the acceptance tests. If another check is graded only
+    /// when these tests complete its step, the attempt is submitted.
     Sheet sheet() {
+        if (!grader().isHandedIn() && play.lab().checks().stream().anyMatch(this::waitsForAcceptanceTests)) {
+            stage().handIn();
+        }
         Sheet sheet = grader().sheet();
         return play.lab().hasAcceptanceTests()
                 ? sheet.withTestResults(play.lab(), stage().checkHealth().tests())
                 : sheet;
+    }
+
+    private boolean waitsForAcceptanceTests(Check check) {
+        boolean gradedWithItsStep =
+                check.isPrediction() || check.tense() instanceof Tense.Never || check.tense() instanceof Tense.Metric;
+        return gradedWithItsStep
+                && play.lab().checks().stream()
+                        .anyMatch(other -> other.isAcceptance() && other.step().equals(check.step()));
     }
 
     List<Entry.Refused> refusals() {
