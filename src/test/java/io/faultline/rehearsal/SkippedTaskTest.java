@@ -1,4 +1,5 @@
 package io.faultline.rehearsal;
+import io.faultline.testing.DraftLab;
 
 import static io.faultline.grading.Verdict.State.FAILED;
 import static io.faultline.grading.Verdict.State.OPEN;
@@ -8,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.grading.Grader;
 import io.faultline.grading.Verdict;
-import io.faultline.lab.DraftLab;
+
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Sentence;
