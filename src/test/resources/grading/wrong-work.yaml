@@ -2,7 +2,7 @@
 - lab: build-it-and-prove-it
   name: pinned
   seed: 1
-  loses: clustered required-fact
+  loses: clustered vm-owners
   script:
     - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
     - Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget
@@ -45,7 +45,7 @@
 - lab: build-it-and-prove-it
   name: noautostart
   seed: 1
-  loses: clustered required-fact
+  loses: clustered vm-restart
   script:
     - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
     - Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget
@@ -281,7 +281,7 @@
 - lab: replica-is-red
   name: server-off-at-end
   seed: 1
-  loses: resumed compared resized renewed
+  loses: resumed compared resized renewed replica-server
   script:
     - +2m
     - Resume-VMReplication -VMName {{who.paused}} -ComputerName HV11
@@ -308,7 +308,7 @@
 - lab: on-call
   name: pin-elsewhere
   seed: 2
-  loses: cured
+  loses: cured vm-owners
   script:
     - +4m
     - Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV01, HV02
@@ -341,7 +341,7 @@
 - lab: on-call
   name: one-resumed
   seed: 13
-  loses: cured
+  loses: cured node-active
   script:
     - +4m
     - Resume-ClusterNode HV01

@@ -89,7 +89,10 @@ public class HealthReviews {
                         "The deduction has already been " + (waived ? "waived" : "restored") + ". Reload the page.");
             }
             String text = StorableText.clean(damage.get().text(), MAX_AUDITED_TEXT) + " ("
-                    + Points.words(BigDecimal.valueOf(damage.get().points()), "") + ")";
+                    + (damage.get().limitsGrade()
+                            ? "critical damage"
+                            : Points.words(BigDecimal.valueOf(damage.get().points()), ""))
+                    + ")";
             long version = log(own, waived ? AuditKind.DEDUCTION_WAIVED : AuditKind.DEDUCTION_RESTORED, text, reason);
             if (waived) {
                 return store(id, HealthGrade.waiverKey(deduction), damage.get().points(), reason, version);

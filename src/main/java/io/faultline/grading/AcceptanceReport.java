@@ -39,11 +39,17 @@ public record AcceptanceReport(
                 operationRunning);
     }
 
+    /// Returns whether it is solved without any damage, as the repairs of an incident's author must be.
+    public boolean isFlawless() {
+        return isSolved() && damage.isEmpty();
+    }
+
+    /// Returns whether the requirements are met. Untidy work costs points, but still solves the ticket.
     public boolean isSolved() {
         return finished
                 && !tests.isEmpty()
                 && tests.stream().allMatch(TestResult::hasPassed)
-                && damage.isEmpty()
+                && damage.stream().allMatch(HealthResult.Deduction::isUntidy)
                 && violations.isEmpty();
     }
 }

@@ -306,6 +306,8 @@ public final class Grader {
             steps.advance(state, Moment.quiet(now, state, views));
         }
         steps.watched().forEach(step -> step.submit(state, Moment.quiet(now, state, views)));
+        // A regrade can keep the health result, but change what checks and constraints cost.
+        health = health.withOverlaps(lab, verdicts(), guards());
     }
 
     HealthResult health() {
@@ -411,7 +413,7 @@ public final class Grader {
 
     private Score score(List<Verdict> verdicts, Predicate<Check> counts) {
         int penalty = hints.penalty() + guards.penalty() + health.penalty(lab.points());
-        return Score.sum(lab, verdicts, counts, penalty, guards.voidsAttempt());
+        return Score.sum(lab, verdicts, counts, penalty, guards.voidsAttempt()).limitedBy(health);
     }
 
     private <T> Optional<T> of(String step, Function<StepWatch, Optional<T>> what) {

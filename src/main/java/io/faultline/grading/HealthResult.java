@@ -2,7 +2,10 @@ package io.faultline.grading;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
+import io.faultline.lab.health.DamageLevel;
+import io.faultline.lab.health.HealthFact;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The result of the health check of a submission. It is plain data, so that it can be stored.
@@ -37,10 +40,10 @@ public record HealthResult(Status status, List<Deduction> deductions, List<Unmet
                         .toList());
     }
 
-    /// Returns whether there are acceptance tests, all of them passed, and nothing is damaged.
+    /// Returns whether there are acceptance tests, all of them passed, and any damage is only untidy.
     public boolean isAccepted() {
         return status == Status.CHECKED
-                && deductions.isEmpty()
+                && deductions.stream().allMatch(Deduction::isUntidy)
                 && !tests.isEmpty()
                 && tests.stream().allMatch(TestResult::hasPassed);
     }
@@ -56,33 +59,89 @@ public record HealthResult(Status status, List<Deduction> deductions, List<Unmet
 
     /// Damage with one cause.
     ///
-    /// @param id      the ID of the health fact, or `required-fact`; unique within a result
-    /// @param text    complete sentences that name the damaged objects
-    /// @param percent the share of the lab's points that it costs
-    public record Deduction(String id, String text, int percent) {
+    /// @param id          unique within a result: the ID of the health fact, possibly with a suffix after a dot.
+    ///                    With scoring rules 5, it can also be `required-fact`.
+    /// @param text        complete sentences that name the damaged objects
+    /// @param percent     the share of the lab's points that it costs
+    /// @param limitsGrade whether `percent` is instead a share of the points that the attempt earned
+    /// @param overlap     what the same cause costs elsewhere
+    public record Deduction(String id, String text, int percent, boolean limitsGrade, DamageOverlap overlap) {
 
+        /// The cost of damage with scoring rules 5.
         public static final int ORDINARY_PERCENT = 15;
+
+        /// The cost of critical damage with scoring rules 5.
         public static final int CRITICAL_PERCENT = 100;
 
-        /// Returns whether the attempt cannot pass with this damage.
-        public boolean isCritical() {
-            return percent >= CRITICAL_PERCENT;
+        /// Ends the ID of damage that the lab asked for or caused, and that an open task would repair.
+        public static final String UNREPAIRED = ".unrepaired";
+
+        public Deduction(String id, String text, int percent) {
+            this(id, text, percent, false, DamageOverlap.NONE);
         }
 
-        /// Returns its cost in a lab with so many points, rounded up.
+        public Deduction(String id, String text, DamageLevel level, DamageOverlap overlap) {
+            this(id, text, level.percent(), level == DamageLevel.CRITICAL, overlap);
+        }
+
+        /// Returns its kind; empty for `required-fact`.
+        public Optional<HealthFact> fact() {
+            return HealthFact.find(id.split("\\.", 2)[0]);
+        }
+
+        /// Returns whether it costs all or most points.
+        public boolean isCritical() {
+            return limitsGrade || percent >= CRITICAL_PERCENT;
+        }
+
+        /// Returns whether it puts no workload at risk.
+        public boolean isUntidy() {
+            return percent == DamageLevel.UNTIDY.percent() && fact().isPresent();
+        }
+
+        public boolean isUnrepaired() {
+            return id.endsWith(UNREPAIRED);
+        }
+
+        /// Returns its fixed cost in a lab with so many points, rounded up, including the overlap.
+        public int fullPoints(int possible) {
+            return limitsGrade ? 0 : Math.ceilDiv(possible * percent, 100);
+        }
+
+        /// Returns the points that it deducts in addition to the overlap. See [GradeLimit] for critical damage.
         public int points(int possible) {
-            return Math.ceilDiv(possible * percent, 100);
+            return Math.max(0, fullPoints(possible) - overlap.points());
+        }
+
+        /// Returns what its cause costs in total, if that is not simply [#points]; otherwise the empty text.
+        public String explanation(int possible) {
+            if (limitsGrade) {
+                return "With critical damage, an attempt keeps " + (100 - percent) + "% of its points.";
+            }
+            return overlap.explain(fullPoints(possible));
+        }
+
+        Deduction withOverlapPoints(int points) {
+            return new Deduction(
+                    id, text, percent, limitsGrade, new DamageOverlap(overlap.checks(), overlap.constraints(), points));
         }
     }
 
     /// A check that earns nothing, and the reason in complete sentences.
     public record UnmetTask(String check, String reason) {}
 
-    /// Returns the cost of all deductions in a lab with so many points.
+    /// Returns the fixed cost of all deductions in a lab with so many points, without a [GradeLimit].
     public int penalty(int possible) {
         return deductions.stream()
                 .mapToInt(deduction -> deduction.points(possible))
                 .sum();
+    }
+
+    /// Returns the result with the points that each cause already costs in these checks and constraints.
+    public HealthResult withOverlaps(Lab lab, List<Verdict> checks, List<Verdict> constraints) {
+        List<Verdict> reviewed =
+                checks.stream().map(verdict -> review(verdict, null)).toList();
+        return new HealthResult(status, DamageOverlap.distribute(deductions, lab, reviewed, constraints), unmet, tests);
     }
 
     /// Withdraws the points of a task whose required facts do not hold.

@@ -2,6 +2,7 @@ package io.faultline.grading;
 
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -12,7 +13,23 @@ import java.util.function.Predicate;
 /// @param waiting  points of texts that a person has yet to read; not among those earned
 /// @param penalty  points lost to house rules and hints, counted in `earned` already
 /// @param voided   a house rule was broken that voids the attempt
-public record Score(int earned, int possible, int waiting, int penalty, boolean voided) {
+/// @param best     the points if every waiting text earns all of its points
+public record Score(int earned, int possible, int waiting, int penalty, boolean voided, int best) {
+
+    /// Creates a score without a [GradeLimit].
+    public Score(int earned, int possible, int waiting, int penalty, boolean voided) {
+        this(earned, possible, waiting, penalty, voided, earned + waiting);
+    }
+
+    /// Returns the score after the [GradeLimit] of any critical damage.
+    Score limitedBy(HealthResult health) {
+        return new Score(limit(earned, health), possible, waiting, penalty, voided, limit(best, health));
+    }
+
+    private int limit(int points, HealthResult health) {
+        return GradeLimit.apply(BigDecimal.valueOf(points), possible, health.deductions())
+                .intValueExact();
+    }
 
     /// Whole percent, rounded down: 100 means everything.
     public int percent() {

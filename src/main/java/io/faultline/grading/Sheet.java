@@ -86,8 +86,8 @@ public record Sheet(
                 passable,
                 skipped,
                 handedIn,
-                rescore(score, judged),
-                rescore(passing, counted),
+                rescore(score, judged).limitedBy(health),
+                rescore(passing, counted).limitedBy(health),
                 health);
     }
 

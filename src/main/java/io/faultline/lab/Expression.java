@@ -98,6 +98,26 @@ public final class Expression {
         return quotedWords.contains(word);
     }
 
+    /// Returns whether it has a string literal with exactly this value, which need not be a word.
+    public boolean hasLiteral(String value) {
+        return text.contains("'" + value + "'") || text.contains('"' + value + '"');
+    }
+
+    /// Returns whether it reads a variable or field, such as `vms`, `state` or `plan.host`.
+    public boolean uses(String name) {
+        return Pattern.compile("(?<![\\w'\"])" + Pattern.quote(name) + "(?![\\w'\"])")
+                .matcher(text)
+                .find();
+    }
+
+    /// Returns whether it goes through all entries of a collection, as in `vms.all(…)`.
+    public boolean iterates(String collection) {
+        return Pattern.compile(
+                        "(?<![\\w.])" + Pattern.quote(collection) + "\\.(all|exists|exists_one|filter|map|size)\\(")
+                .matcher(text)
+                .find();
+    }
+
     /// Returns whether it uses a duration from the history, such as `since` or `downtime`.
     public boolean measuresThePast() {
         return Functions.MEASURED.stream().anyMatch(name -> text.contains(name + "("));

@@ -103,6 +103,7 @@ final class LabLintLearners {
             }
             results.stream()
                     .flatMap(result -> result.deductions().stream())
+                    .filter(damage -> !damage.isUnrepaired())
                     .findFirst()
                     .ifPresent(damage -> findings.add(
                             "L093",

@@ -221,7 +221,7 @@ public final class Stage {
         history.retainFromNow();
         for (Recorded<Event> entry : fresh) {
             grader.ifPresent(judge -> judge.accept(entry, state()));
-            health.ifPresent(check -> check.accept(entry.event(), state()));
+            health.ifPresent(check -> check.accept(entry, state()));
             witness.saw(entry, state());
         }
     }

@@ -17,7 +17,8 @@ import java.util.Set;
 /// or ( Σ checks (override, or mark, or automatic)  − house rules − hints − damage;  0 if voided )  × attempt  × late
 /// ```
 ///
-/// and never below zero or above what is possible. A pure function of its inputs; rounded to cents of a point,
+/// Critical damage limits the sum in parentheses; see [io.faultline.grading.GradeLimit]. The grade is
+/// never below zero or above what is possible. A pure function of its inputs; rounded to cents of a point,
 /// half up, only at the end.
 ///
 /// @param automatic what the machine alone says, before attempt and lateness
@@ -52,20 +53,31 @@ public record GradeSheet(
         var machine = sum(inputs.checks().stream().map(CheckResult::automatic).toList());
         var counted = sum(checks.stream().map(CheckLine::counts).toList());
         var damage = inputs.damage();
-        var automatic = afterDeductions(machine, inputs, inputs.health().penalty());
+        var automatic = afterDeductions(machine, inputs, List.of());
         // Because of the floor at zero, a waiver can return fewer points than its deduction.
-        var waived = afterDeductions(
-                        machine,
-                        inputs,
-                        damage.stream().mapToInt(HealthGrade.Damage::cost).sum())
-                .subtract(automatic);
+        var waived = afterDeductions(machine, inputs, inputs.overrides()).subtract(automatic);
+        boolean limited = damage.stream()
+                .anyMatch(lost -> lost.limitsGrade() && lost.waiver().isEmpty());
+        var byHand = limited
+                ? afterDeductions(counted, inputs, inputs.overrides()).subtract(automatic)
+                : counted.subtract(machine).add(waived);
         var total = inputs.override(GradeOverride.TOTAL);
         var lines = new Steps(possible);
         lines.to(GradeLine.Kind.CHECKS, "Checks", counted);
         inputs.deductions()
                 .forEach(lost -> lines.by(GradeLine.Kind.DEDUCTION, lost.words(), BigDecimal.valueOf(-lost.points())));
-        damage.forEach(
-                lost -> lines.by(GradeLine.Kind.DEDUCTION, lost.description(), BigDecimal.valueOf(-lost.cost())));
+        damage.stream()
+                .filter(lost -> !lost.limitsGrade())
+                .forEach(lost ->
+                        lines.by(GradeLine.Kind.DEDUCTION, lost.description(), BigDecimal.valueOf(-lost.cost())));
+        // The limit applies once, at the first critical damage that is not waived.
+        var remaining = inputs.health().limit(lines.at, possible.intValue(), inputs.overrides());
+        damage.stream()
+                .filter(HealthGrade.Damage::limitsGrade)
+                .forEach(lost -> lines.to(
+                        GradeLine.Kind.DEDUCTION,
+                        lost.description(),
+                        lost.waiver().isPresent() ? lines.at : remaining));
         if (inputs.voided()) {
             lines.to(GradeLine.Kind.VOID, "Attempt voided by a constraint violation", BigDecimal.ZERO);
         }
@@ -78,7 +90,7 @@ public record GradeSheet(
                 lines.done(),
                 round(automatic),
                 checks.stream().anyMatch(CheckLine::isByHand) || waived.signum() > 0
-                        ? Optional.of(round(counted.subtract(machine).add(waived)))
+                        ? Optional.of(round(byHand))
                         : Optional.empty(),
                 sum(checks.stream()
                         .filter(CheckLine::isWaiting)
@@ -144,12 +156,16 @@ public record GradeSheet(
         return total.autoThen().map(then -> then.compareTo(automatic) != 0).orElse(true);
     }
 
-    private static BigDecimal afterDeductions(BigDecimal points, GradeInputs inputs, int damage) {
-        int deducted = damage
+    private static BigDecimal afterDeductions(BigDecimal points, GradeInputs inputs, List<GradeOverride> waivers) {
+        int possible = inputs.checks().stream().mapToInt(CheckResult::possible).sum();
+        int deducted = inputs.health().damage(waivers).stream()
+                        .mapToInt(HealthGrade.Damage::cost)
+                        .sum()
                 + inputs.deductions().stream().mapToInt(Deduction::points).sum();
         return inputs.voided()
                 ? BigDecimal.ZERO
-                : points.subtract(BigDecimal.valueOf(deducted)).max(BigDecimal.ZERO);
+                : inputs.health()
+                        .limit(points.subtract(BigDecimal.valueOf(deducted)).max(BigDecimal.ZERO), possible, waivers);
     }
 
     private static String attemptWords(GradeInputs inputs) {

@@ -1,7 +1,9 @@
 package io.faultline.course.grades;
 
 import io.faultline.course.marks.GradeOverride;
+import io.faultline.grading.GradeLimit;
 import io.faultline.grading.HealthResult;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,8 +21,17 @@ public record HealthGrade(HealthResult result, int labPoints) {
 
     /// One deduction.
     ///
-    /// @param points its cost without a waiver
-    public record Damage(String id, String text, int points, boolean critical, Optional<GradeOverride> waiver) {
+    /// @param points      its fixed cost without a waiver
+    /// @param limitsGrade whether it costs a share of the earned points instead
+    /// @param explanation what its cause costs in total; empty if that is `points`
+    public record Damage(
+            String id,
+            String text,
+            int points,
+            boolean critical,
+            boolean limitsGrade,
+            String explanation,
+            Optional<GradeOverride> waiver) {
 
         /// Returns the points that the grade loses.
         public int cost() {
@@ -35,7 +46,9 @@ public record HealthGrade(HealthResult result, int labPoints) {
         }
 
         String description() {
-            return (waiver.isPresent() ? "Damage, waived: " : "Damage: ") + text;
+            return (waiver.isPresent() ? "Damage, waived: " : "Damage: ")
+                    + text
+                    + (waiver.isPresent() || explanation.isEmpty() ? "" : " " + explanation);
         }
     }
 
@@ -65,8 +78,21 @@ public record HealthGrade(HealthResult result, int labPoints) {
                         deduction.text(),
                         deduction.points(labPoints),
                         deduction.isCritical(),
+                        deduction.limitsGrade(),
+                        deduction.explanation(labPoints),
                         find(overrides, waiverKey(deduction.id()))))
                 .toList();
+    }
+
+    /// Returns the points that remain after the limit for critical damage, unless that damage is waived.
+    BigDecimal limit(BigDecimal points, int possible, List<GradeOverride> overrides) {
+        return GradeLimit.apply(
+                points,
+                possible,
+                result.deductions().stream()
+                        .filter(deduction ->
+                                find(overrides, waiverKey(deduction.id())).isEmpty())
+                        .toList());
     }
 
     /// Returns the instructor's review of an unfinished check.

@@ -103,7 +103,7 @@ public final class IncidentResults {
         int unexplained = regraded.map(result -> result.deductions().stream()
                                 .mapToInt(Deduction::points)
                                 .sum())
-                        .orElse(standing.penalty())
+                        .orElse(standing.penalty() - health.penalty(standing.possible()))
                 - wrongRepairs * WrongRepairs.cost(standing.possible());
         if (unexplained > 0 && (!aided || unexplained > costOfHints(one))) {
             return IncidentStatus.UNSOLVED;

@@ -68,6 +68,39 @@ public enum HealthFact {
         return this != VM_RESOURCES && this != VM_PRIORITY && this != REPLICATION_SETTINGS;
     }
 
+    /// Returns the level of its loss. A reading can have another one, such as a reverted disk.
+    public DamageLevel level() {
+        return switch (this) {
+            case VM_DATA, VM_SINGLE_COPY -> DamageLevel.CRITICAL;
+            case VM_CHECKPOINTS, VM_PRIORITY, TEST_FAILOVER -> DamageLevel.UNTIDY;
+            default -> DamageLevel.SERIOUS;
+        };
+    }
+
+    /// Returns whether its aspects are separate settings, so that two of them are two mistakes.
+    public boolean hasIndependentAspects() {
+        return switch (this) {
+            case VM_RESOURCES, VM_RESTART, REPLICATION, REPLICATION_SETTINGS, HOST_MIGRATION, CLUSTER_SETTINGS -> true;
+            default -> false;
+        };
+    }
+
+    /// Returns whether it is tested by simulating an operation or a failure.
+    public boolean isSimulated() {
+        return switch (this) {
+            case VM_LIVE_MIGRATION, VM_FAILOVER, REPLICA_START, QUORUM, FAILOVER_CAPACITY -> true;
+            default -> false;
+        };
+    }
+
+    /// Returns whether a new object can lack it only because its configuration is not finished.
+    public boolean needsConfiguration() {
+        return switch (this) {
+            case VM_STORAGE, VM_CLUSTERED, REPLICATION_HEALTH, CLUSTER_NETWORK, VOLUME_RESILIENCY -> true;
+            default -> isSimulated();
+        };
+    }
+
     public static Optional<HealthFact> find(String id) {
         return Stream.of(values()).filter(fact -> fact.id().equals(id)).findFirst();
     }

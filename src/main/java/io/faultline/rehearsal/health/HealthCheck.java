@@ -7,6 +7,7 @@ import io.faultline.grading.Sheet;
 import io.faultline.grading.TestResult;
 import io.faultline.kernel.BudgetExceeded;
 import io.faultline.kernel.LawBroken;
+import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.lab.Lab;
@@ -26,6 +27,7 @@ public final class HealthCheck {
     private final Snapshot<FabricState> start;
     private final long eventLimit;
     private final DiskHistory disks = new DiskHistory();
+    private final OutageHistory outages;
     private @Nullable EnvironmentHealth baseline;
     private List<?> latestKey = List.of();
     private HealthResult latest = HealthResult.NONE;
@@ -38,11 +40,18 @@ public final class HealthCheck {
         this.beforeSetup = beforeSetup;
         this.start = start;
         this.eventLimit = eventLimit;
+        outages = new OutageHistory(start.state());
     }
 
     /// Records an event of the simulation, given the state after it.
     public void accept(Event event, FabricState state) {
         disks.accept(event, state);
+    }
+
+    /// Records an event of a lab, whose time links damage to the constraint that it violated.
+    public void accept(Recorded<Event> entry, FabricState state) {
+        accept(entry.event(), state);
+        outages.accept(state, entry.at());
     }
 
     /// Returns the comparison; empty if a fork exceeds the event limit or violates an invariant.
@@ -54,7 +63,8 @@ public final class HealthCheck {
     public Optional<HealthGrading> grade(
             Lab lab, Variant variant, Sheet sheet, Snapshot<FabricState> now, TestConsole console) {
         if (!lab.hasAcceptanceTests()) {
-            return compare(now).map(comparison -> new HealthGrading(lab, variant, sheet, comparison, List.of()));
+            return compare(now)
+                    .map(comparison -> new HealthGrading(lab, variant, sheet, comparison, List.of(), outages));
         }
         return ifFinished(() -> {
             var end = new EnvironmentHealth(now, disks, eventLimit);
@@ -63,7 +73,7 @@ public final class HealthCheck {
                     .withoutRestored(original)
                     .withHidden(original, baseline());
             List<TestResult> tests = new AcceptanceRunner(start, end, disks, variant, console, eventLimit).run(lab);
-            return new HealthGrading(lab, variant, sheet.withTestResults(lab, tests), comparison, tests);
+            return new HealthGrading(lab, variant, sheet.withTestResults(lab, tests), comparison, tests, outages);
         });
     }
 

@@ -9,6 +9,7 @@ import io.faultline.grading.HealthResult.Deduction;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.TestResult;
 import io.faultline.grading.Verdict;
+import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Variant;
 import io.faultline.lab.health.HealthPolicy;
@@ -18,32 +19,34 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Turns a comparison into deductions, with the exceptions of a lab and the progress of an attempt.
 public record HealthGrading(
-        Lab lab, Variant variant, Sheet sheet, HealthComparison comparison, List<TestResult> tests) {
+        Lab lab,
+        Variant variant,
+        Sheet sheet,
+        HealthComparison comparison,
+        List<TestResult> tests,
+        OutageHistory history) {
 
     public HealthResult result() {
+        boolean complete = tests.stream().noneMatch(test -> test.outcome() == TestResult.Outcome.NOT_CHECKED);
+        HealthResult.Status status = complete ? HealthResult.Status.CHECKED : HealthResult.Status.NOT_CHECKED;
+        return byLevel() ? new LevelDeductions(this).result(status) : flatResult(status);
+    }
+
+    /// Charges every fact alike, as scoring rules 5 do.
+    private HealthResult flatResult(HealthResult.Status status) {
         List<HealthResult.UnmetTask> unmet = new ArrayList<>();
-        List<Loss> charged = new ArrayList<>(withoutExemptions(candidates()));
-        charged.addAll(withoutExemptions(outages()).stream()
-                .filter(loss -> Collections.disjoint(charged, comparison.rootCausesOf(loss)))
-                .toList());
+        List<Loss> charged = charged();
         List<Loss> outage = findMajorOutage(charged);
-        List<Loss> labFaults = isFinished()
-                ? List.of()
-                : candidates().stream().filter(loss -> !charged.contains(loss)).toList();
-        for (HealthPolicy.RequiredFact required : lab.scoring().health().required()) {
-            if (sheet.verdict(required.check())
-                            .filter(verdict -> verdict.state() == Verdict.State.PASSED)
-                            .isPresent()
-                    && isFinal(required.check())
-                    && unmet.stream().noneMatch(task -> task.check().equals(required.check()))) {
-                new RequiredFacts(comparison.readings(), variant, labFaults)
-                        .findUnmet(required, charged)
-                        .ifPresent(unmet::add);
+        RequiredFacts facts = requiredFacts(charged);
+        for (HealthPolicy.RequiredFact required : dueRequirements()) {
+            if (unmet.stream().noneMatch(task -> task.check().equals(required.check()))) {
+                facts.findUnmet(required, charged).ifPresent(unmet::add);
             }
         }
         List<Deduction> deductions = new ArrayList<>();
@@ -82,36 +85,127 @@ public record HealthGrading(
                         fact.id(),
                         describe(losses.stream()),
                         fact == VM_DATA ? Deduction.CRITICAL_PERCENT : Deduction.ORDINARY_PERCENT)));
-        boolean complete = tests.stream().noneMatch(test -> test.outcome() == TestResult.Outcome.NOT_CHECKED);
-        return new HealthResult(
-                complete ? HealthResult.Status.CHECKED : HealthResult.Status.NOT_CHECKED, deductions, unmet, tests);
+        return new HealthResult(status, deductions, unmet, tests);
+    }
+
+    private boolean byLevel() {
+        return lab.scoring().rules().gradesDamageByLevel();
+    }
+
+    /// Returns the losses that have no exception, in a list that the caller may change.
+    List<Loss> charged() {
+        List<Loss> charged = new ArrayList<>(withoutExemptions(candidates()));
+        charged.addAll(withoutExemptions(outages()).stream()
+                .filter(loss -> Collections.disjoint(charged, comparison.rootCausesOf(loss)))
+                .toList());
+        return charged;
+    }
+
+    /// Returns the judge of required facts, which excuses what the lab has broken in an unfinished attempt.
+    RequiredFacts requiredFacts(List<Loss> charged) {
+        List<Loss> labFaults = isFinished()
+                ? List.of()
+                : candidates().stream().filter(loss -> !charged.contains(loss)).toList();
+        return new RequiredFacts(comparison.readings(), variant, labFaults);
+    }
+
+    /// Returns the required facts of the tasks that have passed for good.
+    List<HealthPolicy.RequiredFact> dueRequirements() {
+        return lab.scoring().health().required().stream()
+                .filter(required -> sheet.verdict(required.check())
+                                .filter(verdict -> verdict.state() == Verdict.State.PASSED)
+                                .isPresent()
+                        && isFinal(required.check()))
+                .toList();
+    }
+
+    /// Returns the losses that are excused only until an unfinished task repairs them.
+    List<Loss> awaitingRepair() {
+        List<Loss> awaiting = withoutExemptions(
+                candidates(),
+                exemption -> applies(exemption)
+                        && (exemption.until().isEmpty()
+                                || hasPassed(exemption.until().orElseThrow())));
+        awaiting.removeAll(withoutExemptions(candidates()));
+        return awaiting;
+    }
+
+    /// Returns the unfinished tasks that the lab declares to repair a loss, and the checks that are open after them.
+    List<String> repairsOf(Loss loss) {
+        List<String> repairs = lab.scoring().health().exemptions().stream()
+                .filter(exemption -> fitsVariant(exemption) && covers(exemption, loss))
+                .flatMap(exemption -> exemption.until().stream())
+                .filter(task -> !hasPassed(task))
+                .toList();
+        return lab.steps().stream()
+                .flatMap(step -> lab.checksOf(step).stream())
+                .map(Check::id)
+                .dropWhile(check -> !repairs.contains(check))
+                .filter(check -> repairs.contains(check)
+                        || sheet.verdict(check)
+                                .filter(verdict -> verdict.state() == Verdict.State.OPEN)
+                                .isPresent())
+                .toList();
+    }
+
+    /// Returns whether a check is a required action that has never passed.
+    boolean isPending(String check) {
+        return lab.check(check).orElseThrow().tense().isDeed() && !hasPassed(check);
+    }
+
+    /// Returns the VMs and replications that are still down at the end of an attempt with unfinished tasks.
+    List<Loss> unfinishedOutages() {
+        return hasReachedEnd() ? withoutExemptions(stopped()) : List.of();
+    }
+
+    /// Returns whether the learner has reached the last step with a required action, by finishing or skipping.
+    private boolean hasReachedEnd() {
+        return lab.steps().reversed().stream()
+                .filter(step -> lab.checksOf(step).stream()
+                        .anyMatch(check -> check.tense().isDeed()))
+                .limit(1)
+                .allMatch(step -> sheet.open().contains(step.id())
+                        || sheet.done().contains(step.id())
+                        || lab.checksOf(step).stream()
+                                .anyMatch(check -> check.tense().isDeed() && hasPassed(check.id())));
+    }
+
+    boolean wasSkipped(String task) {
+        return byLevel() && sheet.skipped().contains(task);
     }
 
     /// Returns the root causes that cost points unless the lab has an exception. What the learner is still building
     /// is judged by its tasks alone.
     List<Loss> candidates() {
-        boolean finished = isFinished() && sheet.verdicts().stream().noneMatch(Verdict::wasUndone);
+        boolean finished =
+                isFinished() && (byLevel() || sheet.verdicts().stream().noneMatch(Verdict::wasUndone));
+        // An unfinished task explains missing configuration, but not a node that was paused or a vote that was removed.
+        boolean atEnd = byLevel() && hasReachedEnd();
         return comparison.rootCauses().stream()
-                .filter(loss -> finished || !loss.added())
+                .filter(loss -> finished
+                        || !loss.added()
+                        || (atEnd && !loss.reading().fact().needsConfiguration()))
                 .toList();
     }
 
     /// Returns the stopped VMs and replications of a finished attempt. Each needs its own exception, because a host
     /// that the lab leaves failed does not excuse a VM that the reference solution brings back.
     List<Loss> outages() {
-        return !isFinished()
-                ? List.of()
-                : comparison.losses().stream()
-                        .filter(loss -> !loss.added())
-                        .filter(loss -> loss.reading().fact() == VM_ONLINE
-                                || (loss.reading().fact() == REPLICATION_HEALTH
-                                        && comparison.causesOf(loss).stream()
-                                                .noneMatch(cause ->
-                                                        cause.reading().fact().isAboutVm())))
-                        .toList();
+        return isFinished() ? stopped() : List.of();
     }
 
-    private boolean isFinished() {
+    private List<Loss> stopped() {
+        return comparison.losses().stream()
+                .filter(loss -> !loss.added())
+                .filter(loss -> loss.reading().fact() == VM_ONLINE
+                        || (loss.reading().fact() == REPLICATION_HEALTH
+                                && comparison.causesOf(loss).stream()
+                                        .noneMatch(
+                                                cause -> cause.reading().fact().isAboutVm())))
+                .toList();
+    }
+
+    boolean isFinished() {
         return lab.checks().stream().filter(check -> check.tense().isDeed()).allMatch(check -> hasPassed(check.id()));
     }
 
@@ -134,7 +228,7 @@ public record HealthGrading(
     }
 
     /// Returns the VMs that the learner left offline, if they are most of those that were online.
-    private List<Loss> findMajorOutage(List<Loss> charged) {
+    List<Loss> findMajorOutage(List<Loss> charged) {
         List<Loss> offline = comparison.losses().stream()
                 .filter(loss -> loss.reading().fact() == VM_ONLINE)
                 .toList();
@@ -146,17 +240,17 @@ public record HealthGrading(
     }
 
     private List<Loss> withoutExemptions(List<Loss> losses) {
+        return withoutExemptions(losses, this::applies);
+    }
+
+    private List<Loss> withoutExemptions(List<Loss> losses, Predicate<HealthPolicy.Exemption> applies) {
         List<Loss> remaining = new ArrayList<>(losses);
         lab.scoring().health().exemptions().stream()
-                .filter(this::applies)
+                .filter(applies)
                 .sorted(Comparator.comparing(exemption -> exemption.atMost() != HealthPolicy.UNLIMITED))
                 .forEach(exemption -> {
-                    List<String> names = resolve(exemption.objects());
                     List<String> covered = remaining.stream()
-                            .filter(loss -> loss.reading().fact() == exemption.fact())
-                            .filter(loss -> names.contains(HealthPolicy.ANY)
-                                    || names.contains(loss.reading().name())
-                                    || (loss.newObject() && names.contains(HealthPolicy.NEW)))
+                            .filter(loss -> covers(exemption, loss))
                             .map(loss -> loss.reading().name())
                             .distinct()
                             .limit(exemption.atMost())
@@ -167,14 +261,25 @@ public record HealthGrading(
         return remaining;
     }
 
+    private boolean covers(HealthPolicy.Exemption exemption, Loss loss) {
+        List<String> names = resolve(exemption.objects());
+        return loss.reading().fact() == exemption.fact()
+                && (names.contains(HealthPolicy.ANY)
+                        || names.contains(loss.reading().name())
+                        || (loss.newObject() && names.contains(HealthPolicy.NEW)));
+    }
+
     private boolean applies(HealthPolicy.Exemption exemption) {
         return exemption
                         .until()
-                        .filter(task -> hasPassed(task) && isFinal(task))
+                        .filter(task -> hasPassed(task) ? isFinal(task) : wasSkipped(task))
                         .isEmpty()
-                && exemption.when().entrySet().stream()
-                        .allMatch(value ->
-                                variant.text("{{" + value.getKey() + "}}").equals(value.getValue()));
+                && fitsVariant(exemption);
+    }
+
+    private boolean fitsVariant(HealthPolicy.Exemption exemption) {
+        return exemption.when().entrySet().stream()
+                .allMatch(value -> variant.text("{{" + value.getKey() + "}}").equals(value.getValue()));
     }
 
     private List<String> resolve(List<String> objects) {

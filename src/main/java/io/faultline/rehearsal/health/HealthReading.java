@@ -1,5 +1,6 @@
 package io.faultline.rehearsal.health;
 
+import io.faultline.lab.health.DamageLevel;
 import io.faultline.lab.health.HealthFact;
 import java.util.Set;
 
@@ -9,7 +10,9 @@ import java.util.Set;
 /// @param problem the sentence for a worse level, with `%s` for the object's name
 /// @param causes  the facts whose loss would explain a worse level; a fact about a VM explains only that VM,
 ///                except possible owners, which also bind the VMs that move with it
-public record HealthReading(Key key, String name, long level, Scale scale, String problem, Set<HealthFact> causes) {
+/// @param damage  what a worse level costs
+public record HealthReading(
+        Key key, String name, long level, Scale scale, String problem, Set<HealthFact> causes, DamageLevel damage) {
 
     /// Identifies a reading across states.
     ///
@@ -33,6 +36,10 @@ public record HealthReading(Key key, String name, long level, Scale scale, Strin
 
     public HealthFact fact() {
         return key.fact();
+    }
+
+    HealthReading withoutCauses() {
+        return new HealthReading(key, name, level, scale, problem, Set.of(), damage);
     }
 
     boolean isUnhealthy() {

@@ -8,6 +8,7 @@ import static io.faultline.lab.health.HealthFact.NETWORK;
 import static io.faultline.lab.health.HealthFact.NODE_MEMBER;
 import static io.faultline.lab.health.HealthFact.SITE_LINK;
 
+import io.faultline.lab.health.DamageLevel;
 import io.faultline.lab.health.HealthFact;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -53,6 +54,17 @@ record ObjectReadings(List<HealthReading> target, int object, String name, Set<H
     }
 
     void add(HealthFact fact, String aspect, long level, HealthReading.Scale scale, String problem) {
-        target.add(new HealthReading(new HealthReading.Key(fact, object, aspect), name, level, scale, problem, causes));
+        add(fact, aspect, level, scale, problem, fact.level());
+    }
+
+    /// Adds an aspect whose loss has another level than that of its fact.
+    void add(HealthFact fact, boolean healthy, HealthReading.Scale scale, String problem, DamageLevel damage) {
+        add(fact, problem, healthy ? 1 : 0, scale, problem, damage);
+    }
+
+    private void add(
+            HealthFact fact, String aspect, long level, HealthReading.Scale scale, String problem, DamageLevel damage) {
+        target.add(new HealthReading(
+                new HealthReading.Key(fact, object, aspect), name, level, scale, problem, causes, damage));
     }
 }

@@ -19,6 +19,7 @@ import io.faultline.fabric.storage.DriveUsage;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.CriticalErrorAction;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.lab.health.DamageLevel;
 import io.faultline.pool.DiskStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,7 +76,12 @@ final class StorageHealth {
         readings.condition(VOLUME, !volume.resource().offline(), "The cluster resource of %s is offline.");
         readings.condition(VOLUME, !volume.resource().maintenance(), "%s is in maintenance mode.");
         readings.condition(VOLUME, !volume.trouble().full(), "%s is full.");
-        readings.condition(VOLUME, !volume.trouble().redirected(), "%s is in redirected access mode.");
+        readings.add(
+                VOLUME,
+                !volume.trouble().redirected(),
+                HealthReading.Scale.CONDITION,
+                "%s is in redirected access mode.",
+                DamageLevel.UNTIDY);
         readings.causedBy(CLUSTER_ONLINE)
                 .amount(VOLUME, volume.isCsv() ? 1 : 0, "%s was removed from Cluster Shared Volumes.");
         VirtualDiskId disk = volume.disk();

@@ -37,6 +37,7 @@ import io.faultline.fabric.vm.VmOption;
 import io.faultline.fabric.vm.VmPort;
 import io.faultline.fabric.vm.VmSettings;
 import io.faultline.fabric.vm.VmSpec;
+import io.faultline.lab.health.DamageLevel;
 import io.faultline.lab.view.LabView;
 import java.util.List;
 
@@ -61,8 +62,12 @@ final class VmHealth {
 
         ObjectReadings readings = family.readings(target).causedBy(VM_DATA);
         readings.option(VM_DISKS, !disks.hasDetachedDisk(vm.id()), "A virtual hard disk was removed from %s.");
-        readings.option(
-                VM_DISKS, !disks.wasReverted(vm.id()), "%s was reverted to a checkpoint, which discarded later data.");
+        readings.add(
+                VM_DISKS,
+                !disks.wasReverted(vm.id()),
+                HealthReading.Scale.OPTION,
+                "%s was reverted to a checkpoint, which discarded later data.",
+                DamageLevel.CRITICAL);
         if (!disks.hasDetachedDisk(vm.id())) {
             readings.amount(
                     VM_DISKS,

@@ -174,7 +174,7 @@ final class DrawLint {
 
     private void expectSolved(IncidentRun run, Position position, String what) {
         AcceptanceReport report = run.check();
-        if (!report.isSolved() || !run.isUnaided()) {
+        if (!report.isFlawless() || !run.isUnaided()) {
             add(
                     "L102",
                     position.problem(

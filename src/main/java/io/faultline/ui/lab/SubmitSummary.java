@@ -106,9 +106,15 @@ final class SubmitSummary extends Div {
 
     private List<String> damage(HealthResult health) {
         return health.deductions().stream()
-                .map(damage -> damage.text() + " Cost: "
-                        + (damage.isCritical() ? "all points" : Points.of(damage.points(lab.points()))) + ".")
+                .map(damage -> damage.text() + " " + cost(damage))
                 .toList();
+    }
+
+    private String cost(HealthResult.Deduction damage) {
+        String explanation = damage.explanation(lab.points());
+        return explanation.isEmpty()
+                ? "Cost: " + (damage.isCritical() ? "all points" : Points.of(damage.points(lab.points()))) + "."
+                : explanation;
     }
 
     /// An exam does not reveal which of them were done after all.

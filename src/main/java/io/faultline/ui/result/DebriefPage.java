@@ -111,6 +111,7 @@ final class DebriefPage extends Div {
         long guesses = WrongRepairs.count(result.sheet().hints());
         long hints = result.sheet().hints().size() - guesses;
         return (report.finished() ? AcceptanceList.summarize(report) : "The submission is saved.")
+                + (report.isSolved() && !report.isFlawless() ? " Points were deducted for what was left behind." : "")
                 + (guesses == 0
                         ? ""
                         : " The technician found nothing to repair on " + Plural.of(guesses, "visit") + ".")

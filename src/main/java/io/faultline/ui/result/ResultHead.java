@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Header;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.grading.HealthResult;
 import io.faultline.grading.HintBought;
 import io.faultline.grading.Score;
 import io.faultline.ui.verdict.CheckState;
@@ -105,7 +106,13 @@ final class ResultHead extends Header {
         int constraints =
                 result.sheet().score().penalty() - hints - result.health().penalty();
         int remaining = result.sheet().score().possible() - checks - hints - constraints;
-        int damage = Math.min(result.health().penalty(), remaining);
+        boolean limited = result.sheet().health().deductions().stream().anyMatch(HealthResult.Deduction::limitsGrade);
+        // Ungraded answers are neither lost nor earned yet.
+        int damage = limited
+                ? remaining
+                        - result.sheet().score().waiting()
+                        - result.sheet().score().earned()
+                : Math.min(result.health().penalty(), remaining);
         String causes = Stream.of(
                         checks > 0 ? checks + " in tasks and questions" : "",
                         damage > 0 ? damage + " for damage" : "",

@@ -16,7 +16,7 @@ final class ScoreBar extends Div {
     }
 
     ScoreBar(Score score, int pass, boolean withoutPredictions) {
-        this(score.earned(), score.voided() ? 0 : score.waiting(), score.possible());
+        this(score.earned(), score.voided() ? 0 : score.best() - score.earned(), score.possible());
         if (score.possible() > 0) {
             Span upright =
                     new Span(new Span(pass + (withoutPredictions ? " of " + score.possible() : "") + " to pass"));

@@ -20,7 +20,7 @@ public enum Grade {
         if (reaches(score.earned(), score, scoring)) {
             return PASSED;
         }
-        return reaches(score.earned() + score.waiting(), score, scoring) ? UNDECIDED : NOT_PASSED;
+        return reaches(score.best(), score, scoring) ? UNDECIDED : NOT_PASSED;
     }
 
     /// The least number of points that passes.

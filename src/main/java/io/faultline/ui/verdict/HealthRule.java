@@ -2,6 +2,7 @@ package io.faultline.ui.verdict;
 
 import io.faultline.grading.HealthResult;
 import io.faultline.lab.Lab;
+import io.faultline.lab.health.DamageLevel;
 
 /// The announcement of the health check.
 public final class HealthRule {
@@ -16,8 +17,17 @@ public final class HealthRule {
 
     /// Returns what damage costs in a lab, as complete sentences.
     public static String cost(Lab lab) {
-        int points = new HealthResult.Deduction("", "", HealthResult.Deduction.ORDINARY_PERCENT).points(lab.points());
-        return "At submission, each cause of damage costs " + Points.of(points)
-                + ". Destroying a VM's data or leaving most VMs off costs all points.";
+        if (!lab.scoring().rules().gradesDamageByLevel()) {
+            return "At submission, each cause of damage costs " + points(lab, HealthResult.Deduction.ORDINARY_PERCENT)
+                    + ". Destroying a VM's data or leaving most VMs off costs all points.";
+        }
+        return "At submission, a leftover costs " + points(lab, DamageLevel.UNTIDY.percent())
+                + ", and lost protection or needless exposure " + points(lab, DamageLevel.SERIOUS.percent())
+                + ". If data is lost or split, or most VMs are off, you get at most "
+                + (100 - DamageLevel.CRITICAL.percent()) + "%.";
+    }
+
+    private static String points(Lab lab, int percent) {
+        return Points.of(new HealthResult.Deduction("", "", percent).points(lab.points()));
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.workbench.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.faultline.grading.DamageOverlap;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.HealthResult.Deduction;
 import io.faultline.grading.HealthResult.UnmetTask;
@@ -36,7 +37,39 @@ public final class HealthJson {
 
     private record StoredShare(int points, int possible) {}
 
-    private record StoredDeduction(String id, String text, int percent) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record StoredDeduction(
+            String id,
+            String text,
+            int percent,
+            @Nullable Boolean limitsGrade,
+            @Nullable StoredOverlap overlap) {
+
+        static StoredDeduction of(Deduction damage, int textLimit) {
+            DamageOverlap overlap = damage.overlap();
+            return new StoredDeduction(
+                    damage.id(),
+                    StorableText.clean(damage.text(), textLimit),
+                    damage.percent(),
+                    damage.limitsGrade() ? true : null,
+                    overlap.equals(DamageOverlap.NONE)
+                            ? null
+                            : new StoredOverlap(overlap.checks(), overlap.constraints(), overlap.points()));
+        }
+
+        Deduction toDeduction() {
+            return new Deduction(
+                    id,
+                    text,
+                    percent,
+                    Boolean.TRUE.equals(limitsGrade),
+                    overlap == null
+                            ? DamageOverlap.NONE
+                            : new DamageOverlap(overlap.checks(), overlap.constraints(), overlap.points()));
+        }
+    }
+
+    private record StoredOverlap(List<String> checks, List<String> constraints, int points) {}
 
     private record StoredTask(String check, String reason) {}
 
@@ -61,8 +94,7 @@ public final class HealthJson {
         return JSON.writeValueAsString(new StoredResult(
                 result.status().name(),
                 result.deductions().stream()
-                        .map(damage -> new StoredDeduction(
-                                damage.id(), StorableText.clean(damage.text(), textLimit), damage.percent()))
+                        .map(damage -> StoredDeduction.of(damage, textLimit))
                         .toList(),
                 result.unmet().stream()
                         .map(task -> new StoredTask(task.check(), StorableText.clean(task.reason(), textLimit)))
@@ -84,9 +116,7 @@ public final class HealthJson {
         StoredResult stored = JSON.readValue(json, StoredResult.class);
         return new HealthResult(
                 HealthResult.Status.valueOf(stored.status()),
-                stored.deductions().stream()
-                        .map(damage -> new Deduction(damage.id(), damage.text(), damage.percent()))
-                        .toList(),
+                stored.deductions().stream().map(StoredDeduction::toDeduction).toList(),
                 stored.unmet().stream()
                         .map(task -> new UnmetTask(task.check(), task.reason()))
                         .toList(),

@@ -56,7 +56,7 @@ class ExerciseHealthTest {
                         + "New-VM SQL01 -ComputerName HV04 -MemoryStartupBytes 512MB " + disk
                         + "; Start-VM SQL01 -ComputerName HV04; settle");
 
-        assertThat(sheet.score().earned()).isZero();
+        assertThat(sheet.score().earned()).isEqualTo(30);
     }
 
     @Test
@@ -67,7 +67,7 @@ class ExerciseHealthTest {
                         + "Start-ClusterGroup SQL01; settle");
 
         assertThat(sheet.verdicts()).allMatch(verdict -> verdict.points() > 0);
-        assertThat(sheet.score().earned()).isZero();
+        assertThat(sheet.score().earned()).isEqualTo(30);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.faultline.course.grades.HealthGrade;
 import io.faultline.course.grades.HealthGrade.Damage;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.grading.HealthResult;
+import io.faultline.lab.health.DamageLevel;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Points;
 import java.util.List;
@@ -75,13 +76,22 @@ public final class HealthFindings extends Section {
             text.add(new Paragraph(
                     "A regrade changed its cost to " + Points.of(damage.points()) + ". The waiver still applies."));
         }
-        if (damage.critical() && !waived) {
+        if (!damage.explanation().isEmpty() && !waived) {
+            text.add(new Paragraph(damage.explanation()));
+        } else if (damage.critical() && !waived) {
             text.add(new Paragraph("Critical damage costs all points."));
         }
         actions.forEach(text::add);
-        var cost = new Span(waived ? "Waived" : "−" + Points.of(damage.points()));
+        var cost = new Span(waived ? "Waived" : cost(damage));
         cost.addClassNames("num", "cost");
         return new ListItem((waived ? CheckState.DONE : CheckState.FAILED).glyph(), text, cost);
+    }
+
+    private static String cost(Damage damage) {
+        if (damage.limitsGrade()) {
+            return "−" + DamageLevel.CRITICAL.percent() + "%";
+        }
+        return damage.points() == 0 ? "Already counted" : "−" + Points.of(damage.points());
     }
 
     private static Paragraph decision(String verb, GradeOverride decision) {

@@ -28,8 +28,11 @@ final class HealthChanges {
     }
 
     private static String describe(String change, Damage damage) {
-        return change + " deduction (" + (damage.waiver().isPresent() ? "waived" : Points.of(damage.points())) + "): "
-                + damage.text();
+        return change + " deduction ("
+                + (damage.waiver().isPresent()
+                        ? "waived"
+                        : damage.limitsGrade() ? "critical" : Points.of(damage.points()))
+                + "): " + damage.text();
     }
 
     private static boolean has(GradeInputs inputs, Damage damage) {

@@ -1,0 +1,106 @@
+package io.faultline.rehearsal;
+
+import static io.faultline.rehearsal.HealthLabs.SOLUTION;
+import static io.faultline.rehearsal.HealthLabs.play;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.grading.HealthResult;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// With scoring rules 6, damage costs by its level, and a cause costs the larger of its amounts.
+@NullMarked
+class DamageLevelsTest {
+
+    private static final String LAB = HealthLabs.LAB.replace("rules: 5", "rules: 6");
+
+    /// Adds a small task with a lasting state, and a constraint against outages.
+    private static final String STRICT =
+            LAB.replace("points: 100", "points: 92").replace("{ event: HostUpdated }", "{ event: GuestInterrupted }")
+                    + """
+              - id: moved
+                step: work
+                points: 8
+                now: "vms['DC01'].owner == 'HV03' && vms['DC01'].online"
+                fail: "DC01 is on {{vms['DC01'].owner}}."
+            """;
+
+    private static final String MOVE = "Move-ClusterVirtualMachineRole DC01 -Node HV03; settle; ";
+    private static final String REVERT =
+            "Checkpoint-VM SQL01 -SnapshotName B; settle; Restore-VMSnapshot -VMName SQL01 -Name B; settle; "
+                    + "Get-VM SQL01 | Where-Object State -ne Running | Start-VM; Get-VMSnapshot SQL01 | Remove-VMSnapshot";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
+        100 ~ `` ~ Stop-VM SQL01 -TurnOff; Start-VM SQL01
+        95 ~ vm-checkpoints ~ Checkpoint-VM SQL01, DC01
+        95 ~ vm-priority ~ (Get-ClusterGroup SQL01).Priority = 1000
+        85 ~ vm-restart ~ (Get-ClusterGroup SQL01).Priority = 0
+        85 ~ host-migration ~ Disable-VMMigration -ComputerName HV01, HV02, HV03
+        85 ~ cluster-settings ~ (Get-Cluster).DynamicQuorum = 0
+        70 ~ cluster-settings cluster-settings.2 ~ (Get-Cluster).DynamicQuorum = 0; (Get-Cluster).DrainOnShutdown = 0
+        85 ~ vm-disks ~ Stop-VM SQL01 -TurnOff; Get-VMHardDiskDrive SQL01 | Remove-VMHardDiskDrive; Start-VM SQL01
+        85 ~ vm-online ~ Get-VM | Select-Object -First 5 | Stop-VM -TurnOff
+        30 ~ vm-online ~ Get-VM | Select-Object -First 6 | Stop-VM -TurnOff
+        30 ~ vm-online ~ Invoke-Fault -PowerLoss HV01, HV02, HV03
+        30 ~ vm-data ~ Stop-VM SQL01 -TurnOff; Remove-ClusterGroup SQL01 -RemoveResources -Force; Remove-VM SQL01 -Force
+        30 ~ vm-disks ~ REVERT
+        25 ~ vm-disks node-active ~ REVERT; Suspend-ClusterNode HV02
+        """)
+    void damageCostsByItsLevel(int points, String lost, String script) {
+        LabRun run = play(LAB, SOLUTION + "; " + script.replace("REVERT", REVERT));
+
+        assertThat(String.join(" ", Damage.submit(run))).isEqualTo(lost);
+        assertThat(run.sheet().score().earned()).isEqualTo(points);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+        85 ~ This costs 15 points in total: 10 in a constraint and 5 for the damage. ~ Stop-VM SQL01 -TurnOff
+        82 ~ This costs 18 points in total, already lost in tasks and constraints. ~ Stop-VM DC01 -TurnOff
+        75 ~ '' ~ Stop-VM WEB01 -TurnOff; Start-VM WEB01; settle; Stop-VM SQL01 -TurnOff
+        77 ~ This costs 15 points in total: 10 in a constraint and 5 for the damage. ~ Move-ClusterVirtualMachineRole DC01 -Node HV02; settle; Stop-VM SQL01 -TurnOff
+        87 ~ '' ~ Move-ClusterVirtualMachineRole DC01 -Node HV02; settle; Checkpoint-VM DC01
+        30 ~ With critical damage, an attempt keeps 30% of its points. ~ Get-VM | Stop-VM -TurnOff
+        """)
+    void onlyTheSameCauseCostsOnce(int points, String explanation, String script) {
+        LabRun run = play(STRICT, MOVE + SOLUTION + "; " + script);
+        Damage.submit(run);
+
+        assertThat(run.sheet().score().earned()).isEqualTo(points);
+        assertThat(run.sheet().health().deductions())
+                .extracting(damage -> damage.explanation(100))
+                .containsExactly(explanation);
+    }
+
+    @Test
+    void criticalDamageStillRanksTheWorkAndNeverAddsPoints() {
+        assertThat(earned(STRICT, SOLUTION + "; " + REVERT)).isEqualTo(27);
+        assertThat(earned(STRICT, MOVE + REVERT)).isZero();
+    }
+
+    @Test
+    void anUnfinishedRepairCostsItsPointsOrItsDamage() {
+        String lab = STRICT.replace("points: 92", "points: 4").replace("points: 8", "points: 96")
+                + "healthExceptions: [{ fact: node-active, of: HV04, until: resumed }]";
+        String large = STRICT + "healthExceptions: [{ fact: node-active, of: HV04, until: resumed }]";
+
+        assertThat(earned(lab, MOVE + "Suspend-ClusterNode HV04")).isEqualTo(85);
+        assertThat(play(large, MOVE + "Suspend-ClusterNode HV04")
+                        .stage()
+                        .checkHealth()
+                        .deductions())
+                .isEmpty();
+        assertThat(earned(lab.replace("rules: 6", "rules: 5"), MOVE + "Suspend-ClusterNode HV04"))
+                .isEqualTo(96);
+    }
+
+    private static int earned(String lab, String script) {
+        LabRun run = play(lab, script);
+        Damage.submit(run);
+        assertThat(run.sheet().health().status()).isEqualTo(HealthResult.Status.CHECKED);
+        return run.sheet().score().earned();
+    }
+}
