@@ -30,6 +30,17 @@ public final class CommandTraits {
                 .findFirst();
     }
 
+    /// Returns the known cmdlets in a text that also exist on Windows.
+    public static List<String> windowsCmdlets(String text) {
+        return CMDLET.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(name -> Shell.module(name)
+                        .filter(module -> !module.equals(Module.FAULTLINE.toString()))
+                        .isPresent())
+                .toList();
+    }
+
     /// Returns whether a command certainly changes nothing: it consists of pipelines whose cmdlets, including those in
     /// arguments and script blocks, only query or filter. Assignments, method calls and control statements do not
     /// count.

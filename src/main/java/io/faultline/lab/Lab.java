@@ -93,13 +93,18 @@ public record Lab(
     /// Returns the plain wording of the task that a check belongs to, or else its ID.
     public String taskText(Check check) {
         return step(check.step()).stream()
-                .flatMap(step -> step.text().stream())
-                .filter(TextBlock.Task.class::isInstance)
-                .map(TextBlock.Task.class::cast)
+                .flatMap(step -> step.tasks().stream())
                 .filter(task -> task.checks().contains(check.id()))
                 .map(task -> Jsoup.parseBodyFragment(task.html()).text())
                 .findFirst()
                 .orElse(check.id());
+    }
+
+    /// Returns whether it has a number or choice question.
+    public boolean hasGradedQuestions() {
+        return checks.stream()
+                .flatMap(check -> check.question().stream())
+                .anyMatch(question -> question.kind() != Question.Kind.TEXT);
     }
 
     public boolean hasAcceptanceTests() {

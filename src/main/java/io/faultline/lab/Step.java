@@ -15,6 +15,7 @@ import java.util.Optional;
 /// @param hidden whether it is only a placeholder, because an exam does not show the step yet
 /// @param countsFrom an earlier step from which work on this one counts, because the steps between do not affect it
 /// @param hideMap whether the map would answer its questions, so that Challenge and Exam mode hide it until then
+/// @param partial whether its later tasks are withheld, so that its text ends early
 public record Step(
         String id,
         String title,
@@ -26,7 +27,8 @@ public record Step(
         Optional<String> view,
         boolean hidden,
         Optional<String> countsFrom,
-        boolean hideMap) {
+        boolean hideMap,
+        boolean partial) {
     /// The values of the `::view` directive.
     public static final List<String> VIEWS = List.of("logical", "list", "storage", "replica");
 
@@ -37,21 +39,45 @@ public record Step(
     }
 
     public Step(String id, String title, String file, List<TextBlock> text, List<String> needs, int scenario) {
-        this(id, title, file, text, text, needs, scenario, Optional.empty(), false, Optional.empty(), false);
+        this(id, title, file, text, text, needs, scenario, Optional.empty(), false, Optional.empty(), false, false);
     }
 
     /// Returns the step with only the commands that a mode shows, and their lead-in sentences.
     public Step inMode(Mode mode) {
-        return withText(CommandFilter.apply(text, mode));
+        return withText(CommandFilter.apply(text, mode), partial);
     }
 
     /// Returns the step without its explanations and notes.
     public Step withoutExplanations() {
-        return withText(examText);
+        return withText(examText, partial);
     }
 
-    private Step withText(List<TextBlock> shown) {
-        return new Step(id, title, file, shown, shown, needs, scenario, view, hidden, countsFrom, hideMap);
+    /// Returns the step up to the beginning of the task that follows the first `count` tasks.
+    public Step withFirstTasks(int count) {
+        int seen = 0;
+        for (int i = 0; i < text.size(); i++) {
+            if (text.get(i) instanceof TextBlock.Task && ++seen > count) {
+                return withText(text.subList(0, i), true);
+            }
+        }
+        return this;
+    }
+
+    public List<TextBlock.Task> tasks() {
+        return text.stream()
+                .filter(TextBlock.Task.class::isInstance)
+                .map(TextBlock.Task.class::cast)
+                .toList();
+    }
+
+    /// Returns whether the task of one of this step's checks is withheld.
+    public boolean withholds(String check) {
+        return hidden
+                || (partial && tasks().stream().noneMatch(task -> task.checks().contains(check)));
+    }
+
+    private Step withText(List<TextBlock> shown, boolean cut) {
+        return new Step(id, title, file, shown, shown, needs, scenario, view, hidden, countsFrom, hideMap, cut);
     }
 
     /// Returns a placeholder that has nothing of the step's text.
@@ -69,6 +95,7 @@ public record Step(
                 Optional.empty(),
                 true,
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -84,6 +111,7 @@ public record Step(
                 view,
                 hidden,
                 countsFrom,
-                hideMap);
+                hideMap,
+                partial);
     }
 }

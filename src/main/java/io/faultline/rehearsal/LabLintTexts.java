@@ -45,6 +45,7 @@ final class LabLintTexts {
         lab.checks().forEach(texts::check);
         lab.steps().forEach(texts::step);
         lab.steps().forEach(step -> LabLintReading.check(folder, step, findings));
+        LabLintExamText.check(folder, lab, findings);
         if (lab.variants().canDraw(1)) {
             texts.properties(lab.filled(lab.variant(1)));
         }

@@ -152,6 +152,11 @@ public final class Attempt {
         return disclosed.map(DisclosedAttempt::showsMap).orElse(true);
     }
 
+    /// Returns whether forecasts, countdowns, simulation notes and definitions may be shown as of the latest view.
+    public boolean showsAids() {
+        return disclosed.map(DisclosedAttempt::showsAids).orElse(true);
+    }
+
     /// Returns whether the causes of events may be shown: not while an exam has an open diagnosis question.
     public boolean explains(Sheet sheet) {
         return disclosed.map(of -> of.explains(sheet)).orElse(true);
@@ -163,7 +168,7 @@ public final class Attempt {
     }
 
     /// The lab as it is read in this attempt; none in a sandbox, and none of a closed attempt. An exam reveals its
-    /// steps as the views of [#subscribe] and [#look] show progress, so ask again after each view. The instance
+    /// tasks as the views of [#subscribe] and [#look] show progress, so ask again after each view. The instance
     /// changes only when its content does.
     public Optional<Lab> lab() {
         return disclosed.map(DisclosedAttempt::lab);

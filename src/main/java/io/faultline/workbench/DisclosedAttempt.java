@@ -22,7 +22,7 @@ final class DisclosedAttempt {
     private Optional<Sheet> latest = Optional.empty();
     private @Nullable Copy copy;
 
-    private record Copy(Disclosure disclosure, List<String> hiddenSteps, Lab lab) {}
+    private record Copy(Disclosure disclosure, ReadingLimit limit, Lab lab) {}
 
     /// @param lab the complete lab, with the values of the attempt's variant
     DisclosedAttempt(Lab lab, boolean submitted, Function<Boolean, Disclosure> bySubmission) {
@@ -38,11 +38,11 @@ final class DisclosedAttempt {
     /// Returns the same instance until more or less of the lab may be read.
     synchronized Lab lab() {
         Disclosure disclosure = disclosure();
-        List<String> hidden = disclosure.hiddenSteps(lab, latest);
+        ReadingLimit limit = disclosure.readingLimit(lab, latest);
         if (copy == null
                 || !copy.disclosure().equals(disclosure)
-                || !copy.hiddenSteps().equals(hidden)) {
-            copy = new Copy(disclosure, hidden, new LabRedaction(disclosure).apply(lab, hidden));
+                || !copy.limit().equals(limit)) {
+            copy = new Copy(disclosure, limit, new LabRedaction(disclosure).apply(lab, limit));
         }
         return copy.lab();
     }
@@ -59,6 +59,10 @@ final class DisclosedAttempt {
 
     synchronized boolean showsMap() {
         return disclosure().showsMap(lab, latest);
+    }
+
+    synchronized boolean showsAids() {
+        return disclosure().showsAids(lab, latest);
     }
 
     boolean explains(Sheet sheet) {
@@ -92,6 +96,7 @@ final class DisclosedAttempt {
             return view;
         }
         Optional<HiddenSetup> setup = view.hiddenSetup().filter(_ -> !disclosure.staff());
+        boolean showsCountdowns = disclosure.showsMap() && showsAids();
         long lastEvent = setup.map(HiddenSetup::lastEvent).orElse(0L);
         int lastCommand = setup.map(HiddenSetup::lastCommand).orElse(0);
         return new BenchView(
@@ -104,8 +109,8 @@ final class DisclosedAttempt {
                 view.newEvents().stream()
                         .filter(event -> event.seq() > lastEvent)
                         .toList(),
-                disclosure.showsMap() ? view.pending() : List.of(),
-                view.nextFault().filter(_ -> disclosure.showsMap()),
+                showsCountdowns ? view.pending() : List.of(),
+                view.nextFault().filter(_ -> showsCountdowns),
                 view.flows(),
                 view.speeds(),
                 view.sheet().map(sheet -> disclosure.apply(lab, sheet)),

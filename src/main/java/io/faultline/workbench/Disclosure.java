@@ -49,17 +49,32 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
     }
 
     /// Returns whether they are shown at this point of the lab. In Challenge and Exam mode, a step with `hideMap`
-    /// withholds them until its questions are answered.
+    /// withholds them until its questions are answered. See also [#showsAids].
     ///
     /// @param sheet empty if the progress is not known, in which case every question counts as open
     boolean showsMap(Lab lab, Optional<Sheet> sheet) {
         return showsMap()
+                && showsAids(lab, sheet)
                 && (showsFeedback()
                         || lab.steps().stream()
                                 .filter(Step::hideMap)
                                 .flatMap(step -> lab.checksOf(step).stream())
                                 .noneMatch(check -> sheet.map(now -> awaitsDiagnosis(check, now))
                                         .orElse(true)));
+    }
+
+    /// Returns whether the simulator's aids are shown: whatever says more than the tools of Windows would, such as
+    /// its panels, countdowns, forecasts in dialogs, simulation notes and definitions. An exam that withholds
+    /// explanations withholds them until no question is left, because what they show now can answer a later one.
+    ///
+    /// @param sheet empty if the progress is not known, in which case every question counts as open
+    boolean showsAids(Lab lab, Optional<Sheet> sheet) {
+        return !withholdsExplanations(lab) || lab.checks().stream().noneMatch(check -> isOpenQuestion(check, sheet));
+    }
+
+    private static boolean isOpenQuestion(Check check, Optional<Sheet> sheet) {
+        return isGradedQuestion(check)
+                && sheet.map(now -> unlocked(check, now).isPresent()).orElse(true);
     }
 
     private static boolean awaitsDiagnosis(Check check, Sheet sheet) {
@@ -127,13 +142,20 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
                 || lab.checks().stream().noneMatch(check -> awaitsDiagnosis(check, sheet));
     }
 
-    /// Returns the IDs of the steps that could give away the answer to a question of an earlier step.
+    /// Returns how far the lab may be read, because a later task could give away the answer to an earlier question.
     ///
     /// @param sheet empty if the progress is not known, in which case every question counts as open
-    List<String> hiddenSteps(Lab lab, Optional<Sheet> sheet) {
+    ReadingLimit readingLimit(Lab lab, Optional<Sheet> sheet) {
         if (showsPoints()) {
-            return List.of();
+            return ReadingLimit.NONE;
         }
+        return withholdsExplanations(lab)
+                ? ReadingLimit.atFirst(lab, check -> isOpenQuestion(check, sheet))
+                : ReadingLimit.ofSteps(hiddenSteps(lab, sheet));
+    }
+
+    /// Scoring rules 1 to 5 withhold whole steps only.
+    private static List<String> hiddenSteps(Lab lab, Optional<Sheet> sheet) {
         List<String> hidden = new ArrayList<>();
         List<Check> earlier = new ArrayList<>();
         for (Step step : lab.steps()) {

@@ -25,7 +25,7 @@ final class ExamRedaction {
 
     /// Keeps the ID and the possible points of a check, so that totals are the same as after the exam.
     ///
-    /// @param hidden whether its step is hidden
+    /// @param hidden whether its task is hidden
     static Check check(Check check, boolean hidden) {
         Tense tense = check.question()
                 .<Tense>map(asked -> new Tense.Answer(question(asked, hidden), new Tense.Judge.ByPerson(List.of())))
@@ -51,7 +51,7 @@ final class ExamRedaction {
     private static Question question(Question asked, boolean hidden) {
         Optional<Question.Lock> lock = asked.lock().map(_ -> new Question.Lock("", List.of()));
         return hidden
-                ? new Question(asked.kind(), "", "", List.of(), 0, asked.tries(), lock)
+                ? new Question(asked.kind(), "", "", List.of(), asked.least(), asked.tries(), lock)
                 : new Question(
                         asked.kind(), asked.ask(), asked.unit(), asked.options(), asked.least(), asked.tries(), lock);
     }

@@ -19,16 +19,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record LabRedaction(Disclosure disclosure) {
     /// Returns the lab as it may be read in this mode.
-    ///
-    /// @param hiddenSteps the result of [Disclosure#hiddenSteps]
-    Lab apply(Lab lab, List<String> hiddenSteps) {
+    Lab apply(Lab lab, ReadingLimit limit) {
         List<Step> steps = new ArrayList<>();
         for (Step step : lab.steps()) {
-            steps.add(
-                    hiddenSteps.contains(step.id())
-                            ? step.placeholder(steps.size() + 1)
-                            : (disclosure.withholdsExplanations(lab) ? step.withoutExplanations() : step)
-                                    .inMode(disclosure.mode()));
+            Step shown = disclosure.withholdsExplanations(lab) ? step.withoutExplanations() : step;
+            steps.add(limit.apply(shown.inMode(disclosure.mode()), steps.size() + 1));
         }
         boolean showsSetup = disclosure.showsPoints()
                 && !disclosure.windowsOnly()
@@ -38,7 +33,7 @@ record LabRedaction(Disclosure disclosure) {
                 ? lab.source()
                 : new LabSource(new TreeMap<>(), lab.hash());
         List<Check> checks =
-                lab.checks().stream().map(check -> apply(check, hiddenSteps)).toList();
+                lab.checks().stream().map(check -> apply(check, steps)).toList();
         List<Guard> guards = disclosure.showsPoints()
                 ? lab.guards()
                 : lab.guards().stream().map(ExamRedaction::guard).toList();
@@ -55,10 +50,12 @@ record LabRedaction(Disclosure disclosure) {
                 : copy(lab, setup, List.of(), steps, checks, guards, List.of(), source);
     }
 
-    private Check apply(Check check, List<String> hiddenSteps) {
+    private Check apply(Check check, List<Step> shownSteps) {
         if (!disclosure.showsPoints()
                 || (disclosure.windowsOnly() && !check.testTitles().isEmpty())) {
-            return ExamRedaction.check(check, hiddenSteps.contains(check.step()));
+            return ExamRedaction.check(
+                    check,
+                    shownSteps.stream().anyMatch(step -> step.id().equals(check.step()) && step.withholds(check.id())));
         }
         return disclosure.showsAnswers() ? check : AnswerRedaction.check(check);
     }

@@ -147,7 +147,7 @@ class AxeIT extends Journey {
         JoinIT.join(page, "Axel Exam");
         open("/?lab=pull-the-plug&mode=exam");
         JoinIT.button(page, "Start exam").click();
-        page.locator("fabric-map").getByText("HV01").first().waitFor();
+        page.locator(".list-twin").getByText("HV01").first().waitFor();
         Hands.withMouse(page).handIn();
         page.locator(".result-head").getByText("Not passed").waitFor();
         check("the result of an exam");

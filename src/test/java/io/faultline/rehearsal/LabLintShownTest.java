@@ -85,6 +85,27 @@ class LabLintShownTest {
         assertThat(codes(asking("guards:", "modes: [guided]\nguards:"))).doesNotContain("W014");
     }
 
+    @Test
+    void aWindowsCmdletThatAnExamWouldShowIsW027() {
+        String text = "Use `Get-ClusterNode`, not `Invoke-Fault`.";
+        assertThat(examFindings("rules: 6", text))
+                .singleElement()
+                .asString()
+                .contains("text/move.md:3", "An exam shows the cmdlet 'Get-ClusterNode'");
+        assertThat(examFindings("rules: 6", ":::explanation\n" + text + "\n:::"))
+                .isEmpty();
+        assertThat(examFindings("rules: 5", text)).isEmpty();
+    }
+
+    private List<Finding> examFindings(String rules, String text) {
+        DraftLab draft = DraftLab.in(folder)
+                .with("lab.yaml", "guards:", "scoring: { " + rules + " }\nguards:")
+                .with("text/move.md", "1. ::task", text + "\n\n1. ::task");
+        return found(draft).stream()
+                .filter(finding -> finding.code().equals("W027"))
+                .toList();
+    }
+
     private DraftLab asking(String from, String to) {
         DraftLab draft = DraftLab.in(folder)
                 .with("lab.yaml", "  - id: empty\n", QUESTION)

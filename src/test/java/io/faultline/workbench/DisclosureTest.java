@@ -15,17 +15,21 @@ import io.faultline.lab.Step;
 import io.faultline.lab.Tense;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
+import io.faultline.testing.ReleasedFolders;
 import io.faultline.workbench.model.Purpose;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DisclosureTest {
     private static final String DIAGNOSIS = "replica-is-red";
 
     @Test
-    void anExamHidesLaterStepsAndCausesUntilTheDiagnosisIsGiven() {
-        try (ModeSeat seat = new ModeSeat(DIAGNOSIS, Mode.EXAM)) {
+    void anOlderExamHidesLaterStepsAndCausesUntilTheDiagnosisIsGiven(@TempDir Path directory) throws IOException {
+        try (ModeSeat seat = olderExam(DIAGNOSIS, directory)) {
             Attempt learner = seat.learner(Purpose.PRACTICE);
             assertThat(hidden(learner)).containsExactly(false, true, true);
             assertThat(learner.explains(sheet(learner))).isFalse();
@@ -54,13 +58,22 @@ class DisclosureTest {
     }
 
     @Test
-    void aPredictionHidesLaterStepsWhileItCanBeChanged() {
-        try (ModeSeat seat = new ModeSeat("pull-the-plug", Mode.EXAM)) {
+    void inAnOlderExamAPredictionHidesLaterStepsWhileItCanBeChanged(@TempDir Path directory) throws IOException {
+        try (ModeSeat seat = olderExam("pull-the-plug", directory)) {
             Attempt learner = seat.learner(Purpose.PRACTICE);
             var _ = learner.answer("first-guess", "300");
             assertThat(learner.explains(sheet(learner))).isTrue();
             assertThat(hidden(learner)).containsExactly(false, true, true, true, true);
+            assertThat(learner.showsMap() && learner.showsAids()).isTrue();
+            assertThat(learner.lab().orElseThrow().steps().getFirst())
+                    .isEqualTo(seat.instructor().lab().orElseThrow().steps().getFirst());
         }
+    }
+
+    private static ModeSeat olderExam(String id, Path directory) throws IOException {
+        Lab lab = LabLibrary.in(ReleasedFolders.extract("06b16967", "labs", directory))
+                .lab(id);
+        return new ModeSeat(lab, Mode.EXAM, 1);
     }
 
     @Test

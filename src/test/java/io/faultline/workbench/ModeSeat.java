@@ -2,6 +2,7 @@ package io.faultline.workbench;
 
 import io.faultline.console.ShellError;
 import io.faultline.grading.Sheet;
+import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
@@ -81,12 +82,23 @@ public final class ModeSeat implements AutoCloseable {
 
     /// Answers every question of the first step with its first option.
     public static void answerFirstStep(Attempt attempt) {
+        answerStep(attempt, 0);
+    }
+
+    /// Answers every question of a step with its first option, as the questions appear.
+    public static void answerStep(Attempt attempt, int index) {
         Lab lab = attempt.lab().orElseThrow();
-        lab.checksOf(lab.steps().getFirst())
-                .forEach(check -> check.question().ifPresent(question -> {
-                    var _ = attempt.answer(
-                            check.id(), question.options().getFirst().id());
-                }));
+        for (Check check : lab.checksOf(lab.steps().get(index))) {
+            sheet(attempt);
+            attempt.lab()
+                    .orElseThrow()
+                    .check(check.id())
+                    .flatMap(Check::question)
+                    .ifPresent(question -> {
+                        var _ = attempt.answer(
+                                check.id(), question.options().getFirst().id());
+                    });
+        }
     }
 
     static Sheet sheet(Attempt attempt) {

@@ -108,7 +108,8 @@ final class StepReader {
                 content.view(),
                 false,
                 node.optional("countsFrom").map(from -> earlierStep(from, name)),
-                node.optional("hideMap").map(YamlNode::bool).orElse(false));
+                node.optional("hideMap").map(YamlNode::bool).orElse(false),
+                false);
     }
 
     private String earlierStep(YamlNode from, String own) {

@@ -6,6 +6,7 @@ import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.exam.DurationText;
 import io.faultline.ui.shell.Ago;
@@ -54,7 +55,7 @@ public final class GivenWords {
     }
 
     /// What a mode means for whoever works in it.
-    public static String help(Mode mode) {
+    public static String help(Mode mode, Lab lab) {
         String answers = " Correct answers stay hidden while a retry is possible.";
         return switch (mode) {
             case GUIDED ->
@@ -66,10 +67,19 @@ public final class GivenWords {
             case CHALLENGE ->
                 "The commands that solve the tasks are hidden. Hints cost points. Checks show their status, with "
                         + "feedback after submission." + answers;
-            case EXAM ->
-                "The commands for the tasks, hints and check status are hidden. Feedback appears when you release "
-                        + "the grades.";
+            case EXAM -> examContent(lab) + " Feedback appears when you release the grades.";
         };
+    }
+
+    private static String examContent(Lab lab) {
+        if (!lab.scoring().rules().withholdsExplanations()) {
+            return "The commands for the tasks, hints and check status are hidden. This lab has older scoring rules, so its explanations and panels stay visible and can answer its questions.";
+        }
+        return "Learners see the situation, tasks and questions, without explanations, commands, hints or check status."
+                + (lab.hasGradedQuestions()
+                        ? " Later tasks" + (lab.hasFabric() ? " and the simulator's panels" : "")
+                                + " are hidden while a question is open."
+                        : "");
     }
 
     /// `3 attempts, worth 100, 80 and 60 %`.

@@ -27,6 +27,10 @@ public record FieldOption<T>(T value, String label, String description, String t
         return new FieldOption<>(value, label, description, text, enabled);
     }
 
+    FieldOption<T> withoutDescription() {
+        return new FieldOption<>(value, label, "", tag, enabled);
+    }
+
     /// Disables the option and adds the reason to its description. An empty reason changes nothing.
     public FieldOption<T> disabledBecause(String reason) {
         return reason.isEmpty()

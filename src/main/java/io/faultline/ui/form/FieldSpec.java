@@ -22,6 +22,7 @@ public final class FieldSpec<T> {
     private boolean required = true;
     private String requiredMessage = "";
     private boolean halfWidth;
+    private boolean helpIsAdvice = true;
 
     FieldSpec(String key, String label, FieldType<T> type, String unit) {
         this.key = key;
@@ -49,6 +50,11 @@ public final class FieldSpec<T> {
 
     public FieldSpec<T> help(String text) {
         return helpFrom(_ -> text);
+    }
+
+    /// Sets help that is needed to fill in the field, and that a form without advice therefore shows too.
+    public FieldSpec<T> inputHelp(String text) {
+        return help(text).copy(field -> field.helpIsAdvice = false);
     }
 
     public FieldSpec<T> helpFrom(Function<FormValues, String> text) {
@@ -105,11 +111,11 @@ public final class FieldSpec<T> {
     }
 
     boolean isVisibleIn(FormValues values) {
-        return visible.test(values);
+        return visible.test(values) && (values.form().givesAdvice() || type.control() != FieldType.Control.NOTE);
     }
 
     String helpIn(FormValues values) {
-        return help.apply(values);
+        return helpIsAdvice && !values.form().givesAdvice() ? "" : help.apply(values);
     }
 
     Optional<Object> defaultInputIn(FormValues values) {
@@ -148,6 +154,7 @@ public final class FieldSpec<T> {
         copy.required = required;
         copy.requiredMessage = requiredMessage;
         copy.halfWidth = halfWidth;
+        copy.helpIsAdvice = helpIsAdvice;
         change.accept(copy);
         return copy;
     }

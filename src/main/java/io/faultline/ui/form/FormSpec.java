@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 public final class FormSpec {
     private final List<Page> pages;
     private final List<Check> checks;
+    private final boolean givesAdvice;
     private final Map<String, FieldSpec<?>> fieldsByKey = new LinkedHashMap<>();
 
     /// A page of a wizard. It is skipped while none of its fields is visible.
@@ -19,7 +20,8 @@ public final class FormSpec {
     /// A check whose error is shown at the field with the key, or below the form if the key is empty.
     record Check(String key, Function<FormValues, Optional<String>> error) {}
 
-    private FormSpec(List<Page> pages, List<Check> checks) {
+    private FormSpec(List<Page> pages, List<Check> checks, boolean givesAdvice) {
+        this.givesAdvice = givesAdvice;
         this.pages = pages;
         this.checks = checks;
         for (Page page : pages) {
@@ -42,7 +44,7 @@ public final class FormSpec {
 
     /// Creates an empty form to add pages to.
     public static FormSpec paged() {
-        return new FormSpec(List.of(), List.of());
+        return new FormSpec(List.of(), List.of(), true);
     }
 
     public FormSpec page(String title, FieldSpec<?>... fields) {
@@ -50,17 +52,26 @@ public final class FormSpec {
     }
 
     public FormSpec page(String title, List<? extends FieldSpec<?>> fields) {
-        return new FormSpec(append(pages, new Page(title, List.copyOf(fields))), checks);
+        return new FormSpec(append(pages, new Page(title, List.copyOf(fields))), checks, givesAdvice);
     }
 
     /// Adds a check whose error is shown at a field. It runs while that field is visible and has no other error.
     public FormSpec check(FieldSpec<?> field, Function<FormValues, Optional<String>> error) {
-        return new FormSpec(pages, append(checks, new Check(field(field.key()).key(), error)));
+        return new FormSpec(pages, append(checks, new Check(field(field.key()).key(), error)), givesAdvice);
     }
 
     /// Adds a check of the whole form. It runs when there is no other error.
     public FormSpec check(Function<FormValues, Optional<String>> error) {
-        return new FormSpec(pages, append(checks, new Check("", error)));
+        return new FormSpec(pages, append(checks, new Check("", error)), givesAdvice);
+    }
+
+    /// Returns the same form without notes, descriptions of options, and help other than [FieldSpec#inputHelp].
+    public FormSpec withoutAdvice() {
+        return new FormSpec(pages, checks, false);
+    }
+
+    boolean givesAdvice() {
+        return givesAdvice;
     }
 
     /// Returns the values before any input.

@@ -94,8 +94,10 @@ public final class FormValues {
                 field,
                 () -> field.type() instanceof FieldType.Selection<?, ?> selection
                         ? evaluate(
-                                () -> List.<FieldOption<?>>copyOf(
-                                        selection.options().apply(this)),
+                                () -> selection.options().apply(this).stream()
+                                        .<FieldOption<?>>map(
+                                                option -> form.givesAdvice() ? option : option.withoutDescription())
+                                        .toList(),
                                 List.of())
                         : List.of());
     }

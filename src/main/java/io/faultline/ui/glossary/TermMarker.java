@@ -19,6 +19,13 @@ public final class TermMarker {
 
     private final Set<Glossary.Term> marked = new HashSet<>();
 
+    /// Returns a marker that marks nothing.
+    public static TermMarker none() {
+        var marker = new TermMarker();
+        marker.marked.addAll(Glossary.SHIPPED.terms());
+        return marker;
+    }
+
     /// Returns plain text as components.
     public Component[] markText(String text) {
         List<Component> parts = new ArrayList<>();

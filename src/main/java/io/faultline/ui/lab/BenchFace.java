@@ -99,6 +99,11 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     }
 
     @Override
+    public boolean showsAids() {
+        return attempt.showsAids();
+    }
+
+    @Override
     public Registration onChange(Consumer<Glance> listener) {
         return Registration.addAndRemove(listeners, listener);
     }

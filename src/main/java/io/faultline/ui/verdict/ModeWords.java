@@ -38,6 +38,9 @@ public final class ModeWords {
 
     /// Returns the rules of an exam that hold with and without a time limit.
     public static List<String> examRules(Lab lab, String score) {
+        if (lab.scoring().rules().withholdsExplanations()) {
+            return taskRules(lab, score);
+        }
         List<String> said = new ArrayList<>();
         if (lab.scoring().rules() != MarkingRules.FIRST) {
             said.add("You can answer each question once. You can change written answers and predictions.");
@@ -46,6 +49,23 @@ public final class ModeWords {
                 + "simulator-only commands are still shown.");
         said.add(score);
         said.add("A step appears after you have answered the questions in the steps before it.");
+        return said;
+    }
+
+    private static List<String> taskRules(Lab lab, String score) {
+        List<String> said = new ArrayList<>();
+        said.add(
+                "You see the situation, the tasks and the questions. Explanations, hints and commands are hidden, except for simulator-only commands.");
+        if (lab.hasGradedQuestions()) {
+            said.add(
+                    "You can answer each question once, and a saved prediction is final. Only written answers can be changed.");
+            said.add("The tasks after a question appear when you have answered or skipped it.");
+            if (lab.hasFabric()) {
+                said.add(
+                        "Until the last question is answered or skipped, you work with the console, the event logs and the List view. The map, the timeline and all forecasts are hidden.");
+            }
+        }
+        said.add(score);
         return said;
     }
 }

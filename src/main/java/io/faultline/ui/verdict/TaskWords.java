@@ -4,7 +4,6 @@ import com.vaadin.flow.component.Html;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
-import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import java.util.Optional;
 import org.jsoup.Jsoup;
@@ -34,16 +33,14 @@ public final class TaskWords {
                 .orElseGet(() -> escaped(check.isAcceptance() ? String.join(" ", check.testTitles()) : check.id()));
     }
 
-    /// Returns whether an exam does not show the step of a check yet.
+    /// Returns whether an exam does not show the task of a check yet.
     public static boolean isHidden(Lab lab, Check check) {
-        return lab.step(check.step()).filter(Step::hidden).isPresent();
+        return lab.step(check.step()).filter(step -> step.withholds(check.id())).isPresent();
     }
 
     private static Optional<String> task(Lab lab, Check check) {
         return lab.steps().stream()
-                .flatMap(step -> step.text().stream())
-                .filter(TextBlock.Task.class::isInstance)
-                .map(TextBlock.Task.class::cast)
+                .flatMap(step -> step.tasks().stream())
                 .filter(task -> task.checks().contains(check.id()))
                 .map(TextBlock.Task::html)
                 .findFirst();

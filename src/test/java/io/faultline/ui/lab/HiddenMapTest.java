@@ -48,8 +48,8 @@ class HiddenMapTest extends BrowserlessTest {
 
             ModeSeat.answerFirstStep(attempt);
             seat.pass(Duration.ofSeconds(1));
-
-            assertThat(sent).contains("Paused on the replica");
+            // An exam waits for the questions of the last step too.
+            assertThat(sent.indexOf("Paused on the replica") < 0).isEqualTo(mode == Mode.EXAM);
         }
     }
 }

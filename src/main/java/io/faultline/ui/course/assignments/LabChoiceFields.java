@@ -82,7 +82,7 @@ final class LabChoiceFields {
                         .map(one -> FieldOption.of(
                                 one,
                                 one.shown(),
-                                isIncident(values) ? describeIncidentMode(one) : GivenWords.help(one)))
+                                isIncident(values) ? describeIncidentMode(one) : GivenWords.help(one, lab(values))))
                         .toList());
         seeds = FormFields.choice(
                         "variants",

@@ -43,7 +43,7 @@ public final class PrerequisiteDialog {
     /// Opens the wizard, with its prerequisites if it has any.
     public static void open(Bench bench, Glance glance, Function<FabricState, CommandWizard> factory) {
         CommandWizard wizard = factory.apply(glance.view().state());
-        if (wizard.prerequisites().isEmpty()) {
+        if (wizard.prerequisites().isEmpty() || !bench.showsAids()) {
             new WizardDialog(bench, glance, wizard).open();
             return;
         }

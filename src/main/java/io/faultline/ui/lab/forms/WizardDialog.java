@@ -30,7 +30,11 @@ public final class WizardDialog {
         this.bench = bench;
         this.view = glance.view();
         this.wizard = wizard;
-        dialog = new FormModal(wizard.title(), wizard.finishLabel(), wizard.defaults(), _ -> run());
+        dialog = new FormModal(
+                wizard.title(),
+                wizard.finishLabel(),
+                (bench.showsAids() ? wizard.form() : wizard.form().withoutAdvice()).defaults(),
+                _ -> run());
         preview.addClassName("asked-lines");
         preview.getElement()
                 .setAttribute("role", "group")

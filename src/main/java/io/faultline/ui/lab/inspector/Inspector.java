@@ -17,6 +17,8 @@ import java.util.function.Predicate;
 /// The right pane: votes, the updating run, saved scripts, the selected thing, what moves, and why things are as they
 /// are.
 public final class Inspector extends Div implements Pane {
+    private static final String NOTES = "Simulation notes";
+
     private final PaneTabs tabs = new PaneTabs("Details");
     private final Bench bench;
     private final Div cards;
@@ -39,7 +41,7 @@ public final class Inspector extends Div implements Pane {
         CopyCard copy = new CopyCard(bench);
         why = tabs.tab("Why", new WhyTab(bench, attempt.startsAt(), explains));
         tabs.tab("Events", new EventTab(attempt, this::why, explains));
-        tabs.tab("Simulation notes", new LedgerTab(bench));
+        tabs.tab(NOTES, new LedgerTab(bench));
         panes = List.of(quorum, updating, scripts, thing, migration, copy, tabs);
         details = List.of(updating, thing, migration, copy);
         cards = new Div(quorum, updating, migration, copy, thing, scripts);
@@ -65,6 +67,7 @@ public final class Inspector extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         cards.setVisible(bench.showsMap());
+        tabs.offer(NOTES, bench.showsAids());
         panes.forEach(pane -> pane.show(glance));
         quorumIsLost = glance.view().state().clusters().stream().anyMatch(cluster -> !cluster.up());
         collapseUnneededCards();

@@ -49,7 +49,7 @@ public final class BreakMenu extends MenuButton {
         if (entries.isEmpty()) {
             menu.nothing("No faults are available.");
         }
-        menu.entries(entries, chosen -> doer.begin(chosen, glance));
+        doer.offer(menu, entries, glance);
         return menu;
     }
 

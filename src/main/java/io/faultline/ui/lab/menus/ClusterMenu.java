@@ -47,7 +47,7 @@ public final class ClusterMenu extends MenuButton {
                     name.addClassName("menu-name");
                     menu.heading(name, Things.word(States.of(cluster)));
                 }
-                menu.entries(entries, chosen -> doer.begin(chosen, glance));
+                doer.offer(menu, entries, glance);
             }
             List<Action> without = ClusterActions.without(state);
             if (!without.isEmpty() && !state.clusters().isEmpty()) {
@@ -73,6 +73,6 @@ public final class ClusterMenu extends MenuButton {
     }
 
     private void entries(MenuPopup menu, List<Action> actions, Glance glance) {
-        menu.entries(MenuEntry.items(actions), chosen -> doer.begin(chosen, glance));
+        doer.offer(menu, MenuEntry.items(actions), glance);
     }
 }

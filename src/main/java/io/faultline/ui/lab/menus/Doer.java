@@ -21,13 +21,18 @@ public final class Doer {
         this.bench = bench;
     }
 
+    /// Adds the entries to a menu, as far as they may be shown, and carries out the one that is selected.
+    void offer(MenuPopup menu, List<MenuEntry> entries, Glance glance) {
+        menu.entries(bench.showsAids() ? entries : ForecastFilter.apply(entries), chosen -> begin(chosen, glance));
+    }
+
     public void begin(Action action, Glance glance) {
         switch (action) {
             case Action.Plain plain -> bench.type(line(plain, glance));
             case Action.Risky risky -> confirm(risky.warning().title(), risky.warning(), List.of(line(risky, glance)));
             case Action.Wizard wizard -> PrerequisiteDialog.open(bench, glance, wizard.wizard());
             case Action.Choose _, Action.Move _, Action.MoveVolume _, Action.MoveHost _, Action.SaveScript _ ->
-                ActionWizards.of(action, glance.view().state(), glance.view().now())
+                ActionWizards.of(action, glance.view().state(), glance.view().now(), bench.showsAids())
                         .ifPresent(wizard -> new WizardDialog(bench, glance, wizard).open());
             case Action.Logons all ->
                 LogonTable.of(glance.view().state())

@@ -46,7 +46,7 @@ public final class ObjectMenu {
         } else if (groups.isEmpty()) {
             menu.nothing("No actions are available.");
         } else {
-            menu.entries(MenuEntry.arrange(groups), chosen -> doer.begin(chosen, glance));
+            doer.offer(menu, MenuEntry.arrange(groups), glance);
         }
         menu.open(ui, x, y);
     }

@@ -62,6 +62,11 @@ public interface Bench {
         return true;
     }
 
+    /// Returns whether forecasts, countdowns, simulation notes and definitions may be shown now.
+    default boolean showsAids() {
+        return true;
+    }
+
     /// Another step of the lab is read now.
     default void turned(Step step) {}
 

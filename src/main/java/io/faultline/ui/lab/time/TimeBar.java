@@ -73,13 +73,15 @@ public final class TimeBar implements Pane {
         BenchView view = glance.view();
         running = view.pace().running();
         Optional<NextEvent> next = nextEvent(view);
+        boolean withheld = !bench.showsAids();
+        controls.getElement().getClassList().set("without-countdown", withheld);
         controls.show(new TimeView(
                 Moments.clock(view, attempt.startsAt()),
                 view.pace().speed().factor(),
                 running,
                 note(view),
                 next.map(NextEvent::text).orElse(null),
-                stepTime(view).orElse(null),
+                withheld ? Long.valueOf(view.now().micros()) : stepTime(view).orElse(null),
                 bench.isReadOnly()));
     }
 

@@ -30,7 +30,7 @@ public final class AzureReplicationWizard {
             "os", "Operating system", List.of(FieldOption.of("Windows", "Windows"), FieldOption.of("Linux", "Linux")));
     private static final FieldSpec<String> GROUP = FormFields.text("resourceGroup", "Resource group ID")
             .withDefault("/subscriptions/00000000-0000-0000-0000-000000000000/resourceGroups/ContosoRG")
-            .help("Azure subscriptions and storage are not simulated, so any ID is accepted.");
+            .inputHelp("Azure subscriptions and storage are not simulated, so any ID is accepted.");
     private static final FieldSpec<String> STORAGE = FormFields.text("storageAccount", "Storage account")
             .withDefault("contosoreplicas")
             .validate(name -> name.matches("[a-z0-9]{3,24}"), "Use 3 to 24 lowercase letters and digits.");

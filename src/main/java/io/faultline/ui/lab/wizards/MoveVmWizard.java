@@ -53,8 +53,12 @@ public final class MoveVmWizard {
     /// @param host      the field that selects the destination
     /// @param suggested the default volume on a host that cannot access the VM's storage
     public static CommandWizard of(
-            FabricState state, VmId vm, FieldSpec<HostId> host, Function<HostId, Optional<VolumeId>> suggested) {
-        return new MoveVmWizard(state, state.vm(vm), host, suggested).build();
+            FabricState state,
+            VmId vm,
+            FieldSpec<HostId> host,
+            Function<HostId, Optional<VolumeId>> suggested,
+            boolean forecasts) {
+        return new MoveVmWizard(state, state.vm(vm), host, suggested).build(forecasts);
     }
 
     private static List<FieldOption<Scope>> scopes(FabricState state, Vm vm, HostId host) {
@@ -68,12 +72,13 @@ public final class MoveVmWizard {
                                 .orElse("")));
     }
 
-    private CommandWizard build() {
+    private CommandWizard build(boolean forecasts) {
         FormSpec form = FormSpec.paged()
                 .page("Specify Destination Computer", host)
                 .page("Choose Move Options", scope, volume)
                 .check(values -> HostMovePreconditions.refusals(state, command(values)).stream()
                         .findFirst()
+                        .filter(_ -> forecasts)
                         .map(Refusal::text));
         return new CommandWizard(
                 "Move " + vm.id() + " to another host",

@@ -43,7 +43,7 @@ public final class NewScriptWizard {
     private static final FieldSpec<String> NAME =
             FormFields.text("name", "Name").required("Enter a name for the script.");
     private static final FieldSpec<String> COMMANDS = FormFields.multiLine("commands", "Commands")
-            .help("Enter one command per line, as in the console. Start-Sleep 60 waits 1 minute.")
+            .inputHelp("Enter one command per line, as in the console. Start-Sleep 60 waits 1 minute.")
             .required("Enter at least one command.");
     private static final FieldSpec<Trigger> TRIGGER = FormFields.choice(
             "trigger",
@@ -62,7 +62,7 @@ public final class NewScriptWizard {
             .visibleWhen(values -> values.get(TRIGGER) == Trigger.ON_EVENT);
     private static final FieldSpec<String> SUBJECT = FormFields.text("subject", "Limit to")
             .optional()
-            .help("Optional. The name of a host, VM or volume.")
+            .inputHelp("Optional. The name of a host, VM or volume.")
             .halfWidth()
             .visibleWhen(values -> values.isVisible(EVENT));
 

@@ -67,7 +67,7 @@ public final class QuorumWizard {
         // Not masked, because the preview and the console show the command.
         accessKey = shownFor(Witness.Kind.CLOUD, FormFields.text("accessKey", "Azure storage account key"))
                 .withDefault("ExampleKey")
-                .help("Any text works in this simulator. Do not enter a real key.");
+                .inputHelp("Any text works in this simulator. Do not enter a real key.");
         endpoint = shownFor(Witness.Kind.CLOUD, FormFields.text("endpoint", "Azure service endpoint"))
                 .withDefault(AZURE_ENDPOINT);
         voters = FormFields.multiChoice("voters", "Nodes that vote", FieldOption.all(cluster.nodes(), HostId::name))

@@ -54,7 +54,7 @@ public final class ReplicaServerWizard {
     private static final FieldSpec<String> OTHER_SERVER = whenListed(
                     FormFields.text("otherServer", "Another primary server"))
             .optional()
-            .help("Optional. A fully qualified name, or a pattern such as *.contoso.com.");
+            .inputHelp("Optional. A fully qualified name, or a pattern such as *.contoso.com.");
     private static final FieldSpec<String> TRUST_GROUP = whenListed(FormFields.text("trustGroup", "Trust group"))
             .withDefault("DEFAULT")
             .halfWidth();
