@@ -72,13 +72,36 @@ public final class Regrader {
             return raised(attempt, beginning, written);
         }
         return switch (result) {
-            case Replay.Result.Equal(var run) -> new Outcome.Judged(run.sheet().orElseThrow());
+            case Replay.Result.Equal(var run) ->
+                reliesOnEarlierRules(opening, stored, revised, run.sheet().orElseThrow())
+                        ? new Outcome.Diverged(
+                                0,
+                                "The learner changed a prediction, worked ahead or skipped a task, which the scoring"
+                                        + " rules of this revision would not count.")
+                        : new Outcome.Judged(run.sheet().orElseThrow());
             case Replay.Result.Diverged(var mark) ->
                 new Outcome.Diverged(
                         mark.lines(), "The simulation differs from the original attempt before " + mark.at() + ".");
             case Replay.Result.Broken(var fault) ->
                 new Outcome.Diverged(written.lines().size(), "The attempt cannot be replayed: " + fault.getMessage());
         };
+    }
+
+    /// Returns whether the attempt did something that only the scoring rules under which it was taken allow.
+    private boolean reliesOnEarlierRules(Opening opening, Written stored, Lab revised, Sheet regraded) {
+        Lab original = around.tasks().revision(revised.id(), opening.hash());
+        if (original.scoring().rules().allowsSkipping() == revised.scoring().rules().allowsSkipping()
+                || !(around.replay().of(around.tasks().of(opening), stored) instanceof Replay.Result.Equal(var run))) {
+            return false;
+        }
+        Sheet taken = run.sheet().orElseThrow();
+        return taken.done().stream()
+                        .anyMatch(step -> revised.step(step).isPresent()
+                                && !regraded.done().contains(step))
+                || taken.answers().stream()
+                        .anyMatch(answer -> regraded.answer(answer.checkId())
+                                .filter(now -> !now.given().equals(answer.given()))
+                                .isPresent());
     }
 
     /// Grades the answers that were carried over from earlier tries again, in the tries where they were given. One

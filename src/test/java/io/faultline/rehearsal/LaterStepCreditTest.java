@@ -1,4 +1,5 @@
 package io.faultline.rehearsal;
+import org.junit.jupiter.api.BeforeAll;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,14 +16,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// An open task does not cost the finished steps after it, and unfinished steps still earn nothing.
+/// With scoring rules 5, an open task does not cost the finished steps after it. Unfinished steps still earn nothing.
 @NullMarked
 class LaterStepCreditTest {
-    private static final LabLibrary SHIPPED = LabLibrary.shipped();
+    @TempDir
+    private static Path released = Path.of("");
+
+    private static LabLibrary fifthRules = LabLibrary.shipped();
+
+    @BeforeAll
+    static void extractLabs() throws Exception {
+        fifthRules = LabLibrary.in(ReleasedFolders.extract("06b16967", "labs", released));
+    }
 
     @Test
     void aForgottenWitnessDoesNotCostTheLaterSteps() {
-        assertThat(creditedWithout(SHIPPED, "no-san", "Set-ClusterQuorum"))
+        assertThat(creditedWithout(fifthRules, "no-san", "Set-ClusterQuorum"))
                 .containsExactly("enabled", "made", "moved", "clustered", "failed-over", "whole");
     }
 
@@ -34,14 +43,14 @@ class LaterStepCreditTest {
 
     @Test
     void aRepairEarnsNothingIfItsFailureWasSkipped() {
-        assertThat(creditedWithout(SHIPPED, "two-node-branch", "Invoke-Fault")).isEmpty();
+        assertThat(creditedWithout(fifthRules, "two-node-branch", "Invoke-Fault")).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"who-pulls-the-trigger", "how-many-may-die", "how-old-is-the-copy"})
     void stoppingEarlyEarnsNothingExtra(String id) {
-        LabRun run = start(SHIPPED, id);
-        for (Move move : solution(SHIPPED, id)) {
+        LabRun run = start(fifthRules, id);
+        for (Move move : solution(fifthRules, id)) {
             run.make(move);
             assertThat(run.grader().sheetAtSubmission().score())
                     .as(move.text())

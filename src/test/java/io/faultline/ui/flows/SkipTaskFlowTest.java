@@ -1,0 +1,70 @@
+package io.faultline.ui.flows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+
+/// A learner who cannot do a task skips it and goes on.
+@NullMarked
+class SkipTaskFlowTest extends BrowserlessFlow {
+    private static final String LAB = "/?lab=two-nodes-one-missing-vote&mode=";
+    private static final String FIRST = "Determine how many quorum votes this cluster has.";
+    private static final String POWER = "Cut power to the node whose DynamicWeight is 1";
+
+    SkipTaskFlowTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @Test
+    void skippingAQuestionNeedsAConfirmationAndIsFinal() {
+        SimulatedBrowser learner = newLearner("Quinn Question").open(LAB + "guided");
+        learner.await(() -> assertThat(learner.texts(".task-skip")).containsExactly("Skip this task"));
+
+        learner.press("Skip this task: " + FIRST);
+        assertThat(learner.text()).contains("You cannot answer a skipped question later.");
+        learner.press("Cancel");
+        assertThat(learner.text()).doesNotContain("Skipped");
+
+        learner.press("Skip this task: " + FIRST).press("Skip question");
+        learner.await(() -> assertThat(learner.texts(".question-note")).contains("Skipped."));
+    }
+
+    @Test
+    void aLaterStepNamesTheOpenTaskAndStartsWhenItIsSkipped() {
+        SimulatedBrowser learner = newLearner("Sam Skipper").open(LAB + "guided");
+        skipQuestion(learner, FIRST);
+        skipQuestion(learner, "Calculate how many of these clusters survive the failure of one host.");
+        learner.press("Step 2 ›").press("Step 3 ›");
+        learner.await(() -> assertThat(learner.texts(".step-wait"))
+                .singleElement()
+                .asString()
+                .contains("This step has not started", POWER));
+
+        learner.press("Skip open tasks and start this step");
+
+        learner.await(() -> assertThat(learner.texts(".step-wait"))
+                .singleElement()
+                .asString()
+                .startsWith("Answer or skip the questions in"));
+        learner.press("Submit")
+                .await(() -> assertThat(learner.texts(".hand-in"))
+                        .singleElement()
+                        .asString()
+                        .contains("You skipped these tasks, and can still do them", POWER));
+        learner.press("Submit lab")
+                .await(() -> assertThat(learner.texts(".result"))
+                        .singleElement()
+                        .asString()
+                        .contains("This depends on “" + POWER + "”")
+                        .doesNotContain("without predictions"));
+    }
+
+    private static void skipQuestion(SimulatedBrowser learner, String task) {
+        String name = "Skip this task: " + task;
+        learner.await(() -> assertThat(learner.texts(".now")).anyMatch(text -> text.contains(task)))
+                .press(name)
+                .press("Skip question");
+    }
+}

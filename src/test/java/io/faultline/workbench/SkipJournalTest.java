@@ -1,0 +1,86 @@
+package io.faultline.workbench;
+import io.faultline.testing.DraftLab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.grading.Sheet;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
+
+import io.faultline.workbench.model.Task;
+import io.faultline.workbench.model.Terms;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A skip is part of the journal, and a regrade does not judge an attempt by rules that it did not have.
+@NullMarked
+class SkipJournalTest {
+    private static final String GUESS = """
+              - id: guess
+                step: move
+                points: 10
+                answer: { kind: number, ask: "How many nodes?", lockBefore: { event: LiveMigrationCompleted } }
+                truth: "4.0"
+                tolerance: 0
+              - id: empty
+            """;
+
+    private final TestBench bench = TestBench.inMemory();
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    @Test
+    void aSkipSurvivesARestart(@TempDir Path folder) {
+        LabSession session = open(lab(folder, 6));
+        var _ = session.attempt().skip("guess");
+        var _ = session.attempt().skip("moved");
+        Sheet skipped = session.commit().sheet();
+
+        bench.restart();
+
+        assertThat(skipped.open()).containsExactly("after");
+        assertThat(skipped.skipped()).containsExactly("moved", "guess");
+        assertThat(new LabSession(bench, session.id).sheet()).isEqualTo(skipped);
+    }
+
+    @Test
+    void aChangedPredictionIsNotRegradedAsFinal(@TempDir Path folder) {
+        LabSession session =
+                open(lab(folder, 5)).answer("guess", "3").answer("guess", "4").moveVm();
+
+        assertThat(new Regrader(bench.around).judge(session.id, lab(folder, 6)))
+                .isInstanceOf(Regrader.Outcome.Diverged.class);
+    }
+
+    @Test
+    void anAttemptThatBothRulesAllowIsRegraded(@TempDir Path folder) {
+        LabSession session = open(lab(folder, 5)).answer("guess", "4").moveVm();
+
+        assertThat(new Regrader(bench.around).judge(session.id, lab(folder, 6)))
+                .isInstanceOf(Regrader.Outcome.Judged.class);
+    }
+
+    private static Lab lab(Path folder, int rules) {
+        return DraftLab.in(folder.resolve("rules-" + rules))
+                .with("lab.yaml", "  - id: empty\n", GUESS)
+                .with("lab.yaml", "guards:", "scoring: { rules: " + rules + " }\nguards:")
+                .with("text/move.md", "checks=moved", "checks=moved,guess")
+                .library()
+                .lab(DraftLab.ID);
+    }
+
+    private LabSession open(Lab lab) {
+        bench.labs(_ -> lab);
+        var beginning = bench.around.tasks().of(new Task.OfLab(lab.id()), Terms.of(Mode.ASSISTED, 1));
+        return new LabSession(
+                bench, bench.around.attempts().add(bench.person("learner"), beginning, Optional.empty(), Instant.EPOCH));
+    }
+}
