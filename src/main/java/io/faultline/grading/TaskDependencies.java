@@ -39,10 +39,18 @@ final class TaskDependencies {
         }
     }
 
-    /// Looks at the environment after an event or a skip.
+    /// Looks at the environment after an event or a skip. A failure in a later step does not make up for a missing one.
     void observe(Moment moment) {
         unchanged.removeIf(state -> state.needed().stream().anyMatch(StepWatch::hasBegun)
+                && !hasPassedForGood(state.check())
                 && !state.condition().get(moment, historyOf(state.check())));
+    }
+
+    private boolean hasPassedForGood(Check check) {
+        return steps.find(check.step()).flatMap(StepWatch::actionsFinished).isPresent()
+                && steps.monitor(check.id())
+                        .filter(monitor -> monitor.ruling().state() == Verdict.State.PASSED)
+                        .isPresent();
     }
 
     private Past historyOf(Check check) {

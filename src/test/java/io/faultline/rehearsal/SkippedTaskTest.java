@@ -192,6 +192,17 @@ class SkippedTaskTest {
     }
 
     @Test
+    void aFailureAfterItsStepDoesNotEarnARepairThatWasNeverMade() {
+        draft.with("lab.yaml", "{ event: NodePaused }", "{ event: NodePaused, where: \"node == 'HV04'\" }");
+        start();
+        type(MOVE);
+        grader().skip("paused");
+        type(PAUSE, RESUME);
+
+        assertThat(verdict("resumed").points()).isZero();
+    }
+
+    @Test
     void submittingCountsTheStatesOfStepsThatWereNotReached() {
         draft.with("lab.yaml", "happened: { event: NodePaused }", "now: \"nodes['HV03'].paused\"");
         start();
