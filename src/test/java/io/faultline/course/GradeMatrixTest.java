@@ -26,10 +26,8 @@ import io.faultline.course.export.GradeExport;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.GradeMatrix;
-import io.faultline.course.grades.TaskFailures;
 import io.faultline.course.grades.WeightedTotal;
 import io.faultline.course.marks.MarkGiven;
-import io.faultline.course.marks.MarkResult;
 import io.faultline.course.marks.OverrideGiven;
 import io.faultline.course.store.StaffTable;
 import io.faultline.grading.Verdict;
@@ -186,28 +184,6 @@ class GradeMatrixTest {
                             2));
             assertThat(WeightedTotal.of(columns, cells).percent()).isEqualTo(expected);
         }
-    }
-
-    @Test
-    void failedTasksUseTheCountedAttemptWithManualScoresAndOverrides() {
-        var people = room.learners("Ann", "Bo", "Cy", "Di", "Ed");
-        var lab = assign("Lab");
-        var unread = new CheckResult("text", Verdict.State.WAITING, 0, 20);
-        var attempts = people.stream()
-                .map(person -> submit(lab, person, 1, partly("easy", 40, 40), partly("hard", 5, 40), unread))
-                .toList();
-        submit(lab, people.get(0), 2, partly("easy", 0, 40), partly("hard", 40, 40), unread);
-        assertThat(room.marking.override(attempts.get(1), new OverrideGiven("hard", new BigDecimal(40), "Fair.", 0)))
-                .isInstanceOf(MarkResult.Done.class);
-        room.marking.mark(attempts.get(1), new MarkGiven("text", new BigDecimal(20), List.of(), "", 0));
-        room.marking.mark(attempts.get(2), new MarkGiven("text", new BigDecimal("19.5"), List.of(), "", 0));
-        room.awards.give(lab.id(), people.get(3).id(), OverrideGiven.total(BigDecimal.TEN, "On paper.", 0));
-        room.enrolments.leave(classId, people.get(4).id(), room.accounts.clock.instant());
-        assertThat(TaskFailures.of(room.gradebook.rows(lab.id())))
-                .containsExactly(
-                        new TaskFailures("hard", 2, 3, 0),
-                        new TaskFailures("text", 1, 2, 1),
-                        new TaskFailures("easy", 0, 3, 0));
     }
 
     @Test

@@ -10,9 +10,8 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.Exams;
 import io.faultline.course.export.ExportShape;
-import io.faultline.course.grades.TaskFailures;
-import io.faultline.course.incidents.IncidentRecord;
 import io.faultline.course.incidents.IncidentStatus;
+import io.faultline.course.results.OutcomeCounts;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.live.LiveTexts;
 import io.faultline.workbench.model.AttemptId;
@@ -81,14 +80,17 @@ class IncidentExamTest {
                                         "Cause: Secret "
                                                 + school.draw(solved).causeIds().getFirst(),
                                         "Solved unaided"));
-        assertThat(TaskFailures.of(room.gradebook.rows(exam.id())))
-                .containsExactly(new TaskFailures("resolved", 1, 2, 0));
-        assertThat(TaskFailures.of(
-                        room.gradebook.rows(exam.id()),
-                        id -> school.incidents().find(id).map(IncidentRecord::describeCauses)))
-                .hasSize(2)
-                .startsWith(new TaskFailures(
-                        "Cause: Secret " + school.draw(idle).causeIds().getFirst(), 1, 1, 0));
+        ClassResults results = room.get(ClassResults.class);
+        assertThat(results.ofAssignment(exam.id()).causes())
+                .extracting(one -> one.cause().id() + ": " + one.counts().wrong() + " of "
+                        + one.counts().total())
+                .containsExactly(
+                        school.draw(idle).causeIds().getFirst() + ": 1 of 1",
+                        school.draw(solved).causeIds().getFirst() + ": 0 of 1");
+        assertThat(results.byTechnology(exam.classId())).singleElement().satisfies(technology -> {
+            assertThat(technology.name()).isEqualTo("Failover Clustering");
+            assertThat(technology.counts()).isEqualTo(new OutcomeCounts(1, 1, 0, 0, 0));
+        });
         byte[] export = room.exports
                 .grades(exam.classId(), Set.of(exam.id()), ExportShape.SPREADSHEET, Locale.US)
                 .content();

@@ -32,9 +32,9 @@ final class ClassLeading {
     }
 
     void run(FaultlineServer a, FaultlineServer b) {
-        link("Answer chart").click();
-        assertThat(page.getByText("There is nothing to chart yet.")).isVisible();
-        Journey.picture("answer-chart-empty", page);
+        link("Project a question…").click();
+        assertThat(page.getByText("There is nothing to project yet.")).isVisible();
+        Journey.picture("results-empty", page);
         assign(a);
         Page ada = join(a, a.classCode(), "Ada");
         Page ben = join(b, a.classCode(), "Ben");
@@ -119,8 +119,8 @@ final class ClassLeading {
     }
 
     private void chartAnswers(Page ada, Page ben, Page cy) {
-        link("Answer chart").press("Enter");
-        link("Lesson 1").press("Enter");
+        link("Project a question…").press("Enter");
+        link("Project: Lesson 1").press("Enter");
         assertThat(page.getByText("0 of 3 answered")).isVisible();
         answer(ada, RIGHT);
         answer(ben, WRONG);

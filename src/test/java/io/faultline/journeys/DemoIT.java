@@ -82,7 +82,9 @@ class DemoIT extends Journey {
         workshop.close();
 
         // The second link has not ended the session of the first tab.
-        page.getByText("By assignment").click();
+        page.locator(".class-tabs").getByText("Results").click();
+        assertThat(page.getByText("Labs that teach it")).isVisible();
+        checkPage(page, "results");
         assertThat(page.getByText("Sample learner 08")).isHidden();
 
         // This link ends the instructor's session, which the gradebook can notice before the next page replaces it.

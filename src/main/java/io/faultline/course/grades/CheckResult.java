@@ -2,6 +2,7 @@ package io.faultline.course.grades;
 
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.MarkingRules;
 import io.faultline.workbench.AnswerRedaction;
 import io.faultline.workbench.model.CheckStanding;
 import java.math.BigDecimal;
@@ -39,6 +40,12 @@ public record CheckResult(
             return BigDecimal.ZERO;
         }
         return BigDecimal.valueOf(state.costsNothing() ? possible : Math.clamp(points, 0, possible));
+    }
+
+    /// Returns whether a partly correct prediction has only the half of its points that rules 2 to 5 give for making
+    /// it in time, or for a correct answer after the event.
+    public boolean isWrongOrLatePrediction(MarkingRules rules) {
+        return rules != MarkingRules.FIRST && !rules.hasFinalPredictions() && points <= Math.ceilDiv(possible, 2);
     }
 
     /// The same check, with all its points.

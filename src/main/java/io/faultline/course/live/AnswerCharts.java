@@ -118,14 +118,19 @@ public class AnswerCharts {
         }
     }
 
-    private AnswerChartResult count(ClassId id, AnswerSource source, String question) {
-        Lab lab = labs.lab(source.lab(), source.hash());
-        List<String> ids = lab.checks().stream()
+    /// Returns the IDs of the questions that can be charted, which are choices and numbers.
+    public static List<String> questionsOf(Lab lab) {
+        return lab.checks().stream()
                 .filter(one -> one.question()
                         .filter(asked -> asked.kind() != Question.Kind.TEXT)
                         .isPresent())
                 .map(Check::id)
                 .toList();
+    }
+
+    private AnswerChartResult count(ClassId id, AnswerSource source, String question) {
+        Lab lab = labs.lab(source.lab(), source.hash());
+        List<String> ids = questionsOf(lab);
         if (ids.isEmpty()) {
             return new AnswerChartResult.Unavailable("This lab has no choice or number questions.");
         }

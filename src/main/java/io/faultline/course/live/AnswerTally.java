@@ -65,9 +65,7 @@ final class AnswerTally {
             case OPEN -> prediction ? Correctness.UNGRADED : Correctness.INCORRECT;
             case WAITING, NOT_GRADABLE, NOT_MODELLED -> Correctness.UNGRADED;
             case PARTLY -> {
-                // Half of a prediction's points are for making it in time.
-                boolean half = result.points() <= Math.ceilDiv(result.possible(), 2);
-                if (prediction && seen.rules() != MarkingRules.FIRST && half) {
+                if (prediction && result.isWrongOrLatePrediction(seen.rules())) {
                     yield Correctness.INCORRECT;
                 }
                 yield seen.question().kind() == Question.Kind.CHOICE ? Correctness.CORRECT : Correctness.PARTIAL;

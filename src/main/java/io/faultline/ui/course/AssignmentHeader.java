@@ -16,6 +16,7 @@ public final class AssignmentHeader extends Div {
 
     public enum Tab {
         LEARNERS,
+        RESULTS,
         GRADING,
         REGRADE,
         SETTINGS
@@ -29,6 +30,7 @@ public final class AssignmentHeader extends Div {
         tabs.setAriaLabel("Assignment");
         String path = Desk.path(courseClass, "assignments", assignment.id());
         addTab("Learners", path, current == Tab.LEARNERS);
+        addTab("Results", path + "/results", current == Tab.RESULTS);
         if (current == Tab.GRADING || desk.allows(courseClass, ClassPermission.GRADE)) {
             addTab("Grading", Desk.path(courseClass, "marking", assignment.id()), current == Tab.GRADING);
         }

@@ -15,8 +15,9 @@ final class ClassTabs extends Nav {
     private record Tab(String segment, String name, Set<String> also) {}
 
     private static final List<Tab> TABS = List.of(
-            new Tab("", "Live", Set.of("answers")),
+            new Tab("", "Live", Set.of()),
             new Tab("assignments", "Assignments", Set.of("exam", "marking", "regrade")),
+            new Tab("results", "Results", Set.of("answers")),
             new Tab("grades", "Gradebook", Set.of("audit")),
             new Tab("roster", "Roster", Set.of("learner")),
             new Tab("settings", "Settings", Set.of("platform")));

@@ -7,12 +7,8 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
-import io.faultline.course.grades.TaskFailures;
-import io.faultline.course.incidents.IncidentRecord;
 import io.faultline.lab.Mode;
-import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.ui.course.AssignmentHeader;
-import io.faultline.ui.course.Deed;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.course.Told;
@@ -67,24 +63,8 @@ final class AssignmentToolbar extends Div {
         var header = new AssignmentHeader(desk, courseClass, assignment, AssignmentHeader.Tab.LEARNERS);
         header.add(actions);
 
-        var chart = new Anchor(
-                Desk.path(courseClass, "answers") + "?of=" + assignment.id().value(), "Answer chart");
-        chart.addClassNames("btn", "small");
-        chart.setVisible(IncidentSeries.ofId(assignment.lab().id()).isEmpty());
-        var failed = new Deed(
-                "Most failed tasks",
-                () -> new FailedTasksDialog(
-                                assignment.title(),
-                                TaskFailures.of(
-                                        services.gradebook().rows(assignment.id()),
-                                        id -> services.sheets()
-                                                .incidents()
-                                                .find(id)
-                                                .map(IncidentRecord::describeCauses)),
-                                services.labs().of(assignment.lab()))
-                        .open());
         summary.addClassNames("dim", "s");
-        var line = new Div(summary, failed.small(), chart);
+        var line = new Div(summary);
         line.addClassName("assignment-summary");
         add(header, line, pausedNote);
     }

@@ -20,6 +20,7 @@ import io.faultline.course.grades.GradeRow;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.course.marks.MarkResult;
 import io.faultline.course.marks.OverrideGiven;
+import io.faultline.grading.Verdict;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Nothing;
@@ -29,6 +30,7 @@ import io.faultline.workbench.model.AttemptId;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// One learner's grade: the sheet of each attempt, what people set, and the history of both.
 final class SheetPane extends Section {
@@ -103,8 +105,12 @@ final class SheetPane extends Section {
         content.add(about(grade), sheets.describeIncident(id));
         content.add(new HealthReviewActions(sheets.health(), id, changed)
                 .findings(grade.sheet().inputs(), mayOverride));
-        content.add(new SheetTable(grade.sheet(), lab, line -> acts(id, line)));
-        content.add(total(id, grade));
+        Set<String> skipped = sheets.actions().findSkipped(id);
+        content.add(new SheetTable(
+                grade.sheet(),
+                lab,
+                line -> acts(id, line, skipped.contains(line.result().check()))));
+        content.add(total(id, grade), new CommandHistory(sheets.actions().findCommands(id), lab));
         var entries = sheets.gradebook().history(id);
         content.add(new H5("History"));
         content.add(
@@ -132,7 +138,7 @@ final class SheetPane extends Section {
         return about;
     }
 
-    private List<Component> acts(AttemptId id, CheckLine line) {
+    private List<Component> acts(AttemptId id, CheckLine line, boolean skipped) {
         var check = line.result().check();
         var place = new Div();
         place.addClassName("override-place");
@@ -148,7 +154,13 @@ final class SheetPane extends Section {
             mark.addClassNames("btn", "small");
             place.addComponentAsFirst(mark);
         }
-        return List.of(place);
+        if (!skipped) {
+            return List.of(place);
+        }
+        var note = new Paragraph("The learner skipped this task"
+                + (line.result().state() == Verdict.State.PASSED ? ", and completed it later." : "."));
+        note.addClassName("sheet-seen");
+        return List.of(note, place);
     }
 
     private Div total(AttemptId id, AttemptGrade grade) {

@@ -10,6 +10,7 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.course.incidents.Incidents;
+import io.faultline.course.results.AttemptActions;
 import io.faultline.ui.course.Desk;
 import io.faultline.workbench.model.AttemptId;
 import java.time.InstantSource;
@@ -24,6 +25,7 @@ record Sheets(
         Awards awards,
         AttemptLabs labs,
         Incidents incidents,
+        AttemptActions actions,
         InstantSource clock) {
 
     /// @param changed called when somebody decided something in it

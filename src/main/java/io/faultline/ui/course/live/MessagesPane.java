@@ -58,7 +58,7 @@ final class MessagesPane extends Div {
         this.requests = requests;
         announce = MessageList.createButton("Send announcement…", () -> compose(Optional.empty()));
         announce.setVisible(editable);
-        var chart = new Anchor(Desk.path(shown, AnswerChartView.SEGMENT), "Answer chart");
+        var chart = new Anchor(Desk.path(shown, "results"), "Project a question…");
         chart.addClassNames("btn", "small");
         queueStatus.addClassName("sr");
         queueStatus.getElement().setAttribute("role", "status");

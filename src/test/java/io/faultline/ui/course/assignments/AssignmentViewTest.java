@@ -4,19 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.browserless.SpringBrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.button.Button;
 import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.textfield.TextArea;
 import com.vaadin.flow.component.textfield.TextField;
+import com.vaadin.flow.router.QueryParameters;
 import io.faultline.Application;
 import io.faultline.account.FirstInstructor;
 import io.faultline.account.person.Person;
 import io.faultline.account.person.Role;
 import io.faultline.advisor.Scenario;
 import io.faultline.course.Assignments;
+import io.faultline.course.Extensions;
 import io.faultline.course.administration.Courses;
+import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentResult;
@@ -24,6 +29,7 @@ import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.SeedKind;
+import io.faultline.course.assignments.StartResult;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.course.enrollment.Rosters;
@@ -35,12 +41,14 @@ import io.faultline.lab.reader.DecisionLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
+import io.faultline.ui.course.EndingAttemptList;
 import io.faultline.ui.field.LinesField;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.workbench.library.Labs;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +86,9 @@ class AssignmentViewTest extends SpringBrowserlessTest {
 
     @Autowired
     private StaffTable staff;
+
+    @Autowired
+    private Extensions extensions;
 
     private CourseClass courseClass;
     private Assignment assignment;
@@ -180,6 +191,63 @@ class AssignmentViewTest extends SpringBrowserlessTest {
         assertThat(find(Anchor.class).withText("New assignment…").all()).isEmpty();
         Desk.go("/give");
         assertThat(find(Anchor.class).withText(courseClass.name()).all()).isEmpty();
+    }
+
+    @Test
+    void aChangeThatEndsAnAttemptIsSavedOnlyAfterItsConfirmation() {
+        var instructorSession = SecurityContextHolder.getContext().getAuthentication();
+        Person ada = courses.roster(courseClass.id()).getFirst().person();
+        assignments.changeDates(
+                assignment.id(),
+                Dates.of(
+                        Instant.parse("2026-01-05T08:00:00Z"),
+                        Instant.now().minusSeconds(600),
+                        Instant.now().minusSeconds(600)));
+        extensions.grant(assignment.id(), List.of(new Allowance(ada.id(), 60, Optional.empty(), "Was ill")));
+        SecurityContextHolder.getContext()
+                .setAuthentication(new UsernamePasswordAuthenticationToken(
+                        ada, "", List.of(new SimpleGrantedAuthority("ROLE_LEARNER"))));
+        assertThat(assignments.start(assignment.id())).isInstanceOf(StartResult.At.class);
+        SecurityContextHolder.getContext().setAuthentication(instructorSession);
+
+        Desk.go(Desk.path(courseClass, "assignments", assignment.id()));
+        press("Add exception…");
+        press("Select all");
+        field("Extra time").setValue("5 min");
+        find(TextArea.class).single().setValue("A typing error.");
+        test(find(Button.class).withText("Save exception").single()).click();
+        roundTrip();
+        assertThat(Screens.text(find(EndingAttemptList.class).single()))
+                .startsWith("Ada: ends now instead of in 49 min");
+        press("Cancel");
+        assertThat(assignments.allowances(assignment.id()))
+                .extracting(Allowance::extraMinutes)
+                .containsExactly(60);
+
+        test(find(Button.class).withText("Save exception").single()).click();
+        roundTrip();
+        press("Save and end attempt");
+        assertThat(assignments.allowances(assignment.id()))
+                .extracting(Allowance::extraMinutes)
+                .containsOnly(5);
+    }
+
+    @Test
+    void theAddressesOfTheAnswerChartLeadToTheResultsAndOnlyClassPagesShowTheCode() {
+        assertThat(find(NativeButton.class).withText("Reset code…").all()).isEmpty();
+        Desk.go(Desk.path(courseClass, "assignments", assignment.id(), "results"));
+        assertThat(Screens.text(getCurrentView().getElement().getComponent().orElseThrow()))
+                .contains("Results appear here");
+
+        Desk.go(Desk.path(courseClass, "answers"));
+        assertThat(find(NativeButton.class).withText("Reset code…").all()).hasSize(1);
+        assertThat(find(H3.class).withText("Results").all()).hasSize(1);
+
+        UI.getCurrent()
+                .navigate(
+                        Desk.path(courseClass, "answers").substring(1),
+                        QueryParameters.of("of", String.valueOf(assignment.id().value())));
+        assertThat(find(NativeButton.class).withText("Show answers").all()).hasSize(1);
     }
 
     private String page() {

@@ -188,7 +188,7 @@ class GradesViewTest extends SpringBrowserlessTest {
         assertThat(controlsOfBothPages())
                 .doesNotContainAnyElementsOf(managing)
                 .doesNotContain("Export…", "Audit log")
-                .contains("Grading", "Most failed tasks");
+                .contains("Grading", "Results");
         staff.setRole(courseClass.id(), instructor, StaffRole.OWNER);
         beans.getBean(JdbcClient.class)
                 .sql("update course_class set archived_at = created_at, closed_at = created_at where id = ?")

@@ -1,4 +1,4 @@
-package io.faultline.ui.course.live;
+package io.faultline.ui.course.results;
 
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.DetachEvent;
@@ -7,9 +7,7 @@ import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
-import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Location;
@@ -22,7 +20,6 @@ import io.faultline.course.classes.CourseClass;
 import io.faultline.course.live.AnswerChart;
 import io.faultline.course.live.AnswerChartResult;
 import io.faultline.course.live.AnswerCharts;
-import io.faultline.course.live.AnswerSource;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Nothing;
@@ -39,13 +36,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Shows the answers of a class to one question, for a projector: the page names no learner. What the instructor
 /// has revealed is kept in the address, so it survives a reload or a change of server.
-@Route(value = Desk.OF_CLASS + "/" + AnswerChartView.SEGMENT, layout = DeskLayout.class)
-@PageTitle("Answer chart · Faultline")
+@Route(value = Desk.OF_CLASS + "/" + ProjectorView.SEGMENT, layout = DeskLayout.class)
+@PageTitle("Project a question · Faultline")
 @RolesAllowed(Role.INSTRUCTORS)
-@StyleSheet("live-class.css")
-class AnswerChartView extends Div implements BeforeEnterObserver, DeskLayout.Wide {
+@StyleSheet("class-results.css")
+class ProjectorView extends Div implements BeforeEnterObserver, DeskLayout.Wide {
 
-    static final String SEGMENT = "answers";
+    static final String SEGMENT = "results/question";
+    static final String SOURCE = "of";
     private static final int POLL_MILLIS = 2_000;
 
     private enum Reveal {
@@ -72,7 +70,7 @@ class AnswerChartView extends Div implements BeforeEnterObserver, DeskLayout.Wid
     private String question = "";
     private Reveal revealed = Reveal.QUESTION;
 
-    AnswerChartView(Desk desk, AnswerCharts charts) {
+    ProjectorView(Desk desk, AnswerCharts charts) {
         this.desk = desk;
         this.charts = charts;
         addClassName("answer-chart");
@@ -84,7 +82,7 @@ class AnswerChartView extends Div implements BeforeEnterObserver, DeskLayout.Wid
         CourseClass entered = desk.classAt(event);
         shownClass = entered;
         QueryParameters query = event.getLocation().getQueryParameters();
-        source = query.getSingleParameter("of").orElse("");
+        source = query.getSingleParameter(SOURCE).orElse("");
         question = query.getSingleParameter("question").orElse("");
         revealed = Stream.of(Reveal.values())
                 .filter(one -> one.name()
@@ -93,31 +91,25 @@ class AnswerChartView extends Div implements BeforeEnterObserver, DeskLayout.Wid
                 .orElse(Reveal.QUESTION);
         shown = null;
         removeAll();
-        if (source.isEmpty()) {
-            listSources(entered);
-        } else {
-            var header = new Div(new Anchor(Desk.path(entered, SEGMENT), "Choose another lab"), tools);
-            header.addClassNames("act", "answer-tools");
-            add(header, body);
-            refresh();
-        }
+
+        var header = new Div(new Anchor(Desk.path(entered, "results"), "Back to results"), tools);
+        header.addClassNames("act", "answer-tools");
+        add(header, body);
+        refresh();
     }
 
-    private void listSources(CourseClass entered) {
-        List<AnswerSource> sources = charts.findSources(entered.id());
-        add(new H3("Answer chart"));
-        if (sources.isEmpty()) {
-            add(new Paragraph("There is nothing to chart yet. Create an assignment, or let the class practice a lab."));
-            return;
-        }
-        var list = new UnorderedList();
-        list.addClassName("answer-sources");
-        for (AnswerSource one : sources) {
-            String query = QueryParameters.of("of", one.key()).getQueryString();
-            list.add(
-                    new ListItem(new Anchor(Desk.path(entered, SEGMENT) + "?" + query, CheckNames.plain(one.title()))));
-        }
-        add(new Paragraph("Choose a lab. The chart has no names, and stays hidden until you show it."), list);
+    static String path(CourseClass courseClass) {
+        return Desk.path(courseClass, SEGMENT);
+    }
+
+    /// Returns the address of a question, with its answers hidden.
+    ///
+    /// @param source an [io.faultline.course.live.AnswerSource#key]
+    /// @param question its check ID; empty for the first
+    static String path(CourseClass courseClass, String source, String question) {
+        var query = QueryParameters.of(SOURCE, source);
+        return path(courseClass) + "?"
+                + (question.isEmpty() ? query : query.merging("question", question)).getQueryString();
     }
 
     private void reveal(Reveal wanted) {
@@ -136,14 +128,14 @@ class AnswerChartView extends Div implements BeforeEnterObserver, DeskLayout.Wid
     }
 
     private void updateAddress() {
-        String path = Desk.path(Objects.requireNonNull(shownClass), SEGMENT).substring(1);
+        String path = path(Objects.requireNonNull(shownClass)).substring(1);
         var query = Map.of(
-                "of", source, "question", question, "show", revealed.name().toLowerCase(Locale.ROOT));
+                SOURCE, source, "question", question, "show", revealed.name().toLowerCase(Locale.ROOT));
         UI.getCurrent().getPage().getHistory().replaceState(null, new Location(path, QueryParameters.simple(query)));
     }
 
     private void refresh() {
-        if (shownClass == null || source.isEmpty()) {
+        if (shownClass == null) {
             return;
         }
         AnswerChartResult result = charts.find(shownClass.id(), source, question);

@@ -1,4 +1,4 @@
-package io.faultline.ui.course.live;
+package io.faultline.ui.course.results;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;

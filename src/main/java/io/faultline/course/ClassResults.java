@@ -1,0 +1,44 @@
+package io.faultline.course;
+
+import io.faultline.account.access.ForInstructors;
+import io.faultline.course.access.Teaching;
+import io.faultline.course.assignments.AssignmentId;
+import io.faultline.course.classes.ClassId;
+import io.faultline.course.classes.ClassPermission;
+import io.faultline.course.results.AssignmentResults;
+import io.faultline.course.results.ResultReports;
+import io.faultline.course.results.TechnologyResult;
+import io.faultline.course.store.AssignmentTables;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.stereotype.Service;
+
+/// Reports what a class got wrong. Each enrolled learner counts with the submission that their grade comes from.
+@NullMarked
+@Service
+public class ClassResults {
+    private final Teaching teaching;
+    private final AssignmentTables assignments;
+    private final Gradebook gradebook;
+    private final ResultReports reports;
+
+    ClassResults(Teaching teaching, AssignmentTables assignments, Gradebook gradebook, ResultReports reports) {
+        this.teaching = teaching;
+        this.assignments = assignments;
+        this.gradebook = gradebook;
+        this.reports = reports;
+    }
+
+    /// Returns the results of an assignment by task, or for incidents by cause.
+    @ForInstructors
+    public AssignmentResults ofAssignment(AssignmentId id) {
+        return reports.ofAssignment(teaching.own(id, ClassPermission.VIEW).assignment(), gradebook.rows(id));
+    }
+
+    /// Returns the technologies that have submissions, with the highest share of wrong tasks first.
+    @ForInstructors
+    public List<TechnologyResult> byTechnology(ClassId id) {
+        return reports.byTechnology(
+                assignments.of(teaching.own(id, ClassPermission.VIEW).id()), gradebook::rows);
+    }
+}

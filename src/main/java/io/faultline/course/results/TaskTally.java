@@ -1,0 +1,100 @@
+package io.faultline.course.results;
+
+import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Step;
+import io.faultline.lab.TextBlock;
+import io.faultline.lab.Variant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Counts the outcomes of the tasks of a lab. A task is a question, or all checks of one task line.
+final class TaskTally {
+    private final Lab lab;
+    private final List<Submission> submissions;
+    private final List<CheckOutcomes> outcomes;
+
+    TaskTally(Lab lab, List<Submission> submissions) {
+        this.lab = lab;
+        this.submissions = submissions;
+        outcomes = submissions.stream()
+                .map(submission -> new CheckOutcomes(lab, submission))
+                .toList();
+    }
+
+    /// Returns the outcomes of all tasks together.
+    OutcomeCounts total() {
+        return tasks().stream().map(this::count).reduce(OutcomeCounts.NONE, OutcomeCounts::plus);
+    }
+
+    /// Returns the tasks that most learners got wrong first, and otherwise in the order of the lab.
+    List<TaskResult> ranked() {
+        Map<Long, Variant> drawn = new HashMap<>();
+        List<Variant> variants = submissions.stream()
+                .map(submission -> drawn.computeIfAbsent(submission.seed(), lab::variant))
+                .toList();
+        List<TaskResult> results = new ArrayList<>();
+        for (List<Check> task : tasks()) {
+            OutcomeCounts counts = count(task);
+            if (counts.total() > 0) {
+                var commonest = findCommonest(task.getFirst(), variants);
+                results.add(new TaskResult(
+                        task.getFirst().id(),
+                        commonest.map(WrongAnswerTally.Found::variant).orElse(variants.getFirst()),
+                        counts,
+                        commonest.map(WrongAnswerTally.Found::answer)));
+            }
+        }
+        results.sort(Comparator.comparingInt(task -> -task.counts().wrong()));
+        return results;
+    }
+
+    private OutcomeCounts count(List<Check> task) {
+        return outcomes.stream()
+                .map(attempt -> task.stream()
+                        .flatMap(check -> attempt.of(check).stream())
+                        .toList())
+                .filter(checks -> !checks.isEmpty())
+                .map(checks -> OutcomeCounts.of(TaskOutcome.combine(checks)))
+                .reduce(OutcomeCounts.NONE, OutcomeCounts::plus);
+    }
+
+    private Optional<WrongAnswerTally.Found> findCommonest(Check check, List<Variant> variants) {
+        return check.question().flatMap(question -> {
+            var tally = new WrongAnswerTally(lab, check, question);
+            for (int i = 0; i < submissions.size(); i++) {
+                Optional<TaskOutcome> outcome = outcomes.get(i).of(check);
+                if (outcome.isPresent()) {
+                    tally.add(submissions.get(i), variants.get(i), outcome.get());
+                }
+            }
+            return tally.findCommonest();
+        });
+    }
+
+    private Collection<List<Check>> tasks() {
+        Map<String, String> taskOfCheck = new HashMap<>();
+        for (Step step : lab.steps()) {
+            for (TextBlock block : step.text()) {
+                if (block instanceof TextBlock.Task task) {
+                    task.checks().forEach(check -> taskOfCheck.putIfAbsent(check, "task " + task.checks()));
+                }
+            }
+        }
+        return lab.checks().stream()
+                .collect(Collectors.groupingBy(
+                        check -> check.question().isPresent()
+                                ? check.id()
+                                : taskOfCheck.getOrDefault(check.id(), check.id()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values();
+    }
+}
