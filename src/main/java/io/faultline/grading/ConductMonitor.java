@@ -24,6 +24,8 @@ final class ConductMonitor implements Monitor {
 
     /// A violation since an action of its step was skipped. It counts only if that action is done later.
     private @Nullable Ruling afterSkip;
+    /// Whether the history since the skip includes the work on another step.
+    private boolean movedOn;
 
     ConductMonitor(Check check, MarkingRules rules) {
         this.check = check;
@@ -89,12 +91,15 @@ final class ConductMonitor implements Monitor {
 
     void forgetAfterSkip() {
         afterSkip = null;
+        movedOn = true;
     }
 
     @Override
     public void skippedActionPassed(Moment moment, Past past) {
         if (check.tense() instanceof Tense.Metric) {
-            ruling = Ruling.OPEN;
+            // An outage that a later step asks for must not spoil a measurement that was already complete.
+            boolean stands = movedOn && ruling.state() == Verdict.State.PASSED;
+            ruling = stands ? ruling : Ruling.OPEN;
         } else if (afterSkip != null && ruling.state() != Verdict.State.FAILED) {
             ruling = afterSkip;
         }

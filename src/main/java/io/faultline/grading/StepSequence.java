@@ -139,7 +139,7 @@ final class StepSequence {
         boolean any = false;
         for (StepWatch step : watched) {
             if (rules.creditsEarlyWork() && step.finishActions(state, moment)) {
-                watched.forEach(StepWatch::otherStepFinished);
+                watched.stream().filter(other -> !other.equals(step)).forEach(StepWatch::otherStepFinished);
                 remember(step.step.id(), state, moment.at());
                 any = true;
             }

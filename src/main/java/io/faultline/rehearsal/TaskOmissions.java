@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /// Plays the reference solution without one of its tasks, as a learner does who skips that task and goes on.
 ///
 /// A command belongs to an action that is not completed without it: one in the earliest such step, and there the one
-/// that requires the fewest commands.
+/// that requires the fewest commands. It never belongs to an action that needs another one that also requires it.
 final class TaskOmissions {
     private final Play play;
     private final Lab lab;
@@ -61,6 +61,7 @@ final class TaskOmissions {
                     .toList();
             for (String task : tasks) {
                 Set<Integer> own = requiredBy(task, unassigned);
+                lab.check(task).orElseThrow().needs().forEach(need -> own.removeAll(requiredBy(need, unassigned)));
                 if (!own.isEmpty()) {
                     commands.put(task, own);
                     unassigned.keySet().removeAll(own);
