@@ -79,6 +79,7 @@ checks:
   - id: paused-first
     step: patch
     points: 8
+    needs: [patched]
     before:
       - { event: NodePaused, where: "node == plan.patched && byLearner" }
       - { event: NodeRestarted, where: "node == plan.patched" }
@@ -91,9 +92,11 @@ checks:
   - id: emptied
     step: patch
     points: 14
-    happened: { event: NodeRestarted, where: "node == plan.patched && ownedRoles == 0" }
-    pass: "{{plan.patched}} restarted at {{seen.at}} and owned {{seen.ownedRoles}} roles."
-    fail: "{{plan.patched}} has not been restarted in a drained state. Its DrainStatus is {{nodes[plan.patched].drain}} (roles on the node: {{nodes[plan.patched].roles}})."
+    happened:
+      - { event: NodeDrained, where: "node == plan.patched" }
+      - { event: NodeRestarted, where: "node == plan.patched && ownedRoles == 0" }
+    pass: "{{plan.patched}} owned no roles at {{seen.at}}."
+    fail: "{{plan.patched}} has not been drained. Its DrainStatus is {{nodes[plan.patched].drain}} (roles on the node: {{nodes[plan.patched].roles}})."
     why: "VMs that have been moved off the host are not affected by its restart."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/suspend-clusternode
     ledger: [drain.move-types]
@@ -119,7 +122,7 @@ checks:
   - id: in-service
     step: home
     points: 5
-    now: "nodes[plan.patched].state == 'Up' && hosts[plan.patched].updates > 0"
+    now: "nodes[plan.patched].state == 'Up' && (hosts[plan.patched].updates > 0 || happened('NodeResumed', plan.patched))"
     lasts: false
     pass: "{{plan.patched}} is {{nodes[plan.patched].state}} again."
     fail: "{{plan.patched}} is {{nodes[plan.patched].state}} (updates installed: {{hosts[plan.patched].updates}})."
@@ -130,7 +133,8 @@ checks:
   - id: brought-home
     step: home
     points: 10
-    now: "hosts[plan.patched].updates > 0 && ['DC01', 'APP02'].all(name, vms[name].owner == plan.patched && vms[name].heartbeat)"
+    needs: [paused-first, in-service]
+    now: "['DC01', 'APP02'].all(name, vms[name].owner == plan.patched && vms[name].heartbeat && (hosts[plan.patched].updates > 0 || happened('LiveMigrationCompleted', name)))"
     lasts: { until: outage }
     pass: "DC01 and APP02 are back on {{plan.patched}}."
     fail: "DC01 is on {{vms['DC01'].owner}}, and APP02 is on {{vms['APP02'].owner}}. Updates installed on {{plan.patched}}: {{hosts[plan.patched].updates}}."
@@ -141,6 +145,7 @@ checks:
   - id: sql-home
     step: home
     points: 5
+    needs: [in-service]
     happened: { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == plan.patched" }
     pass: "SQL01 moved from {{seen.from}} to {{seen.to}}. The blackout lasted {{seen.blackoutMillis}} ms."
     fail: "SQL01 has not been live migrated back to {{plan.patched}}. It is on {{vms['SQL01'].owner}}."
@@ -151,6 +156,7 @@ checks:
   - id: seconds-away
     step: home
     points: 8
+    needs: [in-service]
     metric: "downtime('SQL01') + downtime('DC01') + downtime('APP02')"
     score: { full: 2s, zero: 120s }
     pass: "The combined downtime of SQL01, DC01 and APP02 was {{value}} s."
@@ -178,6 +184,7 @@ checks:
   - id: pulled
     step: outage
     points: 4
+    needs: [sql-home]
     happened: { event: HostPowerLost, where: "host == plan.patched && 'SQL01' in vms" }
     pass: "{{seen.host}} lost power at {{seen.at}}. Affected VMs: {{seen.vms}}."
     fail: "{{plan.patched}} has not lost power while hosting SQL01. SQL01 is on {{vms['SQL01'].owner}}, and the power state of {{plan.patched}} is {{hosts[plan.patched].power}}."
@@ -186,6 +193,7 @@ checks:
   - id: noticed
     step: outage
     points: 3
+    needs: [pulled]
     happened: { event: NodeIsolated, where: "node == plan.patched && 'SQL01' in unmonitored" }
     pass: "The cluster marked {{seen.node}} as Isolated at {{seen.at}}, and {{seen.unmonitored}} as Unmonitored."
     fail: "The cluster has not marked {{plan.patched}} as Isolated. Its state is {{nodes[plan.patched].state}}."
@@ -196,6 +204,7 @@ checks:
   - id: recovered
     step: outage
     points: 5
+    needs: [pulled]
     now: "nodes[plan.patched].state == 'Down' && vms['SQL01'].owner != plan.patched && vms['SQL01'].heartbeat"
     lasts: false
     pass: "SQL01 is back online on {{vms['SQL01'].owner}}."
@@ -207,15 +216,17 @@ checks:
   - id: returned
     step: back
     points: 3
-    now: "nodes[plan.patched].state == 'Up'"
+    needs: [pulled]
+    now: "happened('HostStarted', plan.patched) && nodes[plan.patched].state in ['Up', 'Paused']"
     lasts: false
-    pass: "{{plan.patched}} is Up again."
+    pass: "{{plan.patched}} has rejoined the cluster."
     fail: "{{plan.patched}} is {{nodes[plan.patched].state}}. Its power state is {{hosts[plan.patched].power}}."
     why: "While a node is down, the cluster has less spare memory and fewer quorum votes to tolerate another failure."
 
   - id: moved-back
     step: back
     points: 4
+    needs: [returned]
     happened: { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == plan.patched" }
     lasts:
       condition: "vms['SQL01'].owner == plan.patched"

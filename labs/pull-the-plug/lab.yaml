@@ -150,7 +150,7 @@ checks:
   - id: host-back
     step: change
     points: 3
-    now: "nodes[victim.host].state == 'Up'"
+    now: "vms[victim.vm].starts > 1 && hosts[victim.host].running && nodes[victim.host].state == 'Up'"
     lasts: false
     pass: "{{victim.host}} is Up again."
     fail: "{{victim.host}} is {{nodes[victim.host].state}}. Its power state is {{hosts[victim.host].power}}."
@@ -169,7 +169,7 @@ checks:
   - id: changed
     step: change
     points: 6
-    now: "cluster.settings.exists(name, cluster.settings[name] != at('plug').cluster.settings[name]) || happened('RolePropertySet', victim.vm)"
+    now: "cluster.settings.exists(name, cluster.settings[name] != at('plug').cluster.settings[name]) || cluster.settings['ResiliencyDefaultPeriod'] != 240 || happened('RolePropertySet', victim.vm)"
     pass: "{{happened('RolePropertySet', victim.vm) ? 'The new setting applies to one VM only, which is the smallest possible change. The other VMs keep the default resiliency period.' : 'The new setting applies to all VMs in the cluster.'}}"
     fail: "No setting has changed: SameSubnetThreshold is {{cluster.settings['SameSubnetThreshold']}}, ResiliencyDefaultPeriod is {{cluster.settings['ResiliencyDefaultPeriod']}} and ResiliencyLevel is {{cluster.settings['ResiliencyLevel']}}."
     why: "With the same settings, the second outage takes as long as the first."
@@ -178,6 +178,7 @@ checks:
   - id: second-guess
     step: again
     points: 8
+    needs: [pulled-again]
     answer:
       kind: number
       unit: s
@@ -194,6 +195,7 @@ checks:
   - id: pulled-again
     step: again
     points: 3
+    needs: [host-back, vm-home]
     happened: { event: HostPowerLost, where: "host == victim.host && victim.vm in vms" }
     pass: "{{seen.host}} lost power at {{seen.at}}. Affected VMs: {{seen.vms}}."
     fail: "{{victim.host}} has not lost power again while hosting {{victim.vm}}. {{victim.vm}} is on {{vms[victim.vm].owner}}, and the power state of {{victim.host}} is {{hosts[victim.host].power}}."
@@ -202,7 +204,8 @@ checks:
   - id: recovered-again
     step: again
     points: 4
-    now: "happened('HostPowerLost', victim.host) && vms[victim.vm].owner != victim.host && vms[victim.vm].heartbeat"
+    needs: [pulled-again]
+    now: "happened('HostPowerLost', victim.host) && happened('VmStarted', victim.vm) && vms[victim.vm].owner != victim.host && vms[victim.vm].heartbeat"
     lasts: false
     pass: "{{victim.vm}} is back online on {{vms[victim.vm].owner}}."
     fail: "{{victim.vm}} is on {{vms[victim.vm].owner}} and is {{vms[victim.vm].state}}. Its role is {{vms[victim.vm].role}}, and {{victim.host}} is {{nodes[victim.host].state}}."
@@ -213,6 +216,7 @@ checks:
   - id: faster
     step: again
     points: 14
+    needs: [changed, pulled-again]
     metric: "rto(victim.vm)"
     score: { full: 120s, zero: 250s }
     pass: "{{victim.vm}} was down for {{value}} s."
@@ -224,6 +228,7 @@ checks:
   - id: one-thing
     step: again
     points: 4
+    needs: [changed, pulled-again]
     metric: "double(cluster.settings.filter(name, cluster.settings[name] != at('plug').cluster.settings[name]).size())"
     score: { full: 1, zero: 2 }
     pass: "Cluster settings changed since the first outage: {{value}}."
@@ -233,6 +238,7 @@ checks:
   - id: saved
     step: again
     points: 4
+    needs: [pulled, pulled-again]
     answer: { kind: number, unit: s, ask: "Wait until {{victim.vm}} is back online. How many seconds shorter was the second outage than the first?", tries: 3 }
     truth: "double(at('plug').cluster.settings['SameSubnetDelay'] * at('plug').cluster.settings['SameSubnetThreshold']) / 1000.0 + double(at('plug').cluster.settings['ResiliencyDefaultPeriod']) + double(boot) - rto(victim.vm)"
     tolerance: 3
@@ -275,6 +281,7 @@ checks:
   - id: order
     step: price
     points: 5
+    needs: [pulled-again]
     now: "nodes[victim.host].state == 'Up' && vms[victim.vm].owner == victim.host && vms[victim.vm].heartbeat"
     lasts:
       condition: "vms[victim.vm].owner == victim.host"

@@ -66,6 +66,7 @@ checks:
   - id: voter
     step: toss
     points: 3
+    needs: [hit]
     answer:
       kind: choice
       ask: "Which node has the vote?"
@@ -83,6 +84,7 @@ checks:
   - id: worst
     step: toss
     points: 5
+    needs: [hit]
     answer:
       kind: choice
       ask: "Suppose that {{pair.host}} fails now. What happens to the VMs on {{pair.other}}?"
@@ -112,7 +114,7 @@ checks:
   - id: returned
     step: toss
     points: 6
-    now: "happened('ClusterFormed') && nodes.all(name, nodes[name].state == 'Up') && vms.all(name, vms[name].heartbeat)"
+    now: "(happened('ClusterFormed') || happened('HostStarted')) && nodes.all(name, nodes[name].state == 'Up') && vms.all(name, vms[name].heartbeat)"
     lasts: false
     pass: "Both nodes are Up, and all VMs are online."
     fail: "HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."
@@ -141,6 +143,7 @@ checks:
   - id: handed
     step: clean
     points: 7
+    needs: [returned]
     before: [ { event: NodeStopBegan }, { event: VotesAdjusted, where: "voters.size() == 1" } ]
     pass: "At {{seen.at}} the vote moved to {{seen.voters}}."
     fail: "The vote has not moved. DynamicWeight is {{nodes['HV01'].vote}} for HV01 and {{nodes['HV02'].vote}} for HV02."
@@ -151,6 +154,7 @@ checks:
   - id: unharmed
     step: clean
     points: 5
+    needs: [handed]
     never: { event: QuorumLost }
     pass: "The cluster kept quorum."
     fail: "At {{seen.at}} the cluster lost quorum (votes available: {{seen.votes}}, required: {{seen.needed}})."
@@ -161,6 +165,7 @@ checks:
   - id: restarted
     step: clean
     points: 4
+    needs: [handed]
     now: "happened('NodeStopBegan') && nodes.all(name, nodes[name].state == 'Up')"
     lasts: false
     pass: "Both nodes are Up. DynamicWeight is {{nodes['HV01'].vote}} for HV01 and {{nodes['HV02'].vote}} for HV02."
@@ -188,8 +193,9 @@ checks:
   - id: three
     step: third-vote
     points: 2
+    needs: [witness-set]
     answer: { kind: number, unit: votes, ask: "How many quorum votes does the cluster have with a witness?", lockBefore: { event: WitnessSet } }
-    truth: "double(cluster.votes.total)"
+    truth: "3.0"
     tolerance: 0.5
     pass: "{{value}} votes: one for each node and one for the witness."
     fail: "You answered {{answer}}. The total is {{value}}. DynamicWeight is {{nodes['HV01'].vote}} for HV01 and {{nodes['HV02'].vote}} for HV02, and WitnessDynamicWeight is {{cluster.witness.vote}}."
@@ -200,7 +206,8 @@ checks:
   - id: witness-set
     step: third-vote
     points: 9
-    now: "cluster.witness.kind != 'None' && cluster.witness.online && cluster.votes.total == 3"
+    needs: [returned]
+    now: "cluster.witness.kind != 'None' && cluster.witness.online && (cluster.votes.total == 3 || nodes.exists(name, nodes[name].state != 'Up'))"
     lasts:
       condition: "cluster.witness.kind != 'None' && (cluster.witness.name == at('third-vote').cluster.witness.name || !cluster.witness.name.matches('(?i)(FILE01|HV0[12]|CLU1|SQL01|WEB01|DC01|CSV1|ClusterStorage)'))"
       fail: "The witness was removed, or now depends on this cluster."
@@ -213,6 +220,7 @@ checks:
   - id: outside
     step: third-vote
     points: 4
+    needs: [witness-set]
     metric: "cluster.witness.name.matches('(?i)(FILE01|HV0[12]|CLU1|SQL01|WEB01|DC01|CSV1|ClusterStorage)') ? 1.0 : 0.0"
     score: { full: 0, zero: 1 }
     pass: "{{cluster.witness.name}} does not depend on this cluster."
@@ -235,6 +243,7 @@ checks:
   - id: who-may-fail
     step: either
     points: 2
+    needs: [each-lost]
     answer:
       kind: choice
       ask: "The cluster now has a witness. Which node can fail without loss of quorum?"
@@ -254,6 +263,7 @@ checks:
   - id: each-lost
     step: either
     points: 8
+    needs: [restarted, witness-set]
     now: "nodes.all(name, happened('HostPowerLost', name) && since('NodeDown', name) < since('HostPowerLost', name))"
     lasts: false
     pass: "HV01 and HV02 have each failed once and been declared Down."
@@ -263,6 +273,7 @@ checks:
   - id: stood
     step: either
     points: 7
+    needs: [each-lost]
     never: { event: QuorumLost }
     pass: "The cluster kept quorum."
     fail: "At {{seen.at}} the cluster lost quorum (votes available: {{seen.votes}}, required: {{seen.needed}})."
@@ -273,6 +284,7 @@ checks:
   - id: answered
     step: either
     points: 5
+    needs: [each-lost]
     now: "happened('NodeDown') && vms.all(name, vms[name].heartbeat)"
     lasts: false
     pass: "All VMs are online."
@@ -284,6 +296,7 @@ checks:
   - id: whole
     step: either
     points: 5
+    needs: [each-lost]
     now: "happened('NodeDown') && nodes.all(name, nodes[name].state == 'Up') && cluster.witness.online && cluster.votes.total == 3"
     lasts: false
     pass: "Both nodes and the witness have a vote again."

@@ -10,10 +10,10 @@
 - Move-ClusterVirtualMachineRole -Name {{victim.vm}} -Node {{victim.host}} -MigrationType Live
 - settle
 - (Get-Cluster).ResiliencyDefaultPeriod = 10
-- answer: { second-guess: "{{boot + 20}}" }
+- answer: { second-guess: "{{boot + 10 + cluster.settings['ResiliencyDefaultPeriod']}}" }
 - Invoke-Fault -PowerLoss {{victim.host}}
 - settle
-- answer: { saved: 230 }
+- answer: { saved: "{{240 - cluster.settings['ResiliencyDefaultPeriod']}}" }
 - answer: { short-fault: "{{gap.length < 10 + gap.period ? 'paused' : 'restart'}}" }
 - answer: { when-not: "Not where the cluster network has only one switch. When it restarts, my setting restarts VMs on other nodes, and they lose the content of their memory. First I want a second network with its own switch." }
 - Repair-Fault -PowerLoss {{victim.host}}
