@@ -248,6 +248,11 @@ guards:
     never: { event: HostPowerLost, where: "host != plan.patched" }
     fail: "At {{seen.at}} {{seen.host}} lost power. Affected VMs: {{seen.vms}}."
     effect: -10
+  - id: one-update-only
+    rule: "Do not update any host other than {{plan.patched}}."
+    never: { event: HostUpdated, where: "host != plan.patched" }
+    fail: "At {{seen.at}}, {{seen.host}} was updated and restarted, although only {{plan.patched}} was due for maintenance."
+    effect: -15
 
 hints:
   move:
