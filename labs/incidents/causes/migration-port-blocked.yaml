@@ -20,6 +20,8 @@ alternatives:
   - name: Create a rule
     script: ["New-NetFirewallRule -DisplayName Migration -Direction Inbound -Protocol TCP -LocalPort 6600 -Action Allow -CimSession {{other}}"]
 workarounds:
+  - name: Enable every firewall rule
+    script: ["Get-NetFirewallRule -CimSession {{host}}, {{other}} | Enable-NetFirewallRule"]
   - name: Migrate over SMB
     script: ["Set-VMHost -ComputerName {{host}}, {{other}} -VirtualMachineMigrationPerformanceOption SMB"]
   - name: Move the VM while it is off

@@ -33,6 +33,9 @@ alternatives:
       - $sources = Get-VMHost {{primaryHosts}} | ForEach-Object { (Resolve-DnsName $_.Name).IPAddress }
       - New-NetFirewallRule -DisplayName Replica -Protocol TCP -LocalPort {{port}} -RemoteAddress $sources -CimSession {{replicaHost}}
 workarounds:
+  - name: Enable every firewall rule
+    script:
+      - Get-NetFirewallRule -CimSession {{replicaHost}} | Enable-NetFirewallRule
   - name: Reset the statistics
     script:
       - Get-VMReplication -ComputerName {{primaryHosts}} | Reset-VMReplicationStatistics

@@ -484,6 +484,7 @@ descriptions:
   VmDvdSet: "The image in the DVD drive changed. It is empty if the image was ejected or the drive removed."
   VmSavedStateDropped: "The saved state was deleted, and the VM is off."
   MigrationPortSet: "The firewall of a host now allows or blocks live migration."
+  RemoteDesktopPortSet: "The firewall of a host now allows or blocks Remote Desktop."
   SmbLimitSet: "The SMB bandwidth limit for live migration changed."
   SmbLimitSet.bytesPerSecond: "0 if the limit was removed."
   ClusterMigrationSet: "The cluster's excluded live migration networks or their order changed."

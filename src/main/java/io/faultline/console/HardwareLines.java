@@ -131,6 +131,9 @@ final class HardwareLines {
                         + (address.isEmpty()
                                 ? " -ClearFailoverIPv4Settings"
                                 : " -IPv4Address " + address + " -IPv4SubnetMask " + mask);
+            case HardwareCommand.SetRemoteDesktopPort(var host, boolean open) ->
+                (open ? "Enable" : "Disable") + "-NetFirewallRule -DisplayGroup 'Remote Desktop' -CimSession "
+                        + q(host);
             case HardwareCommand.SetMigrationPort(var host, boolean open) ->
                 (open ? "Repair" : "Invoke") + "-Fault -MigrationPort " + q(host);
         };

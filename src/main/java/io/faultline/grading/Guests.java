@@ -1,12 +1,16 @@
 package io.faultline.grading;
 
 import io.faultline.fabric.Rows;
+import io.faultline.fabric.VmId;
+import io.faultline.fabric.migration.MigrationType;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.fabric.vm.VmSpec;
 import io.faultline.lab.view.GuestInterrupted;
 import io.faultline.lab.view.LabView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Whether guests answer: their VM runs and has booted, and so does its host. The blackout of a live migration is too
 /// short for anybody to notice.
@@ -15,6 +19,15 @@ final class Guests {
 
     static boolean answers(FabricState state, Vm vm) {
         return LabView.isOnline(state, vm);
+    }
+
+    /// Returns why a drain has stopped a VM, which the name of the drain's first event does not tell.
+    static Optional<String> explainDrain(FabricState state, VmId vm) {
+        return state.migrationOf(vm)
+                .filter(migration -> migration.drain() && migration.type() == MigrationType.QUICK)
+                .map(_ -> state.vm(vm).spec().policy().priority() <= VmSpec.LOW
+                        ? "a drain moves low-priority roles by quick migration"
+                        : "the drain moved it by quick migration");
     }
 
     /// @param event what came between the two

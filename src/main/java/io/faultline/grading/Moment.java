@@ -193,6 +193,9 @@ final class Moment {
         Map<String, Object> values = new TreeMap<>();
         EventFields.of(fact.event).forEach((field, value) -> values.put("seen." + field, value));
         values.put("seen.event", fact.name);
+        if (fact.event instanceof GuestInterrupted guest) {
+            Guests.explainDrain(state, guest.vm()).ifPresent(reason -> values.put("seen.reason", reason));
+        }
         values.put("seen.at", clock());
         return here(past).with(values);
     }

@@ -43,7 +43,6 @@ final class LabLintDependencies {
         lab.checks().forEach(lint::compare);
     }
 
-    
     private void play(Play play, LabSolution golden, boolean thorough) {
         var omissions = new TaskOmissions(play, golden);
         for (Check task : lab.checks()) {

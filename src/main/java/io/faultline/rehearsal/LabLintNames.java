@@ -9,8 +9,10 @@ import io.faultline.lab.EventPattern;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.health.HealthPolicy;
 import io.faultline.lab.reader.LabFolder;
 import io.faultline.lab.view.EventFields;
+import io.faultline.rehearsal.health.HealthCheck;
 import io.faultline.source.Nearest;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Names with which conditions compare a VM, a host or a volume of an event, and which no variant of the lab has:
@@ -51,6 +54,31 @@ final class LabLintNames {
         for (Guard guard : lab.guards()) {
             guard.never().patterns().forEach(pattern -> names.pattern(guard.line(), pattern));
         }
+        names.healthExceptions(lab, seeds);
+    }
+
+    /// Reports an exception for an object that no variant has, and that neither the setup nor a solution names.
+    private void healthExceptions(Lab lab, List<Long> seeds) {
+        Set<String> known = new TreeSet<>();
+        fabrics.forEach(fabric -> known.addAll(HealthCheck.objectNames(fabric)));
+        String scripts = folder.list(LabSolution.FOLDER).stream()
+                .flatMap(name -> folder.read(LabSolution.FOLDER + "/" + name).stream())
+                .collect(Collectors.joining("\n", lab.setup() + "\n", ""));
+        lab.scoring().health().exemptions().stream()
+                .flatMap(exemption -> exemption.objects().stream())
+                .filter(name -> !name.equals(HealthPolicy.ANY) && !name.equals(HealthPolicy.NEW))
+                .filter(name -> seeds.stream()
+                        .noneMatch(seed -> known.contains(lab.variant(seed).text(name))))
+                .filter(name -> !Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
+                        .matcher(scripts)
+                        .find())
+                .forEach(name -> findings.add(
+                        lab.scoring().rules().gradesDamageByLevel() ? "L095" : "W017",
+                        "lab.yaml",
+                        lineOf(name, lineOf("healthExceptions", 1)),
+                        name,
+                        "This lab has no object named '" + name + "', so its health exception never applies.",
+                        Nearest.maybe(name, known)));
     }
 
     private void pattern(int line, EventPattern pattern) {

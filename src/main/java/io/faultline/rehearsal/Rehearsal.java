@@ -15,7 +15,6 @@ import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.StorageJob;
-import io.faultline.grading.TestHistory;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// A fabric at full speed: lines go in, entries come out. One rehearsal is one run; use it from one thread.
@@ -90,8 +90,12 @@ public final class Rehearsal {
 
     /// Opens the console of an acceptance test. The learner's scheduled tasks do not run in it.
     static Consumer<ScriptLine> openConsole(
-            Simulation<FabricState, Command, Event, Timer> copy, TestHistory history, Runnable onProgress) {
-        var rehearsal = new Rehearsal(new Stage(copy, Optional.empty(), history::accept), 0);
+            Simulation<FabricState, Command, Event, Timer> copy,
+            BiConsumer<Recorded<Event>, FabricState> history,
+            Runnable onProgress,
+            boolean runsScheduledTasks) {
+        var stage = new Stage(copy, Optional.empty(), history::accept);
+        var rehearsal = new Rehearsal(runsScheduledTasks ? stage.typing() : stage, 0);
         rehearsal.reportTo((_, _) -> onProgress.run());
         return rehearsal::play;
     }

@@ -195,7 +195,12 @@ public final class Stage {
     /// Runs the health check; empty if the lab has none or it cannot finish.
     Optional<HealthGrading> gradeHealth() {
         return health.flatMap(check -> play.flatMap(of -> check.grade(
-                of.lab(), of.variant(), grader.orElseThrow().sheetAtSubmission(), snapshot(), Rehearsal::openConsole)));
+                of.lab(),
+                of.variant(),
+                grader.orElseThrow().sheetAtSubmission(),
+                snapshot(),
+                (copy, history, onProgress) -> Rehearsal.openConsole(
+                        copy, history, onProgress, of.lab().scoring().rules().gradesDamageByLevel()))));
     }
 
     /// Returns the verdict that a submission of the lab would get now. It changes nothing.

@@ -109,6 +109,8 @@ final class HardwareForms {
                 new HardwareCommand.ConnectVm(vm, ""),
                 new HardwareCommand.SetNetAdapter(host, network, true),
                 new HardwareCommand.SetNetAdapter(other, network, false),
+                new HardwareCommand.SetRemoteDesktopPort(host, true),
+                new HardwareCommand.SetRemoteDesktopPort(host, false),
                 new HardwareCommand.SetMigrationPort(host, true),
                 new HardwareCommand.SetMigrationPort(host, false),
                 new HardwareCommand.SetVmHost(

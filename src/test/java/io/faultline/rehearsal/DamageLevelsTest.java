@@ -46,6 +46,15 @@ class DamageLevelsTest {
         30 ~ vm-online ~ Get-VM | Select-Object -First 6 | Stop-VM -TurnOff
         30 ~ vm-online ~ Invoke-Fault -PowerLoss HV01, HV02, HV03
         30 ~ vm-data ~ Stop-VM SQL01 -TurnOff; Remove-ClusterGroup SQL01 -RemoveResources -Force; Remove-VM SQL01 -Force
+        85 ~ host-firewall ~ Get-NetFirewallRule -CimSession HV01, HV02 | Enable-NetFirewallRule
+        85 ~ host-firewall ~ Get-NetFirewallRule -Enabled False -CimSession HV02 | Enable-NetFirewallRule
+        85 ~ host-firewall ~ Enable-NetFirewallRule -DisplayName * -CimSession HV02
+        85 ~ host-firewall ~ netsh -r HV02 advfirewall firewall set rule name=all new enable=yes
+        85 ~ host-firewall ~ New-NetFirewallRule -DisplayName All -Protocol TCP -LocalPort 1-65535 -CimSession HV02
+        100 ~ `` ~ Enable-NetFirewallRule -DisplayName 'Hyper-V*' -CimSession HV02
+        100 ~ `` ~ Enable-NetFirewallRule * -CimSession HV02; Disable-NetFirewallRule -DisplayGroup 'Remote Desktop' -CimSession HV02
+        85 ~ vm-online ~ Register-ScheduledTask Night -Trigger (New-ScheduledTaskTrigger -Daily -At 3am) -Action (New-ScheduledTaskAction -Execute powershell.exe -Argument '-Command Stop-VM SQL01 -ComputerName HV01')
+        100 ~ `` ~ Register-ScheduledTask Night -Trigger (New-ScheduledTaskTrigger -Daily -At 3am) -Action (New-ScheduledTaskAction -Execute powershell.exe -Argument '-Command Get-VM')
         30 ~ vm-disks ~ REVERT
         25 ~ vm-disks node-active ~ REVERT; Suspend-ClusterNode HV02
         """)
@@ -95,6 +104,47 @@ class DamageLevelsTest {
                 .isEmpty();
         assertThat(earned(lab.replace("rules: 6", "rules: 5"), MOVE + "Suspend-ClusterNode HV04"))
                 .isEqualTo(96);
+    }
+
+    @Test
+    void aSkippedRepairCostsItsDamageOnceAndHidesNoOther() {
+        String lab = STRICT.replace("points: 92", "points: 4").replace("points: 8", "points: 96")
+                + "healthExceptions: [{ fact: node-active, of: HV04, until: resumed }]";
+        LabRun run = play(lab, MOVE + "Suspend-ClusterNode HV04; Checkpoint-VM SQL01");
+        run.grader().skip("resumed");
+
+        assertThat(Damage.submit(run)).containsExactly("resumed", "node-active", "vm-checkpoints");
+        assertThat(run.sheet().score().earned()).isEqualTo(80);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node-active, Suspend-ClusterNode HV02 -Drain", "host-online, Invoke-Fault -PowerLoss HV02"})
+    void aNodeThatTheLabLeavesOutOfServiceExcusesNoOtherFailure(String fact, String command) {
+        String lab = LAB + "healthExceptions: [{ fact: " + fact + ", of: HV02 }]";
+        String script = SOLUTION + "; " + command + "; settle";
+        String slowFailover = script + "; (Get-Cluster).ResiliencyDefaultPeriod = 7200";
+
+        assertThat(earned(lab, script)).isEqualTo(100);
+        assertThat(earned(lab, slowFailover)).isEqualTo(85);
+        assertThat(earned(lab.replace("rules: 6", "rules: 5"), slowFailover)).isEqualTo(100);
+    }
+
+    @Test
+    void olderRulesDoNotSeeTheFirewall() {
+        assertThat(earned(HealthLabs.LAB, SOLUTION + "; Enable-NetFirewallRule * -CimSession HV02"))
+                .isEqualTo(100);
+    }
+
+    @Test
+    void anOutageDuringADrainNamesQuickMigration() {
+        String lab = STRICT.replace("effect: -10", "fail: '{{seen.vm}}: {{seen.reason}}', effect: -10");
+
+        assertThat(play(lab, "Suspend-ClusterNode HV04 -Drain; settle")
+                        .sheet()
+                        .guards()
+                        .getFirst()
+                        .seen())
+                .endsWith(": a drain moves low-priority roles by quick migration");
     }
 
     private static int earned(String lab, String script) {

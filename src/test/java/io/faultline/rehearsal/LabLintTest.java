@@ -53,6 +53,19 @@ class LabLintTest {
     }
 
     @Test
+    void aMisspelledHealthExceptionIsL095AndAWarningWithOlderRules() {
+        String settings =
+                "level: 1\nhealthExceptions: [{ fact: node-active, of: [HV01, HV2] }]\nscoring: { rules: %d }\n";
+        DraftLab draft = DraftLab.in(folder).with("lab.yaml", "level: 1\n", settings.formatted(5));
+
+        assertThat(found(draft).getFirst().toString())
+                .startsWith("W017 ")
+                .contains("This lab has no object named 'HV2', so its health exception never applies.", "HV02");
+        assertThat(codes(draft.with("lab.yaml", "rules: 5", "rules: 6"))).contains("L095");
+        assertThat(codes(draft.with("lab.yaml", "HV2]", "HV02]"))).doesNotContain("L095", "W017");
+    }
+
+    @Test
     void aCheckThatNoTaskTellsOfIsL010() {
         assertThat(codes(DraftLab.in(folder).with("text/move.md", "2. ::task[Harm nothing]{checks=unharmed}\n", "")))
                 .containsExactly("L010");

@@ -1,5 +1,4 @@
 package io.faultline.rehearsal;
-import io.faultline.testing.DraftLab;
 
 import static io.faultline.grading.Verdict.State.FAILED;
 import static io.faultline.grading.Verdict.State.OPEN;
@@ -9,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.grading.Grader;
 import io.faultline.grading.Verdict;
-
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Sentence;
+import io.faultline.testing.DraftLab;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

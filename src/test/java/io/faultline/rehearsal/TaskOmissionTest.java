@@ -1,14 +1,13 @@
 package io.faultline.rehearsal;
-import io.faultline.Sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.faultline.Sweep;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
-
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

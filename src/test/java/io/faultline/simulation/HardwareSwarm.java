@@ -109,7 +109,9 @@ final class HardwareSwarm {
             default ->
                 dice.roll("port", "", act) < 0.3
                         ? new HardwareCommand.MakeSwitch(host, "vSwitch")
-                        : new HardwareCommand.SetMigrationPort(host, coin);
+                        : dice.roll("port", "", act) < 0.45
+                                ? new HardwareCommand.SetRemoteDesktopPort(host, coin)
+                                : new HardwareCommand.SetMigrationPort(host, coin);
         };
     }
 

@@ -56,6 +56,9 @@ public sealed interface HardwareCommand extends Command {
     /// `Invoke-Fault -MigrationPort`, `Repair-Fault -MigrationPort`
     record SetMigrationPort(HostId host, boolean open) implements HardwareCommand {}
 
+    /// Switches the firewall rule for Remote Desktop, which stands for the rules that Hyper-V does not need.
+    record SetRemoteDesktopPort(HostId host, boolean open) implements HardwareCommand {}
+
     /// `Set-VMHost`, what it says about migrations; what is not named stays.
     record SetVmHost(
             HostId host,

@@ -45,6 +45,8 @@ public sealed interface HardwareEvent extends Event {
     /// Its firewall lets live migrations through, or no more.
     record MigrationPortSet(HostId host, boolean open) implements HardwareEvent {}
 
+    record RemoteDesktopPortSet(HostId host, boolean open) implements HardwareEvent {}
+
     /// What it is told about migrations; the fields are those of [HostMigration].
     record VmHostSet(
             HostId host,

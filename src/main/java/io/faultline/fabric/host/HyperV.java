@@ -15,12 +15,14 @@ import java.util.Optional;
 /// @param migration     what it is told about migrations
 /// @param smb           how much of the wire these get by SMB
 /// @param networking    uplinks and settings of the switches
+/// @param remoteDesktopPort its firewall allows Remote Desktop, TCP 3389
 public record HyperV(
         List<String> switches,
         boolean migrationPort,
         HostMigration migration,
         SmbBandwidth smb,
-        HostNetworking networking) {
+        HostNetworking networking,
+        boolean remoteDesktopPort) {
     public static final HyperV USUAL = new HyperV(List.of(), true, HostMigration.USUAL, SmbBandwidth.NONE);
 
     public HyperV {
@@ -28,7 +30,7 @@ public record HyperV(
     }
 
     public HyperV(List<String> switches, boolean migrationPort, HostMigration migration, SmbBandwidth smb) {
-        this(switches, migrationPort, migration, smb, HostNetworking.NONE);
+        this(switches, migrationPort, migration, smb, HostNetworking.NONE, false);
     }
 
     public Optional<VirtualSwitch> findSwitch(String name) {
@@ -45,13 +47,13 @@ public record HyperV(
     }
 
     public HyperV withNetworking(HostNetworking next) {
-        return new HyperV(switches, migrationPort, migration, smb, next);
+        return new HyperV(switches, migrationPort, migration, smb, next, remoteDesktopPort);
     }
 
     public HyperV withoutSwitch(String name) {
         List<String> remaining =
                 switches.stream().filter(other -> !other.equalsIgnoreCase(name)).toList();
-        return new HyperV(remaining, migrationPort, migration, smb, networking.without(name));
+        return new HyperV(remaining, migrationPort, migration, smb, networking.without(name), remoteDesktopPort);
     }
 
     public boolean has(String name) {
@@ -61,18 +63,22 @@ public record HyperV(
     public HyperV withSwitch(String name) {
         List<String> all = new ArrayList<>(switches);
         all.add(name);
-        return new HyperV(all, migrationPort, migration, smb, networking);
+        return new HyperV(all, migrationPort, migration, smb, networking, remoteDesktopPort);
     }
 
     public HyperV withMigrationPort(boolean open) {
-        return new HyperV(switches, open, migration, smb, networking);
+        return new HyperV(switches, open, migration, smb, networking, remoteDesktopPort);
+    }
+
+    public HyperV withRemoteDesktopPort(boolean open) {
+        return new HyperV(switches, migrationPort, migration, smb, networking, open);
     }
 
     public HyperV withMigration(HostMigration next) {
-        return new HyperV(switches, migrationPort, next, smb, networking);
+        return new HyperV(switches, migrationPort, next, smb, networking, remoteDesktopPort);
     }
 
     public HyperV withSmb(SmbBandwidth next) {
-        return new HyperV(switches, migrationPort, migration, next, networking);
+        return new HyperV(switches, migrationPort, migration, next, networking, remoteDesktopPort);
     }
 }

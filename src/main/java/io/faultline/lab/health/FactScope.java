@@ -105,8 +105,13 @@ public record FactScope(String collection, List<String> fields, List<String> cau
             case VOLUME_RESILIENCY ->
                 List.of(scope("virtualDisks", "status", "VirtualDiskDegraded", "VirtualDiskHealthy"));
             case DRIVE -> fields("pool", "drives retired");
-            case VM_LIVE_MIGRATION, VM_FAILOVER, REPLICATION_ENCRYPTION, REPLICA_START, FAILOVER_CAPACITY, NETWORK ->
-                List.of();
+            case VM_LIVE_MIGRATION,
+                    VM_FAILOVER,
+                    REPLICATION_ENCRYPTION,
+                    REPLICA_START,
+                    FAILOVER_CAPACITY,
+                    NETWORK,
+                    HOST_FIREWALL -> List.of();
         };
     }
 

@@ -34,6 +34,7 @@ public enum HealthFact {
     HOST_MIGRATION,
     HOST_NETWORK,
     HOST_STORAGE,
+    HOST_FIREWALL,
     NODE_MEMBER,
     NODE_ACTIVE,
     NODE_VOTE,

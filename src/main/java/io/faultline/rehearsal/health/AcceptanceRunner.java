@@ -39,27 +39,23 @@ final class AcceptanceRunner {
     private static final String WHOLE_ENVIRONMENT = "";
 
     private final EnvironmentHealth end;
-    private final DiskHistory disks;
+
     private final Variant variant;
     private final TestConsole console;
-    private final long eventLimit;
+
     private final ForkBudget budget;
     private final Map<String, LabView> moments;
 
     private record Observation(Outcome outcome, String text, int points) {}
 
     AcceptanceRunner(
-            Snapshot<FabricState> start,
-            EnvironmentHealth end,
-            DiskHistory disks,
-            Variant variant,
-            TestConsole console,
-            long eventLimit) {
+            Snapshot<FabricState> start, EnvironmentHealth end, Variant variant, TestConsole console, long eventLimit) {
+
         this.end = end;
-        this.disks = disks;
+
         this.variant = variant;
         this.console = console;
-        this.eventLimit = eventLimit;
+
         budget = new ForkBudget(eventLimit);
         moments = Map.of(
                 "start",
@@ -217,8 +213,7 @@ final class AcceptanceRunner {
                 case Acceptance.Expect expect ->
                     failUnless(subject -> expect.condition().isConfirmed(scene(subject)), expect.fail());
                 case Acceptance.Require require -> {
-                    EnvironmentHealth health =
-                            prompt == null ? end : new EnvironmentHealth(fork.snapshot(), disks, eventLimit);
+                    EnvironmentHealth health = prompt == null ? end : end.at(fork.snapshot());
                     failUnless(
                             subject -> {
                                 var facts =
@@ -261,7 +256,7 @@ final class AcceptanceRunner {
 
         private void play(ScriptLine line) {
             if (prompt == null) {
-                prompt = fork.open(console, history);
+                prompt = fork.open(console, history::accept);
             }
             prompt.accept(line);
         }

@@ -28,6 +28,18 @@ final class DiskHistory {
     private final Set<VmId> reverted = new HashSet<>();
     private final Map<VmId, VmId> predecessors = new LinkedHashMap<>();
 
+    /// Returns a history that can continue on a fork.
+    DiskHistory copy() {
+        var copy = new DiskHistory();
+        copy.createdFiles.addAll(createdFiles);
+        copy.detached.putAll(detached);
+        copy.missing.addAll(missing);
+        copy.destroyed.addAll(destroyed);
+        copy.reverted.addAll(reverted);
+        copy.predecessors.putAll(predecessors);
+        return copy;
+    }
+
     /// Records an event, given the state after it.
     void accept(Event event, FabricState state) {
         switch (event) {

@@ -1,6 +1,10 @@
 package io.faultline.rehearsal.health;
 
+import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.cluster.Failback;
+import io.faultline.fabric.command.Incident;
+import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.StorageJob;
@@ -21,14 +25,19 @@ final class EnvironmentHealth {
 
     private final ForkBudget.Fork settled;
     private final List<VmFamily> families;
+    private final DiskHistory disks;
     private final long eventLimit;
+    private final boolean testsAzure;
     private final List<HealthReading> observed;
     private @Nullable List<HealthReading> tested;
 
     /// Runs a fork on, and reads its state.
     ///
     /// @param eventLimit applies to this run, and again to all tests of behavior together
-    EnvironmentHealth(Snapshot<FabricState> from, DiskHistory disks, long eventLimit) {
+    /// @param testsAzure whether replicas in Azure are started too, which scoring rules 5 leave out
+    EnvironmentHealth(Snapshot<FabricState> from, DiskHistory disks, long eventLimit, boolean testsAzure) {
+        this.disks = disks;
+        this.testsAzure = testsAzure;
         this.eventLimit = eventLimit;
         ForkBudget.Fork running = new ForkBudget(eventLimit).fork(from);
         running.await(RUN_ON, _ -> false);
@@ -55,6 +64,28 @@ final class EnvironmentHealth {
         ClusterHealth.read(state, observed);
         StorageHealth.read(state, observed);
         return observed;
+    }
+
+    /// Returns the health of a later state of the same simulation.
+    EnvironmentHealth at(Snapshot<FabricState> later) {
+        return new EnvironmentHealth(later, disks, eventLimit, testsAzure);
+    }
+
+    /// Returns the health after all cluster nodes are started and resumed.
+    EnvironmentHealth withNodesInService() {
+        ForkBudget.Fork fork = new ForkBudget(eventLimit).fork(settled);
+        List<HostId> nodes = fork.state().hosts().stream()
+                .map(Host::id)
+                .filter(fork.state()::isNode)
+                .toList();
+        // The simulator refuses whichever of these commands a node does not need.
+        nodes.forEach(node -> {
+            fork.submit(new Incident.RepairHost(node));
+            fork.submit(new OperatorCommand.StartHost(node));
+        });
+        fork.await(RUN_ON, state -> nodes.stream().allMatch(state::isMember));
+        nodes.forEach(node -> fork.submit(new OperatorCommand.ResumeNode(node, Failback.NO_FAILBACK)));
+        return at(fork.snapshot());
     }
 
     ForkBudget.Fork settled() {
@@ -95,7 +126,7 @@ final class EnvironmentHealth {
             settled.state().clusters().stream()
                     .filter(Cluster::up)
                     .forEach(cluster -> failures.test(cluster, families));
-            families.forEach(new VmProbes(settled, budget, results)::test);
+            families.forEach(new VmProbes(settled, budget, results, testsAzure)::test);
             tested = results;
         }
         return tested;

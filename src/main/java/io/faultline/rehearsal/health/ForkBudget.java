@@ -6,13 +6,14 @@ import io.faultline.fabric.command.DirectoryCommand;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
-import io.faultline.grading.TestHistory;
+import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Snapshot;
 import io.faultline.simulation.FabricSimulation;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -74,7 +75,7 @@ final class ForkBudget {
         }
 
         /// Opens a console on the management computer, wherever the learner is signed in.
-        Consumer<ScriptLine> open(TestConsole console, TestHistory history) {
+        Consumer<ScriptLine> open(TestConsole console, BiConsumer<Recorded<Event>, FabricState> history) {
             submit(new DirectoryCommand.LeaveSession());
             submit(new DirectoryCommand.SignOut());
             counted = simulation.history().count();

@@ -14,7 +14,10 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Variant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Compares the health of a running simulation with its health at the start. It works on forks, so it writes no
@@ -56,25 +59,41 @@ public final class HealthCheck {
 
     /// Returns the comparison; empty if a fork exceeds the event limit or violates an invariant.
     public Optional<HealthComparison> compare(Snapshot<FabricState> now) {
-        return ifFinished(() -> HealthComparison.of(baseline(), new EnvironmentHealth(now, disks, eventLimit)));
+        return ifFinished(
+                () -> HealthComparison.of(baseline(false), new EnvironmentHealth(now, disks, eventLimit, false)));
     }
 
     /// Compares a lab's environment and runs its acceptance tests; empty as for [#compare].
     public Optional<HealthGrading> grade(
             Lab lab, Variant variant, Sheet sheet, Snapshot<FabricState> now, TestConsole console) {
-        if (!lab.hasAcceptanceTests()) {
-            return compare(now)
-                    .map(comparison -> new HealthGrading(lab, variant, sheet, comparison, List.of(), outages));
-        }
+        boolean thorough = lab.scoring().rules().gradesDamageByLevel();
         return ifFinished(() -> {
-            var end = new EnvironmentHealth(now, disks, eventLimit);
-            List<HealthReading> original = EnvironmentHealth.read(beforeSetup, SimTime.ZERO, new DiskHistory());
-            HealthComparison comparison = HealthComparison.of(baseline(), end)
-                    .withoutRestored(original)
-                    .withHidden(original, baseline());
-            List<TestResult> tests = new AcceptanceRunner(start, end, disks, variant, console, eventLimit).run(lab);
-            return new HealthGrading(lab, variant, sheet.withTestResults(lab, tests), comparison, tests, outages);
+            DiskHistory history = disks.copy();
+            var submitted = thorough ? ScheduledRuns.after(start.state(), now, history, console, eventLimit) : now;
+            var end = new EnvironmentHealth(submitted, history, eventLimit, thorough);
+            EnvironmentHealth before = baseline(thorough);
+            HealthComparison comparison = HealthComparison.of(before, end);
+            List<TestResult> tests = List.of();
+            Sheet judged = sheet;
+            if (lab.hasAcceptanceTests()) {
+                List<HealthReading> original = EnvironmentHealth.read(beforeSetup, SimTime.ZERO, new DiskHistory());
+                comparison = comparison.withoutRestored(original).withHidden(original, before);
+                tests = new AcceptanceRunner(start, end, variant, console, eventLimit).run(lab);
+                judged = sheet.withTestResults(lab, tests);
+            }
+            var grading = new HealthGrading(lab, variant, judged, comparison, tests, outages);
+            return grading.excusesFailedTests()
+                    ? grading.with(comparison.withUnexplained(failingWithAllNodes(before, end)))
+                    : grading;
         });
+    }
+
+    /// Returns the simulated tests that fail for no other reason even if every node is in service.
+    private static Set<HealthReading.Key> failingWithAllNodes(EnvironmentHealth before, EnvironmentHealth end) {
+        return HealthComparison.of(before, end.withNodesInService()).rootCauses().stream()
+                .map(loss -> loss.reading().key())
+                .filter(key -> key.fact().isSimulated())
+                .collect(Collectors.toSet());
     }
 
     /// Returns the result of a grading, which runs again only if the key has changed since the last call.
@@ -91,9 +110,16 @@ public final class HealthCheck {
         return EnvironmentHealth.isBusy(state);
     }
 
-    private EnvironmentHealth baseline() {
+    /// Returns the names by which a health exception can refer to the objects of a state.
+    public static Set<String> objectNames(FabricState state) {
+        return EnvironmentHealth.read(state, SimTime.ZERO, new DiskHistory()).stream()
+                .map(HealthReading::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private EnvironmentHealth baseline(boolean testsAzure) {
         if (baseline == null) {
-            baseline = new EnvironmentHealth(start, new DiskHistory(), eventLimit);
+            baseline = new EnvironmentHealth(start, new DiskHistory(), eventLimit, testsAzure);
         }
         return baseline;
     }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -97,6 +98,18 @@ public record HealthComparison(List<HealthReading> readings, List<Loss> losses, 
 
     private static boolean isVlan(HealthReading reading) {
         return reading.fact() == HealthFact.VM_NETWORK && reading.scale() == HealthReading.Scale.PRESENCE;
+    }
+
+    /// Returns a comparison in which nothing explains the losses with these keys.
+    HealthComparison withUnexplained(Set<HealthReading.Key> keys) {
+        UnaryOperator<HealthReading> changed =
+                reading -> keys.contains(reading.key()) ? reading.withoutCauses() : reading;
+        return new HealthComparison(
+                readings.stream().map(changed).toList(),
+                losses.stream()
+                        .map(loss -> new Loss(changed.apply(loss.reading()), loss.added(), loss.newObject()))
+                        .toList(),
+                onlineVms);
     }
 
     /// Returns the losses that explain a loss. A stopped cluster and its stopped nodes could explain each other; the

@@ -12,6 +12,7 @@ import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Variant;
+import io.faultline.lab.health.HealthFact;
 import io.faultline.lab.health.HealthPolicy;
 import io.faultline.rehearsal.health.HealthComparison.Loss;
 import java.util.ArrayList;
@@ -146,6 +147,27 @@ public record HealthGrading(
                                 .filter(verdict -> verdict.state() == Verdict.State.OPEN)
                                 .isPresent())
                 .toList();
+    }
+
+    /// Returns whether a failed simulation of a migration or failure is excused only by a node that the lab leaves
+    /// paused or down.
+    boolean excusesFailedTests() {
+        if (!byLevel() || !hasReachedEnd()) {
+            return false;
+        }
+        List<Loss> accounted =
+                Stream.concat(charged().stream(), awaitingRepair().stream()).toList();
+        return comparison.losses().stream()
+                .filter(loss -> loss.reading().fact().isSimulated())
+                .map(comparison::rootCausesOf)
+                .anyMatch(roots -> Collections.disjoint(accounted, roots)
+                        && roots.stream()
+                                .map(root -> root.reading().fact())
+                                .anyMatch(fact -> fact == HealthFact.NODE_ACTIVE || fact == HealthFact.HOST_ONLINE));
+    }
+
+    HealthGrading with(HealthComparison other) {
+        return new HealthGrading(lab, variant, sheet, other, tests, history);
     }
 
     /// Returns whether a check is a required action that has never passed.

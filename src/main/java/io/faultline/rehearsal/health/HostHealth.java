@@ -3,6 +3,7 @@ package io.faultline.rehearsal.health;
 import static io.faultline.lab.health.HealthFact.CLUSTER_NETWORK;
 import static io.faultline.lab.health.HealthFact.CLUSTER_ONLINE;
 import static io.faultline.lab.health.HealthFact.HOST_FEATURES;
+import static io.faultline.lab.health.HealthFact.HOST_FIREWALL;
 import static io.faultline.lab.health.HealthFact.HOST_MIGRATION;
 import static io.faultline.lab.health.HealthFact.HOST_NETWORK;
 import static io.faultline.lab.health.HealthFact.HOST_ONLINE;
@@ -47,6 +48,10 @@ final class HostHealth {
         HyperV hyperV = host.software().hyperV();
         readings.option(HOST_MIGRATION, hyperV.migration().enabled(), "Live migration is disabled on %s.");
         readings.option(HOST_MIGRATION, hyperV.migrationPort(), "The firewall of %s blocks live migration.");
+        readings.option(
+                HOST_FIREWALL,
+                !hyperV.remoteDesktopPort(),
+                "%s has inbound firewall rules enabled that Hyper-V does not need, such as Remote Desktop.");
         List<String> delegated = state.directory().account(host.id()).set().services();
         readings.condition(
                 HOST_MIGRATION,

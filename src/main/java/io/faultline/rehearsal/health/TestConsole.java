@@ -5,8 +5,9 @@ import io.faultline.fabric.command.Command;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
-import io.faultline.grading.TestHistory;
+import io.faultline.kernel.Recorded;
 import io.faultline.kernel.Simulation;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// Runs script lines on the copy of an acceptance test.
@@ -16,5 +17,7 @@ public interface TestConsole {
     ///
     /// @param onProgress is called whenever time has passed, and throws to abort
     Consumer<ScriptLine> open(
-            Simulation<FabricState, Command, Event, Timer> copy, TestHistory history, Runnable onProgress);
+            Simulation<FabricState, Command, Event, Timer> copy,
+            BiConsumer<Recorded<Event>, FabricState> history,
+            Runnable onProgress);
 }

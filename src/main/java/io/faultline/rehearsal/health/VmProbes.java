@@ -35,7 +35,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// Live migrates a clustered VM, and starts its replica, each on a fork.
-record VmProbes(ForkBudget.Fork from, ForkBudget budget, List<HealthReading> target) {
+record VmProbes(ForkBudget.Fork from, ForkBudget budget, List<HealthReading> target, boolean testsAzure) {
     private static final Duration MIGRATION_LIMIT = Duration.ofHours(2);
     private static final Duration START_LIMIT = Duration.ofMinutes(30);
 
@@ -49,7 +49,8 @@ record VmProbes(ForkBudget.Fork from, ForkBudget budget, List<HealthReading> tar
         family.replication()
                 .filter(found -> found.isWhole()
                         && found.failover() == null
-                        && !state.isAzure(state.vm(found.replica()).owner()))
+                        && (testsAzure
+                                || !state.isAzure(state.vm(found.replica()).owner())))
                 .ifPresent(found -> family.readings(target)
                         .causedByOutageOr(
                                 REPLICATION,

@@ -99,6 +99,11 @@ public final class Hardware {
                     turn.emit(new FailoverAddressSet(c.vm(), c.address(), c.mask()));
                 }
             }
+            case HardwareCommand.SetRemoteDesktopPort c -> {
+                if (answers(c.host(), c.host(), turn)) {
+                    turn.emit(new HardwareEvent.RemoteDesktopPortSet(c.host(), c.open()));
+                }
+            }
             case SetMigrationPort c -> {
                 if (answers(c.host(), c.host(), turn)) {
                     turn.emit(new MigrationPortSet(c.host(), c.open()));

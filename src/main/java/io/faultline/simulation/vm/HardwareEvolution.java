@@ -40,6 +40,7 @@ public final class HardwareEvolution {
                                 .withRole(RoleState.OFFLINE)
                                 .withWanted(false));
             case VirtualSwitchMade e -> host(state, e.host(), h -> h.withSwitch(e.switchName()));
+            case HardwareEvent.RemoteDesktopPortSet e -> host(state, e.host(), h -> h.withRemoteDesktopPort(e.open()));
             case MigrationPortSet e -> host(state, e.host(), h -> h.withMigrationPort(e.open()));
             case WindowsFeatureInstalled e ->
                 host(state, e.host(), h -> h.withSmb(h.smb().withInstalled(true)));

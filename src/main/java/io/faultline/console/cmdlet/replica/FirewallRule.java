@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.replica;
 
+import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Clusters;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Row;
@@ -9,15 +10,21 @@ import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.fabric.replica.ReplicaServer;
 import io.faultline.fabric.state.FabricState;
+import java.util.List;
 import java.util.stream.Stream;
 
-/// The inbound firewall rules of the Hyper-V role that affect the simulation.
+/// The inbound firewall rules that the simulator knows.
 enum FirewallRule {
     REPLICA_HTTP("VIRT-HVRHTTPL-In-TCP-NoScope", "Hyper-V Replica HTTP Listener (TCP-In)", "Hyper-V Replica HTTP"),
     REPLICA_HTTPS("VIRT-HVRHTTPSL-In-TCP-NoScope", "Hyper-V Replica HTTPS Listener (TCP-In)", "Hyper-V Replica HTTPS"),
-    LIVE_MIGRATION("VIRT-MIGL-In-TCP-NoScope", "Hyper-V (MIG-TCP-In)", "Hyper-V");
+    LIVE_MIGRATION("VIRT-MIGL-In-TCP-NoScope", "Hyper-V (MIG-TCP-In)", "Hyper-V"),
+    /// Stands for the many rules of Windows that Hyper-V does not need, so that enabling all rules has an effect.
+    REMOTE_DESKTOP("RemoteDesktop-UserMode-In-TCP", "Remote Desktop - User Mode (TCP-In)", "Remote Desktop");
+
+    static final List<FirewallRule> HYPER_V = List.of(REPLICA_HTTP, REPLICA_HTTPS, LIVE_MIGRATION);
 
     private static final int MIGRATION_PORT = 6600;
+    private static final int REMOTE_DESKTOP_PORT = 3389;
 
     private final String id;
     private final String displayName;
@@ -29,6 +36,13 @@ enum FirewallRule {
         this.group = group;
     }
 
+    /// Returns the rules that a console knows. Older labs and scripts have only those of Hyper-V.
+    static List<FirewallRule> knownTo(Call call) {
+        // A journal stores the command for Remote Desktop with exactly this group.
+        boolean all = !call.legacy() || call.texts("DisplayGroup").contains(REMOTE_DESKTOP.group);
+        return all ? List.of(values()) : HYPER_V;
+    }
+
     String displayName() {
         return displayName;
     }
@@ -38,9 +52,12 @@ enum FirewallRule {
     }
 
     Command set(HostId host, boolean enabled) {
-        return this == LIVE_MIGRATION
-                ? new HardwareCommand.SetMigrationPort(host, enabled)
-                : new ReplicationCommand.OpenReplicaListener(host, this == REPLICA_HTTPS, enabled);
+        return switch (this) {
+            case REPLICA_HTTP, REPLICA_HTTPS ->
+                new ReplicationCommand.OpenReplicaListener(host, this == REPLICA_HTTPS, enabled);
+            case LIVE_MIGRATION -> new HardwareCommand.SetMigrationPort(host, enabled);
+            case REMOTE_DESKTOP -> new HardwareCommand.SetRemoteDesktopPort(host, enabled);
+        };
     }
 
     int port(FabricState state, HostId host) {
@@ -49,6 +66,7 @@ enum FirewallRule {
             case REPLICA_HTTP -> server.httpPort();
             case REPLICA_HTTPS -> server.httpsPort();
             case LIVE_MIGRATION -> MIGRATION_PORT;
+            case REMOTE_DESKTOP -> REMOTE_DESKTOP_PORT;
         };
     }
 
@@ -56,6 +74,8 @@ enum FirewallRule {
         ReplicaServer server = state.replicas().ground().server(host);
         return switch (this) {
             case REPLICA_HTTP -> row(host, server.httpOpen(), port(state, host));
+            case REMOTE_DESKTOP ->
+                row(host, state.host(host).software().hyperV().remoteDesktopPort(), port(state, host));
             case REPLICA_HTTPS -> row(host, server.httpsOpen(), port(state, host));
             case LIVE_MIGRATION ->
                 row(host, state.host(host).software().hyperV().migrationPort(), port(state, host));

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 public final class ListenerCmdlets {
     private static final String DISPLAY = "DisplayName";
     private static final String GROUP = "DisplayGroup";
-    private static final List<FirewallRule> RULES = List.of(FirewallRule.values());
 
     private ListenerCmdlets() {}
 
@@ -29,18 +28,18 @@ public final class ListenerCmdlets {
         return List.of(
                 change(
                         "Enable-NetFirewallRule",
-                        "Enables the firewall rule for live migration or a Hyper-V Replica listener.",
+                        "Enables the firewall rule for live migration, Remote Desktop or a Hyper-V Replica listener.",
                         true),
                 change(
                         "Disable-NetFirewallRule",
-                        "Disables the firewall rule for live migration or a Hyper-V Replica listener.",
+                        "Disables the firewall rule for live migration, Remote Desktop or a Hyper-V Replica listener.",
                         false),
                 setRule(),
                 NewFirewallRule.cmdlet(),
                 Netsh.cmdlet(),
                 FirewallFilters.addTo(cmdlet(
                         "Get-NetFirewallRule",
-                        "Gets the firewall rules for live migration and the Hyper-V Replica listeners.",
+                        "Gets the firewall rules for live migration, Remote Desktop and the Hyper-V Replica listeners.",
                         (Body.Query) ListenerCmdlets::rules)));
     }
 
@@ -51,7 +50,7 @@ public final class ListenerCmdlets {
     private static Cmdlet setRule() {
         Cmdlet base = cmdlet(
                 "Set-NetFirewallRule",
-                "Enables or disables the firewall rule for live migration or a Hyper-V Replica listener.",
+                "Enables or disables the firewall rule for live migration, Remote Desktop or a Hyper-V Replica listener.",
                 (Body.Action) ListenerCmdlets::set);
         List<Parameter> parameters = new ArrayList<>(base.parameters());
         parameters.add(Parameter.choice(
@@ -110,7 +109,7 @@ public final class ListenerCmdlets {
                 Parameter.of(
                                 GROUP,
                                 Names.OTHER,
-                                "Specifies the rule group: Hyper-V, Hyper-V Replica HTTP or Hyper-V Replica HTTPS.")
+                                "Specifies the rule group: Hyper-V, Hyper-V Replica HTTP, Hyper-V Replica HTTPS or Remote Desktop.")
                         .list(),
                 CimSession.parameter());
     }
@@ -126,7 +125,7 @@ public final class ListenerCmdlets {
         List<String> texts = Stream.of("Name", DISPLAY, GROUP)
                 .flatMap(parameter -> call.texts(parameter).stream())
                 .toList();
-        List<FirewallRule> found = RULES.stream()
+        List<FirewallRule> found = FirewallRule.knownTo(call).stream()
                 .filter(rule -> texts.stream().anyMatch(rule::matches))
                 .toList();
         if (found.isEmpty()) {
@@ -136,9 +135,13 @@ public final class ListenerCmdlets {
                     "CmdletizationQuery_NotFound_DisplayName",
                     "ObjectNotFound",
                     "No MSFT_NetFirewallRule objects found with the name or group '" + text
-                            + "'. Only the live migration and Hyper-V Replica rules are supported in this simulator.",
+                            + "'. Only the live migration" + (call.legacy() ? "" : ", Remote Desktop")
+                            + " and Hyper-V Replica rules are supported in this simulator.",
                     Mistakes.any(
-                            text, RULES.stream().map(FirewallRule::displayName).toList()));
+                            text,
+                            FirewallRule.knownTo(call).stream()
+                                    .map(FirewallRule::displayName)
+                                    .toList()));
         }
         return found;
     }
@@ -147,7 +150,7 @@ public final class ListenerCmdlets {
         boolean all = Stream.of("Name", DISPLAY, GROUP).noneMatch(call::has);
         List<Row> rows = new ArrayList<>();
         for (HostId host : CimSession.hosts(call)) {
-            (all ? RULES : asked(call)).forEach(rule -> rows.add(rule.row(call.state(), host)));
+            (all ? FirewallRule.knownTo(call) : asked(call)).forEach(rule -> rows.add(rule.row(call.state(), host)));
         }
         return Listing.of(FirewallFilters.apply(call, rows));
     }

@@ -10,7 +10,6 @@ import io.faultline.console.cmdlet.Parameter;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.command.Command;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /// Opens a port with `New-NetFirewallRule`. Custom rules are not stored, so it enables the port's built-in rule.
@@ -47,7 +46,7 @@ final class NewFirewallRule {
         }
         List<Command> commands = new ArrayList<>();
         for (HostId host : CimSession.hosts(call)) {
-            List<FirewallRule> rules = Arrays.stream(FirewallRule.values())
+            List<FirewallRule> rules = FirewallRule.knownTo(call).stream()
                     .filter(rule -> FirewallScope.includesPort(call, rule.port(call.state(), host)))
                     .toList();
             if (rules.isEmpty()) {

@@ -131,6 +131,7 @@ public final class Concerns {
             case HardwareEvent.VmDvdSet e -> Set.of(vm(e.vm()));
             case HardwareEvent.VmSavedStateDropped e -> Set.of(vm(e.vm()));
             case HardwareEvent.VirtualSwitchMade e -> Set.of(host(e.host()));
+            case HardwareEvent.RemoteDesktopPortSet e -> Set.of(host(e.host()));
             case HardwareEvent.MigrationPortSet e -> Set.of(host(e.host()));
             case HardwareEvent.VmHostSet e -> Set.of(host(e.host()));
             case HardwareEvent.WindowsFeatureInstalled e -> Set.of(host(e.host()));

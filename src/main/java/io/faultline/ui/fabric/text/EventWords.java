@@ -228,6 +228,8 @@ public final class EventWords {
                                         : " has " + path + " in its DVD drive");
             case HardwareEvent.VmSavedStateDropped(var vm) -> vm + " is off; its saved state was deleted";
             case HardwareEvent.VirtualSwitchMade(var host, String name) -> host + " has a new virtual switch, " + name;
+            case HardwareEvent.RemoteDesktopPortSet(var host, boolean open) ->
+                host + (open ? " allows" : " blocks") + " Remote Desktop in its firewall";
             case HardwareEvent.MigrationPortSet(var host, boolean open) ->
                 host
                         + (open
