@@ -86,7 +86,12 @@ public record HealthResult(Status status, List<Deduction> deductions, List<Unmet
 
         /// Returns its kind; empty for `required-fact`.
         public Optional<HealthFact> fact() {
-            return HealthFact.find(id.split("\\.", 2)[0]);
+            return HealthFact.find(kindOf(id));
+        }
+
+        /// Returns the ID of a deduction without its suffix.
+        public static String kindOf(String id) {
+            return id.split("\\.", 2)[0];
         }
 
         /// Returns whether it costs all or most points.

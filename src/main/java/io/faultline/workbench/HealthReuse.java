@@ -63,6 +63,8 @@ final class HealthReuse {
         try {
             Lab earlier = IncidentLabs.forSeed(tasks.revision(lab.id(), labHash), opening.seed());
             return earlier.scoring().rules().checksHealth()
+                    && earlier.scoring().rules().gradesDamageByLevel()
+                            == lab.scoring().rules().gradesDamageByLevel()
                     && earlier.scoring().health().equals(lab.scoring().health())
                     && actions(earlier).equals(actions(lab))
                     && (!lab.hasAcceptanceTests() || hasSameTestInput(earlier))

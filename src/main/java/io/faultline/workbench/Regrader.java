@@ -90,7 +90,8 @@ public final class Regrader {
     /// Returns whether the attempt did something that only the scoring rules under which it was taken allow.
     private boolean reliesOnEarlierRules(Opening opening, Written stored, Lab revised, Sheet regraded) {
         Lab original = around.tasks().revision(revised.id(), opening.hash());
-        if (original.scoring().rules().allowsSkipping() == revised.scoring().rules().allowsSkipping()
+        if (original.scoring().rules().allowsSkipping()
+                        == revised.scoring().rules().allowsSkipping()
                 || !(around.replay().of(around.tasks().of(opening), stored) instanceof Replay.Result.Equal(var run))) {
             return false;
         }

@@ -50,7 +50,7 @@ class HealthCheckIT extends Journey {
             learner.navigate(home);
         }
         start.click();
-        assertThat(learner.locator(".house-rules")).containsText("each cause of damage costs 15 points");
+        assertThat(learner.locator(".house-rules")).containsText("lost protection or needless exposure 15 points");
         LabByConsoleIT.type(
                 learner,
                 "Remove-ClusterGroup FILE01 -RemoveResources -Force; Stop-VM DC02, WEB02 -TurnOff -Force; 6 * 7007");

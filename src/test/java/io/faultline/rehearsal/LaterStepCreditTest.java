@@ -1,5 +1,4 @@
 package io.faultline.rehearsal;
-import org.junit.jupiter.api.BeforeAll;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import io.faultline.testing.ReleasedFolders;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +43,8 @@ class LaterStepCreditTest {
 
     @Test
     void aRepairEarnsNothingIfItsFailureWasSkipped() {
-        assertThat(creditedWithout(fifthRules, "two-node-branch", "Invoke-Fault")).isEmpty();
+        assertThat(creditedWithout(fifthRules, "two-node-branch", "Invoke-Fault"))
+                .isEmpty();
     }
 
     @ParameterizedTest

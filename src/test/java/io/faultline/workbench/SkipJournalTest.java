@@ -1,12 +1,11 @@
 package io.faultline.workbench;
-import io.faultline.testing.DraftLab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
-
+import io.faultline.testing.DraftLab;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
 import java.nio.file.Path;
@@ -81,6 +80,7 @@ class SkipJournalTest {
         bench.labs(_ -> lab);
         var beginning = bench.around.tasks().of(new Task.OfLab(lab.id()), Terms.of(Mode.ASSISTED, 1));
         return new LabSession(
-                bench, bench.around.attempts().add(bench.person("learner"), beginning, Optional.empty(), Instant.EPOCH));
+                bench,
+                bench.around.attempts().add(bench.person("learner"), beginning, Optional.empty(), Instant.EPOCH));
     }
 }

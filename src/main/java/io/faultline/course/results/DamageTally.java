@@ -2,6 +2,7 @@ package io.faultline.course.results;
 
 import io.faultline.course.grades.Deduction;
 import io.faultline.course.grades.GradeInputs;
+import io.faultline.grading.HealthResult;
 import io.faultline.grading.WrongRepairs;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
@@ -34,7 +35,9 @@ final class DamageTally {
     private static Stream<DamageKind> findings(Submission submission) {
         return submission.sheet().inputs().damage().stream()
                 .filter(damage -> damage.waiver().isEmpty())
-                .map(damage -> new DamageKind.Finding(damage.id()));
+                .map(damage -> HealthResult.Deduction.kindOf(damage.id()))
+                .distinct()
+                .map(DamageKind.Finding::new);
     }
 
     /// Returns the violated constraints, worded in one variant for the whole class so that they can be added up.

@@ -73,8 +73,9 @@ public final class HealthFindings extends Section {
         var text = new Div(new Div(damage.text()));
         damage.waiver().ifPresent(waiver -> text.add(decision("Waived", waiver)));
         if (damage.needsReview()) {
-            text.add(new Paragraph(
-                    "A regrade changed its cost to " + Points.of(damage.points()) + ". The waiver still applies."));
+            text.add(new Paragraph("A regrade changed its cost to "
+                    + (damage.limitsGrade() ? DamageLevel.CRITICAL.percent() + "%" : Points.of(damage.points()))
+                    + ". The waiver still applies."));
         }
         if (!damage.explanation().isEmpty() && !waived) {
             text.add(new Paragraph(damage.explanation()));

@@ -65,6 +65,7 @@ final class DamageList extends UnorderedList {
             case HOST_MIGRATION -> "Live migration disabled or blocked on a host";
             case HOST_NETWORK -> "Host adapter or virtual switch lost";
             case HOST_STORAGE -> "Storage path lost";
+            case HOST_FIREWALL -> "Unneeded firewall rules enabled";
             case NODE_MEMBER -> "Node evicted";
             case NODE_ACTIVE -> "Node left paused";
             case NODE_VOTE -> "Node vote removed";

@@ -69,7 +69,7 @@ final class FixCheckDialog extends Dialog {
     }
 
     private void show(AcceptanceReport report, boolean consoleBusy) {
-        if (report.isSolved() && !consoleBusy) {
+        if (report.isFlawless() && !consoleBusy) {
             closeAndSubmit();
             return;
         }
@@ -78,6 +78,9 @@ final class FixCheckDialog extends Dialog {
             content.add(
                     new Paragraph(
                             "Let it finish, and check again. Commands that have not run yet were not tested. Submitting discards them."));
+        } else if (report.isSolved()) {
+            setHeaderTitle("Resolved, but not cleaned up");
+            content.add(new Paragraph("Remove what you left behind, or submit as is and lose some points."));
         } else {
             setHeaderTitle(report.violations().isEmpty() ? "Not resolved yet" : "A constraint was violated");
         }

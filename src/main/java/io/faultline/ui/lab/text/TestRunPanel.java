@@ -54,7 +54,7 @@ final class TestRunPanel extends Div {
 
     private void summarize(AcceptanceReport report) {
         status.add(new Paragraph("Last run: " + countRequirements(report.tests())
-                + (report.isSolved() ? " Submit to get your points." : "")));
+                + (report.isFlawless() ? " Submit to get your points." : "")));
         report.damage().forEach(damage -> status.add(new Paragraph("Damage: " + damage.text())));
         report.violations().forEach(text -> status.add(new Paragraph("Violated constraint: " + text)));
         if (report.operationRunning()) {
