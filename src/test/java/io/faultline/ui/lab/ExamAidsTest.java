@@ -51,7 +51,8 @@ class ExamAidsTest extends BrowserlessTest {
                     "more than half of the votes",
                     "picks one at random",
                     "Get-ClusterQuorum",
-                    "About how many clusters keep running?");
+                    "About how many clusters keep running?",
+                    "<glossary-term");
         }
     }
 

@@ -110,7 +110,7 @@ public final class LabText extends Div implements Pane {
         lab.ifPresent(of -> glance.view().sheet().ifPresent(sheet -> show(of, sheet)));
     }
 
-    /// An exam reveals its steps one by one, and its explanations at the end. Unchanged steps keep their drafts.
+    /// An exam reveals its tasks one by one, and its explanations at the end. Unchanged steps keep their drafts.
     @SuppressWarnings("ReferenceEquality") // the attempt returns the same instance while nothing changes
     private void followDisclosure() {
         Lab before = lab.orElse(null);
@@ -119,10 +119,11 @@ public final class LabText extends Div implements Pane {
             return;
         }
         lab = Optional.of(now);
-        texts.keySet().removeIf(index -> {
-            Step step = now.steps().get(index);
-            return !step.equals(before.steps().get(index))
-                    || !now.checksOf(step).equals(before.checksOf(step));
+        texts.entrySet().removeIf(entry -> {
+            Step step = now.steps().get(entry.getKey());
+            boolean same = step.equals(before.steps().get(entry.getKey()))
+                    && now.checksOf(step).equals(before.checksOf(step));
+            return !same && !entry.getValue().extendTo(step, now);
         });
         if (shown >= 0 && !texts.containsKey(shown)) {
             turnTo(shown);

@@ -34,18 +34,22 @@ import org.jspecify.annotations.Nullable;
 
 /// One step to read: its title and its blocks, of which tasks and lines to run change as time goes on.
 final class StepText extends Div {
-    private final Step step;
-    private final Lab lab;
+    private Step step;
+    private Lab lab;
     private final Mode mode;
     private final Bench bench;
     private final LocalTime startsAt;
     private final List<TaskLine> tasks = new ArrayList<>();
     private final List<Placed> runs = new ArrayList<>();
     private final HintsRead hints;
-    private final TermMarker terms = new TermMarker();
+    private final TermMarker terms;
+    private final Paragraph more = new Paragraph("More tasks appear when you have answered or skipped this question.");
     private final StepWaitNotice waits;
     private final Paragraph hiddenCommands =
             new Paragraph("Some commands appear only after you have answered the questions in the earlier steps.");
+
+    /// The list that the text ends with so far, which the next task joins.
+    private @Nullable OrderedList list;
 
     private @Nullable Component retryParagraph;
     private Optional<TestRunPanel> testPanel = Optional.empty();
@@ -72,6 +76,7 @@ final class StepText extends Div {
         this.bench = bench;
         this.startsAt = startsAt;
         this.hints = new HintsRead(lab, step.id());
+        this.terms = bench.showsAids() ? new TermMarker() : TermMarker.none();
         addClassName("step-text");
         waits = new StepWaitNotice(step, lab, bench);
         hiddenCommands.addClassNames("told", "ours");
@@ -79,15 +84,41 @@ final class StepText extends Div {
         add(new H2(step.title()), waits, hiddenCommands);
         if (step.hidden()) {
             add(new Paragraph("In an exam, this step appears when the questions in the earlier steps have been answered"
-                    + " and the events that you predicted have happened."));
+                    + (lab.scoring().rules().withholdsExplanations()
+                            ? " or skipped."
+                            : " and the events that you predicted have happened.")));
         }
-        OrderedList list = null;
-        for (TextBlock block : step.text()) {
+        more.addClassNames("told", "ours", "more-tasks");
+        add(more, hints);
+        append(step.text());
+    }
+
+    /// Adds the tasks that have been disclosed since. What is on the screen stays, with its drafts and the focus.
+    ///
+    /// @return false if the step has changed in another way, and needs a new text
+    boolean extendTo(Step longer, Lab disclosed) {
+        int known = step.text().size();
+        boolean continues = step.partial()
+                && longer.text().size() > known
+                && longer.text().subList(0, known).equals(step.text())
+                && lab.checksOf(step).stream()
+                        .filter(check -> !step.withholds(check.id()))
+                        .allMatch(disclosed.checks()::contains);
+        if (continues) {
+            step = longer;
+            lab = disclosed;
+            append(longer.text().subList(known, longer.text().size()));
+        }
+        return continues;
+    }
+
+    private void append(List<TextBlock> blocks) {
+        for (TextBlock block : blocks) {
             boolean task = block instanceof TextBlock.Task;
             if (task && list == null) {
                 list = new OrderedList();
                 list.addClassName("tasks");
-                add(list);
+                addComponentAtIndex(indexOf(more), list);
             }
             Component part = part(block);
             if (block instanceof TextBlock.Html(String html) && html.contains("<strong>Retry this step</strong>")) {
@@ -97,10 +128,10 @@ final class StepText extends Div {
                 list.add(part);
             } else {
                 list = null;
-                add(part);
+                addComponentAtIndex(indexOf(more), part);
             }
         }
-        add(hints);
+        more.setVisible(step.partial());
     }
 
     /// Adds **Run tests** above the tasks if the step has acceptance tests, and returns this text.
