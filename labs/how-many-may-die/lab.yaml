@@ -58,6 +58,7 @@ checks:
   - id: drive-guess
     step: drive
     points: 5
+    needs: [drive-failed]
     answer:
       kind: choice
       ask: "A drive in {{plan.first}} fails. Which volumes stay online?"
@@ -111,6 +112,7 @@ checks:
   - id: mixed-guess
     step: mixed
     points: 6
+    needs: [mixed-failed]
     answer:
       kind: choice
       ask: "HV04 fails, and then a drive is pulled from {{plan.first}}. Does {{ask.one}} stay online?"
@@ -137,7 +139,7 @@ checks:
   - id: mended
     step: mend
     points: 4
-    now: "pool.votes.held == pool.votes.total && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    now: "(happened('NodeUp', 'HV04') || happened('ClusterFormed')) && pool.votes.held == pool.votes.total && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: false
     pass: "All drives are working, and both volumes are OK."
     fail: "The pool has {{pool.votes.held}} of {{pool.votes.total}} votes. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
@@ -147,6 +149,7 @@ checks:
   - id: two-guess
     step: two
     points: 6
+    needs: [two-failed]
     answer:
       kind: choice
       ask: "HV04 and {{plan.second}} fail at the same time. Does {{ask.two}} stay online?"
@@ -163,6 +166,7 @@ checks:
   - id: two-failed
     step: two
     points: 4
+    needs: [mended]
     now: "!('HV04' in cluster.members) && nodes[plan.second].state == 'Down' && !virtualDisks['Test'].online && since('HostPowerLost', 'HV04') < since('HostPowerLost', plan.second) + 10.0 && since('HostPowerLost', plan.second) < since('HostPowerLost', 'HV04') + 10.0 && since('NodeUp', 'HV04') <= since('NodeStopBegan', 'HV04') && since('NodeUp', plan.second) <= since('NodeStopBegan', plan.second)"
     lasts: false
     pass: "The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}. Data is {{virtualDisks['Data'].status}}."
@@ -173,6 +177,7 @@ checks:
   - id: three-guess
     step: three
     points: 5
+    needs: [three-failed]
     answer:
       kind: choice
       ask: "{{plan.first}} also fails. Does Data stay online?"
@@ -189,6 +194,7 @@ checks:
   - id: three-failed
     step: three
     points: 3
+    needs: [two-failed]
     now: "['HV04', plan.first, plan.second].all(name, nodes[name].state == 'Down') && !virtualDisks['Data'].online && since('NodeUp', plan.first) <= since('NodeStopBegan', plan.first)"
     lasts: false
     pass: "Data is {{virtualDisks['Data'].status}}."
@@ -199,7 +205,7 @@ checks:
   - id: whole
     step: fewer
     points: 4
-    now: "nodes.all(name, nodes[name].state == 'Up') && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    now: "(happened('NodeUp') || happened('ClusterFormed')) && nodes.all(name, nodes[name].state == 'Up') && (!('HV04' in nodes) || virtualDisks.all(name, virtualDisks[name].status == 'OK'))"
     lasts: false
     pass: "All nodes are Up, and all volumes are in sync."
     fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}."
@@ -209,6 +215,7 @@ checks:
   - id: left
     step: fewer
     points: 7
+    needs: [whole]
     now: "!('HV04' in nodes) && pool.servers.size() == 3 && nodes.size() == 3 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts:
       condition: "!('HV04' in nodes) && !('HV04' in pool.servers)"
@@ -232,6 +239,7 @@ checks:
   - id: held
     step: last
     points: 8
+    needs: [last-failed]
     answer: { kind: number, unit: votes, ask: "A second server, {{plan.second}}, also fails. How many votes does the pool have left?", lockBefore: { event: HostPowerLost } }
     truth: "double(bays + 1)"
     tolerance: 0.5
@@ -243,6 +251,7 @@ checks:
   - id: last-guess
     step: last
     points: 6
+    needs: [last-failed]
     answer:
       kind: choice
       ask: "Which volumes stay online after both failures?"
@@ -260,6 +269,7 @@ checks:
   - id: last-failed
     step: last
     points: 4
+    needs: [left]
     now: "nodes[plan.first].state == 'Down' && nodes[plan.second].state == 'Down' && !pool.online && since('NodeUp', plan.first) <= since('NodeStopBegan', plan.first) && since('NodeUp', plan.second) <= since('NodeStopBegan', plan.second)"
     lasts: false
     pass: "Only {{plan.safe}} is Up. The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}."
@@ -287,6 +297,7 @@ checks:
   - id: alive
     step: copy
     points: 3
+    needs: [last-failed]
     now: "hosts[plan.first].running && pool.online && virtualDisks['Data'].online"
     lasts: false
     pass: "The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}. Data is {{virtualDisks['Data'].status}}."

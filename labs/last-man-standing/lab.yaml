@@ -73,10 +73,10 @@ checks:
   - id: lost-second
     step: second
     points: 5
-    now: "nodes[fall.first].state == 'Down' && nodes[fall.second].state == 'Down' && cluster.up && since('NodeUp', fall.second) <= since('NodeStopBegan', fall.second)"
+    now: "nodes[fall.second].state == 'Down' && cluster.up && since('NodeUp', fall.second) <= since('NodeStopBegan', fall.second)"
     lasts: false
-    pass: "Two of four nodes are Down. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
-    fail: "{{fall.first}} is {{nodes[fall.first].state}}, and {{fall.second}} is {{nodes[fall.second].state}}. A node that you stopped first has not failed."
+    pass: "{{fall.second}} is Down. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
+    fail: "{{fall.second}} is {{nodes[fall.second].state}}. Cluster running: {{cluster.up}}. A node that you stopped first has not failed."
     why: "Without dynamic quorum, two of four votes are not a majority, and the cluster would stop here."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.dynamic]
@@ -84,6 +84,7 @@ checks:
   - id: may-fail
     step: last
     points: 4
+    needs: [one-left]
     answer:
       kind: choice
       ask: "Which of the last two nodes can fail without stopping the cluster?"
@@ -101,6 +102,7 @@ checks:
   - id: one-left
     step: last
     points: 7
+    needs: [lost-first, lost-second]
     now: "cluster.up && cluster.members.size() == 1 && nodes.exists(name, happened('NodeDown', name) && since('NodeUp', name) <= since('NodeStopBegan', name))"
     lasts: false
     pass: "The cluster runs on one node: {{cluster.members}}."
@@ -112,6 +114,7 @@ checks:
   - id: no-end
     step: last
     points: 6
+    needs: [one-left]
     never: { event: QuorumLost }
     pass: "The cluster kept quorum until one node was left."
     fail: "At {{seen.at}} the cluster lost quorum (votes available: {{seen.votes}}, required: {{seen.needed}})."
@@ -122,7 +125,7 @@ checks:
   - id: all-up
     step: full
     points: 5
-    now: "cluster.up && nodes.all(name, nodes[name].state == 'Up')"
+    now: "(happened('NodeUp') || happened('ClusterFormed')) && cluster.up && nodes.all(name, nodes[name].state == 'Up')"
     lasts: false
     pass: "All four nodes are Up. Total quorum votes: {{cluster.votes.total}}."
     fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}."
@@ -145,6 +148,7 @@ checks:
   - id: fate
     step: two
     points: 5
+    needs: [both-lost]
     answer:
       kind: choice
       ask: "{{pair.a}} and {{pair.b}} lose power simultaneously. What happens to the cluster?"
@@ -162,10 +166,11 @@ checks:
   - id: both-lost
     step: two
     points: 6
-    now: "happened('HostPowerLost', pair.a) && happened('HostPowerLost', pair.b) && since('HostPowerLost', pair.a) - since('HostPowerLost', pair.b) < 5.0 && since('HostPowerLost', pair.b) - since('HostPowerLost', pair.a) < 5.0 && (happened('QuorumLost') || (happened('NodeDown', pair.a) && happened('NodeDown', pair.b))) && since('NodeUp', pair.a) <= since('NodeStopBegan', pair.a) && since('NodeUp', pair.b) <= since('NodeStopBegan', pair.b)"
+    needs: [all-up]
+    now: "cluster.witness.kind == 'None' && happened('HostPowerLost', pair.a) && happened('HostPowerLost', pair.b) && since('HostPowerLost', pair.a) - since('HostPowerLost', pair.b) < 5.0 && since('HostPowerLost', pair.b) - since('HostPowerLost', pair.a) < 5.0 && (happened('QuorumLost') || (happened('NodeDown', pair.a) && happened('NodeDown', pair.b))) && since('NodeUp', pair.a) <= since('NodeStopBegan', pair.a) && since('NodeUp', pair.b) <= since('NodeStopBegan', pair.b)"
     lasts: false
     pass: "Both nodes failed simultaneously. Cluster running: {{cluster.up}}."
-    fail: "{{pair.a}} and {{pair.b}} have not failed simultaneously yet. The power state of {{pair.a}} is {{hosts[pair.a].power}}, and the power state of {{pair.b}} is {{hosts[pair.b].power}}. A node that you stopped first has not failed."
+    fail: "{{pair.a}} and {{pair.b}} have not failed simultaneously without a witness. The power state of {{pair.a}} is {{hosts[pair.a].power}}, and the power state of {{pair.b}} is {{hosts[pair.b].power}}. A node that you stopped first has not failed."
     why: "Hosts that share a power circuit are in the same fault domain and fail together."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.node-majority]
@@ -186,6 +191,7 @@ checks:
   - id: pairs-now
     step: two-again
     points: 3
+    needs: [both-again]
     answer: { kind: number, unit: of 6, ask: "For how many of the six possible pairs does the cluster keep quorum now?", lockBefore: { event: HostPowerLost } }
     truth: "6.0"
     tolerance: 0.5
@@ -198,6 +204,7 @@ checks:
   - id: both-again
     step: two-again
     points: 7
+    needs: [five]
     now: "nodes[pair.a].state == 'Down' && nodes[pair.b].state == 'Down' && cluster.up && since('HostPowerLost', pair.a) - since('HostPowerLost', pair.b) < 5.0 && since('HostPowerLost', pair.b) - since('HostPowerLost', pair.a) < 5.0 && since('NodeUp', pair.a) <= since('NodeStopBegan', pair.a) && since('NodeUp', pair.b) <= since('NodeStopBegan', pair.b)"
     lasts: false
     pass: "Both nodes failed simultaneously. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
@@ -209,6 +216,7 @@ checks:
   - id: needed-fixed
     step: fixed
     points: 3
+    needs: [stopped]
     answer: { kind: number, unit: votes, ask: "Two nodes are Down, and you disable dynamic quorum. How many votes does quorum then require?", lockBefore: { event: ClusterPropertySet, where: "property == 'DynamicQuorum'" } }
     truth: "double(cluster.votes.needed)"
     tolerance: 0.5
@@ -221,6 +229,7 @@ checks:
   - id: stopped
     step: fixed
     points: 7
+    needs: [both-again]
     happened: { event: QuorumLost, where: "votes == 2 && needed == 3" }
     while: "since('NodeUp') <= since('NodeStopBegan')"
     pass: "At {{seen.at}} the cluster lost quorum (votes available: {{seen.votes}}, required: {{seen.needed}}). Stopped VMs: {{seen.stopped}}."
@@ -244,10 +253,10 @@ checks:
   - id: in-order
     step: order
     points: 12
-    now: "cluster.up && cluster.settings['DynamicQuorum'] == 1 && cluster.votes.total == 5 && nodes.all(name, nodes[name].state == 'Up') && vms.all(name, vms[name].heartbeat)"
+    now: "(happened('NodeUp') || happened('ClusterFormed')) && cluster.up && cluster.settings['DynamicQuorum'] == 1 && nodes.all(name, nodes[name].state == 'Up') && vms.all(name, vms[name].heartbeat)"
     lasts: false
-    pass: "All four nodes and the witness have a vote. Dynamic quorum is enabled, and all VMs are online."
-    fail: "DynamicQuorum is {{cluster.settings['DynamicQuorum']}}. Total quorum votes: {{cluster.votes.total}}. Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."
+    pass: "All four nodes are Up, dynamic quorum is enabled, and all VMs are online."
+    fail: "DynamicQuorum is {{cluster.settings['DynamicQuorum']}}. Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."
     why: "With DynamicQuorum set to 0, the cluster tolerates fewer failures."
     read: https://learn.microsoft.com/windows-server/failover-clustering/manage-cluster-quorum
     ledger: [quorum.forms-again, quorum.dynamic]
@@ -286,6 +295,9 @@ hints:
     - { after: { minutes: 4 }, cost: 2, text: "Use `(Get-Cluster).DynamicQuorum = 0`. Then cut power to one of the two remaining hosts." }
   order:
     - { after: { minutes: 5 }, cost: 2, text: "Use `Repair-Fault` for the three hosts. When the cluster is up, use `(Get-Cluster).DynamicQuorum = 1`." }
+
+equallyValid:
+  - { step: fixed, choice: Invoke-Fault -PowerLoss, why: "The cluster loses quorum with either of the two remaining hosts." }
 
 healthExceptions:
   - { fact: cluster-settings, of: CLU1, until: in-order }

@@ -73,6 +73,7 @@ checks:
   - id: seconds
     step: first
     points: 4
+    needs: [across]
     answer:
       kind: number
       unit: s
@@ -89,6 +90,7 @@ checks:
   - id: across
     step: first
     points: 14
+    needs: [let-in]
     happened: { event: LiveMigrationCompleted, where: "vm == job.vm && from == 'OLD1' && to == near.to" }
     lasts:
       condition: "vms[job.vm].volume == 'CSV1'"
@@ -102,6 +104,7 @@ checks:
   - id: awake
     step: first
     points: 5
+    needs: [across]
     never:
       - { event: VmTurnedOff, where: "vm == job.vm" }
       - { event: VmSaved, where: "vm == job.vm" }
@@ -133,6 +136,7 @@ checks:
   - id: is-role
     step: role
     points: 7
+    needs: [across]
     happened: { event: RoleAdded, where: "vm == job.vm" }
     lasts:
       condition: "vms[job.vm].clustered"
@@ -146,6 +150,7 @@ checks:
   - id: half-way
     step: broken
     points: 2
+    needs: [broke]
     answer:
       kind: choice
       ask: "Halfway through the storage copy of FILE01, the network cable of OLD1 is disconnected. What happens to FILE01?"
@@ -164,6 +169,7 @@ checks:
   - id: broke
     step: broken
     points: 5
+    needs: [let-in]
     happened: { event: LiveMigrationFailed, where: "from == 'OLD1'" }
     pass: "At {{seen.at}} the migration failed: {{seen.reason}}."
     fail: "FILE01 is on {{vms['FILE01'].owner}}, and no migration from OLD1 has failed. If FILE01 has already moved, use {{job.rest}}."
@@ -175,7 +181,8 @@ checks:
   - id: again
     step: broken
     points: 7
-    now: "happened('LiveMigrationFailed') && vms['FILE01'].owner != 'OLD1' && vms['FILE01'].running"
+    needs: [let-in]
+    now: "vms['FILE01'].owner != 'OLD1' && vms['FILE01'].running"
     lasts:
       condition: "vms['FILE01'].owner != 'OLD1'"
     pass: "FILE01 runs on {{vms['FILE01'].owner}}."
@@ -205,6 +212,7 @@ checks:
   - id: held
     step: rest
     points: 10
+    needs: [again]
     now: "['WEB01', 'APP01'].all(name, vms[name].owner != 'OLD1' && vms[name].running && vms[name].volume == 'CSV1')"
     lasts:
       condition: "['WEB01', 'APP01'].all(name, vms[name].owner != 'OLD1' && vms[name].volume == 'CSV1')"
@@ -217,6 +225,7 @@ checks:
   - id: cold
     step: rest
     points: 5
+    needs: [again]
     happened: { event: ColdMigrationCompleted, where: "vm == 'ARC01'" }
     lasts:
       condition: "vms['ARC01'].volume == 'CSV1' && !vms['ARC01'].running"
@@ -230,9 +239,10 @@ checks:
   - id: nobody-left
     step: leave
     points: 7
-    now: "hosts['OLD1'].vms == 0 && vms.all(name, vms[name].clustered)"
-    pass: "OLD1 is empty, and all VMs are clustered roles."
-    fail: "VMs on OLD1: {{hosts['OLD1'].vms}}. These VMs are not clustered roles: {{vms.filter(name, !vms[name].clustered)}}."
+    needs: [again]
+    now: "vms[job.rest].owner != 'OLD1' && vms.all(name, vms[name].clustered || vms[name].owner == 'OLD1' || name == job.vm)"
+    pass: "{{job.rest}} and the other VMs that you moved are clustered roles."
+    fail: "{{job.rest}} is on {{vms[job.rest].owner}}. These VMs are not clustered roles: {{vms.filter(name, !vms[name].clustered)}}."
     why: "A VM is highly available only after you run Add-ClusterVirtualMachineRole."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/add-clustervirtualmachinerole
     ledger: [membership.roles]
@@ -240,7 +250,9 @@ checks:
   - id: dark
     step: leave
     points: 3
-    happened: { event: HostShutDown, where: "host == 'OLD1' && vms.size() == 0" }
+    needs: [across, held, cold, nobody-left]
+    happened: { event: HostShutDown, where: "host == 'OLD1'" }
+    while: "hosts['OLD1'].vms == 0"
     lasts:
       condition: "!hosts['OLD1'].running"
       fail: "OLD1 is running again."
@@ -276,10 +288,11 @@ checks:
   - id: in-order
     step: report
     points: 4
-    now: "nodes.all(name, nodes[name].state == 'Up' && !nodes[name].paused) && vms.all(name, vms[name].heartbeat || name == 'ARC01') && vms.all(name, vms[name].migration == '')"
+    needs: [proof]
+    now: "nodes.all(name, nodes[name].state == 'Up' && !nodes[name].paused)"
     lasts: false
-    pass: "Both nodes are Up. All VMs are online except ARC01, which is off."
-    fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}. Running migrations: {{vms.filter(name, vms[name].migration != '')}}."
+    pass: "Both nodes are Up."
+    fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}."
     why: "With one node paused, no VM can fail over."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/resume-clusternode
     ledger: [drain.failback]

@@ -68,6 +68,7 @@ checks:
   - id: seconds
     step: copy
     points: 3
+    needs: [copied]
     answer:
       kind: number
       unit: s
@@ -110,6 +111,7 @@ checks:
   - id: writes
     step: busy
     points: 2
+    needs: [busy-copied]
     answer:
       kind: choice
       ask: "OLAP01 also has {{job.size}} GB of disks, and its guest writes {{job.busy}} MB/s continuously. When does its storage migration complete?"
@@ -141,6 +143,7 @@ checks:
   - id: both-seconds
     step: two
     points: 3
+    needs: [both]
     answer:
       kind: number
       unit: s
@@ -171,6 +174,7 @@ checks:
   - id: price
     step: neighbour
     points: 2
+    needs: [paid]
     answer:
       kind: choice
       ask: "{{near.vm}} is also stored on CSV1. You repeat its quick migration during the storage migration of ARC01. How does the downtime of {{near.vm}} compare with the first time?"
@@ -200,6 +204,7 @@ checks:
   - id: over-the-wire
     step: wire
     points: 3
+    needs: [crawled]
     answer:
       kind: number
       unit: s
@@ -228,6 +233,7 @@ checks:
   - id: mended
     step: wire
     points: 4
+    needs: [crawled]
     now: "happened('StoragePathLost', near.node) && vms['EDGE01'].movingTo == '' && csvs['CSV3'].access[near.node] == 'Direct'"
     lasts: false
     pass: "The CSV3 state on {{near.node}} is {{csvs['CSV3'].access[near.node]}} again."
@@ -269,6 +275,7 @@ checks:
   - id: goes-on
     step: full
     points: 4
+    needs: [broke]
     happened: { event: VmResumed, where: "vm == 'LOG01'" }
     pass: "At {{seen.at}} {{seen.vm}} resumed."
     fail: "LOG01 is {{vms['LOG01'].state}}. CSV3 is full: {{csvs['CSV3'].full}}."
@@ -279,6 +286,7 @@ checks:
   - id: unharmed
     step: full
     points: 4
+    needs: [broke]
     never:
       - { event: VmTurnedOff }
       - { event: VmPausedCritical, where: "vm == near.file" }
@@ -304,6 +312,7 @@ checks:
   - id: arrived
     step: space
     points: 6
+    needs: [goes-on]
     now: "vms['BIG01'].volume == 'CSV3' && vms['BIG01'].heartbeat"
     lasts:
       condition: "vms['BIG01'].volume == 'CSV3'"
@@ -342,12 +351,9 @@ checks:
   - id: in-order
     step: noon
     points: 4
-    now: "vms['BIG01'].volume == 'CSV3' && vms['APP01'].volume == 'CSV2' && vms['APP02'].volume == 'CSV2' && vms.all(name, vms[name].heartbeat && vms[name].movingTo == '') && nodes.all(name, csvs['CSV1'].access[name] == 'Direct' && csvs['CSV2'].access[name] == 'Direct' && csvs['CSV3'].access[name] == 'Direct')"
-    lasts:
-      condition: "vms['APP01'].volume == 'CSV2' && vms['APP02'].volume == 'CSV2'"
-      fail: "APP01 is on {{vms['APP01'].volume}}, and APP02 is on {{vms['APP02'].volume}}."
-    pass: "The disks of APP01 and APP02 are on CSV2. No migration is running, and all VMs are online."
-    fail: "APP01 is stored on {{vms['APP01'].volume}}, and APP02 on {{vms['APP02'].volume}}. Running migrations: {{vms.filter(name, vms[name].movingTo != '')}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."
+    now: "vms['APP01'].volume == 'CSV2' && vms['APP02'].volume == 'CSV2'"
+    pass: "The disks of APP01 and APP02 are on CSV2."
+    fail: "APP01 is stored on {{vms['APP01'].volume}}, and APP02 on {{vms['APP02'].volume}}. Running migrations: {{vms.filter(name, vms[name].movingTo != '')}}."
     why: "The old disk shelf can be removed only when no VM uses CSV1."
     read: https://learn.microsoft.com/powershell/module/hyper-v/move-vmstorage
     ledger: [migration.storage]

@@ -68,6 +68,7 @@ checks:
   - id: home
     step: newer
     points: 2
+    needs: [came]
     answer:
       kind: choice
       ask: "{{who.app}} is now running on HV03. Can you live migrate it back to HV01?"
@@ -86,6 +87,7 @@ checks:
   - id: came
     step: newer
     points: 4
+    needs: [went]
     before:
       - { event: LiveMigrationCompleted, where: "vm == who.app && to == 'HV03'" }
       - { event: LiveMigrationCompleted, where: "vm == who.app && to == 'HV01'" }
@@ -114,6 +116,7 @@ checks:
   - id: quick
     step: older
     points: 2
+    needs: [cold]
     answer:
       kind: choice
       ask: "A colleague suggests quick migration, because it saves {{who.web}} first. Will {{who.web}} resume on HV01?"
@@ -142,6 +145,7 @@ checks:
   - id: free
     step: older
     points: 6
+    needs: [cold]
     before:
       - { event: VmStarted, where: "vm == who.web && host == 'HV01'" }
       - { event: LiveMigrationCompleted, where: "vm == who.web && to == 'HV03'" }
@@ -166,6 +170,7 @@ checks:
   - id: ways
     step: mode
     points: 10
+    needs: [common]
     before:
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV01'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && from == 'HV01' && to == 'HV03'" }
@@ -196,12 +201,12 @@ checks:
   - id: raised
     step: version
     points: 6
-    now: "happened('VmVersionUpdated', 'OLD01') && size(vms['OLD01'].features) == size(vms['SQL01'].features) && vms['OLD01'].heartbeat"
+    now: "happened('VmVersionUpdated', 'OLD01') && vms['OLD01'].compatibility == 'CommonClusterFeatureSet' && vms['OLD01'].heartbeat"
     lasts:
       condition: "vms['OLD01'].compatibility == 'CommonClusterFeatureSet'"
       fail: "The compatibility mode of OLD01 is {{vms['OLD01'].compatibility}}, not CommonClusterFeatureSet."
-    pass: "OLD01 uses the same processor features as SQL01."
-    fail: "OLD01 is {{vms['OLD01'].state}} and has {{size(vms['OLD01'].features)}} processor features. SQL01 has {{size(vms['SQL01'].features)}}."
+    pass: "OLD01 uses the common feature set of the cluster."
+    fail: "OLD01 is {{vms['OLD01'].state}}, and its compatibility mode is {{vms['OLD01'].compatibility}}. Configuration version upgraded: {{happened('VmVersionUpdated', 'OLD01')}}."
     why: "You can upgrade the configuration version only while the VM is off, and you cannot undo it."
     read: https://learn.microsoft.com/windows-server/virtualization/hyper-v/deploy/upgrade-virtual-machine-version-in-hyper-v-on-windows-or-windows-server
     ledger: [cpu.common-set]
@@ -240,6 +245,7 @@ checks:
   - id: lands
     step: crash
     points: 2
+    needs: [landed]
     answer:
       kind: choice
       ask: "CRM01 runs on HV02, and its possible owners are HV02 and HV04. HV02 loses power. What happens to CRM01?"
@@ -270,6 +276,7 @@ checks:
   - id: mended
     step: crash
     points: 2
+    needs: [landed]
     now: "happened('HostPowerLost', 'HV02') && nodes['HV02'].state == 'Up'"
     lasts: false
     pass: "HV02 is {{nodes['HV02'].state}}."
@@ -280,6 +287,7 @@ checks:
   - id: keeps
     step: joins
     points: 2
+    needs: [oldest]
     answer:
       kind: choice
       ask: "HV05 (Haswell) joins the cluster. Its processor is the oldest, so the common feature set shrinks. What changes for SQL01, which is running?"
@@ -298,6 +306,7 @@ checks:
   - id: oldest
     step: joins
     points: 5
+    needs: [common]
     before:
       - { event: NodeAdded, where: "node == 'HV05'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV05'" }
@@ -313,6 +322,7 @@ checks:
   - id: stuck
     step: drain
     points: 3
+    needs: [emptied]
     answer:
       kind: choice
       ask: "You plan to drain HV03. Which VMs cannot be live migrated off it?"
@@ -355,6 +365,7 @@ checks:
   - id: in-order
     step: drain
     points: 3
+    needs: [emptied]
     now: "hosts['HV03'].vms == 0 && vms.all(name, vms[name].heartbeat && vms[name].migration == '')"
     lasts: false
     pass: "All VMs are online, and none is on HV03."

@@ -121,6 +121,7 @@ checks:
   - id: untouched
     step: path
     points: 3
+    needs: [lost-path]
     never:
       - { event: VmTurnedOff }
       - { event: VmPausedCritical }
@@ -134,6 +135,7 @@ checks:
   - id: compare
     step: slow
     points: 2
+    needs: [moved-back]
     answer:
       kind: choice
       ask: "You live migrate {{cut.mover}} from {{cut.node}} to {{cut.other}}. How long does it take, compared with the first migration?"
@@ -152,6 +154,7 @@ checks:
   - id: moved-back
     step: slow
     points: 4
+    needs: [base, lost-path]
     happened: { event: LiveMigrationCompleted, where: "vm == cut.mover && from == cut.node && to == cut.other" }
     while: "csvs['CSV1'].access[cut.node] == 'BlockRedirected'"
     pass: "{{cut.mover}} moved off {{cut.node}} in {{seen.totalMillis / 1000}} s."
@@ -192,6 +195,7 @@ checks:
   - id: calm
     step: coordinator
     points: 4
+    needs: [handed]
     never:
       - { event: VmTurnedOff }
       - { event: VmPausedCritical }
@@ -234,6 +238,7 @@ checks:
   - id: goes-on
     step: lost
     points: 8
+    needs: [frozen]
     happened: { event: VmResumed, where: "vm == cut.vm" }
     pass: "At {{seen.at}} {{seen.vm}} resumed without restarting."
     fail: "{{cut.vm}} is {{vms[cut.vm].state}}. CSV1 is online: {{csvs['CSV1'].online}}."
@@ -245,6 +250,7 @@ checks:
   - id: no-boot
     step: lost
     points: 4
+    needs: [goes-on]
     never:
       - { event: VmTurnedOff, where: "vm == cut.vm" }
       - { event: VmStarted, where: "vm == cut.vm" }
@@ -257,6 +263,7 @@ checks:
   - id: minutes
     step: too-long
     points: 2
+    needs: [turned-off]
     answer: { kind: number, unit: minutes, ask: "CSV1 becomes unavailable again and is not repaired. After how many minutes does Hyper-V turn off {{cut.vm}}?", lockBefore: { event: VolumeLost } }
     truth: "double(patience)"
     tolerance: 0.5
@@ -279,6 +286,7 @@ checks:
   - id: cold
     step: too-long
     points: 4
+    needs: [turned-off]
     happened: { event: VmStarted, where: "vm == cut.vm" }
     while: "hosts.all(name, hosts[name].running)"
     pass: "At {{seen.at}} {{seen.vm}} started on {{seen.host}}."
@@ -290,6 +298,7 @@ checks:
   - id: alone
     step: without
     points: 2
+    needs: [together]
     answer:
       kind: choice
       ask: "DISK2 is not a CSV. ARC01 and ARC02 use it. What does Move-ClusterGroup ARC01 move?"
@@ -337,6 +346,7 @@ checks:
   - id: both-answer
     step: race
     points: 5
+    needs: [together]
     now: "happened('HostPowerLost', cut.node) && [cut.vm, 'ARC01'].all(name, since('VmStarted', name) < since('HostPowerLost', cut.node)) && vms[cut.vm].heartbeat && vms['ARC01'].heartbeat && vms[cut.vm].owner != cut.node && vms['ARC01'].owner != cut.node"
     lasts: false
     pass: "{{cut.vm}} is online on {{vms[cut.vm].owner}}, and ARC01 is online on {{vms['ARC01'].owner}}."
@@ -360,7 +370,7 @@ checks:
   - id: in-order
     step: order
     points: 8
-    now: "nodes.all(name, nodes[name].state == 'Up' && csvs['CSV1'].access[name] == 'Direct') && vms.all(name, vms[name].heartbeat)"
+    now: "(happened('NodeUp') || happened('StoragePathReturned')) && nodes.all(name, nodes[name].state == 'Up' && csvs['CSV1'].access[name] == 'Direct') && vms.all(name, vms[name].heartbeat)"
     lasts: false
     pass: "All nodes are Up with direct access, and all VMs are online."
     fail: "Nodes without direct access: {{nodes.filter(name, csvs['CSV1'].access[name] != 'Direct')}}. Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."

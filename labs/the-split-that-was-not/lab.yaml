@@ -45,6 +45,7 @@ checks:
   - id: goes-on
     step: line
     points: 4
+    needs: [parted]
     answer:
       kind: choice
       ask: "The WAN link between Lyon and Turin fails. Which site keeps running?"
@@ -64,6 +65,7 @@ checks:
   - id: twice
     step: line
     points: 2
+    needs: [parted]
     answer:
       kind: choice
       ask: "Both sites can access the storage of {{town.vm}}. Where can {{town.vm}} run while the WAN link is down?"
@@ -84,8 +86,9 @@ checks:
     step: line
     points: 4
     happened: { event: PartStopped, where: "nodes.size() == 2" }
+    while: "cluster.preferredSite == ''"
     pass: "At {{seen.at}} the Cluster service stopped on {{seen.nodes}}."
-    fail: "The Cluster service has not stopped in either site. The cluster runs on {{cluster.members}} and has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
+    fail: "The Cluster service has not stopped in either site while no preferred site was set. The cluster runs on {{cluster.members}} and has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
     why: "The site without quorum first loses its Cluster Shared Volumes, which pauses its VMs. Only then does the other site restart them."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.partition]
@@ -93,6 +96,7 @@ checks:
   - id: whose-vote
     step: prefer
     points: 4
+    needs: [preferred]
     answer:
       kind: choice
       ask: "You make {{town.main}} the preferred site. In which site does one node lose its vote?"
@@ -121,6 +125,7 @@ checks:
   - id: main-goes-on
     step: prefer
     points: 5
+    needs: [preferred]
     before: [ { event: PreferredSiteSet, where: "site == town.main" }, { event: PartStopped, where: "nodes.size() == 2 && nodes.all(n, n == town.c || n == town.d)" } ]
     pass: "At {{seen.at}} the Cluster service stopped on {{seen.nodes}}. {{town.main}} keeps running."
     fail: "{{town.far}} has not stopped while {{town.main}} was the preferred site. The cluster runs on {{cluster.members}}, and the preferred site is set to “{{cluster.preferredSite}}”."
@@ -160,6 +165,7 @@ checks:
   - id: main-lost
     step: third-place
     points: 2
+    needs: [taken-over]
     answer:
       kind: choice
       ask: "The witness is in {{third.place}}. {{town.main}}, the preferred site, loses power. What happens?"
@@ -178,6 +184,7 @@ checks:
   - id: taken-over
     step: third-place
     points: 6
+    needs: [witness-out]
     now: "cluster.up && happened('HostPowerLost', town.a) && happened('HostPowerLost', town.b) && happened('NodeDown', town.a) && happened('NodeDown', town.b) && vms.all(name, vms[name].heartbeat)"
     lasts: false
     pass: "All VMs are online without {{town.main}}. The cluster runs on {{cluster.members}}."
@@ -199,6 +206,7 @@ checks:
   - id: same-loss
     step: flood
     points: 3
+    needs: [all-down]
     answer:
       kind: choice
       ask: "{{town.main}} loses power, including FS1. What happens to the VMs in {{town.far}}?"
@@ -217,7 +225,8 @@ checks:
   - id: all-down
     step: flood
     points: 4
-    now: "!cluster.up && happened('QuorumLost') && hosts[town.a].power == 'NoPower' && hosts[town.b].power == 'NoPower' && cluster.witness.name.matches('(?i)FS1') && happened('NetworkCut')"
+    needs: [witness-home]
+    now: "!cluster.up && happened('QuorumLost') && hosts[town.a].power == 'NoPower' && hosts[town.b].power == 'NoPower' && happened('NetworkCut')"
     lasts: false
     pass: "The cluster is down. Power state of {{town.c}}: {{hosts[town.c].power}}. Power state of {{town.d}}: {{hosts[town.d].power}}."
     fail: "Cluster running: {{cluster.up}}. Power state of {{town.a}}: {{hosts[town.a].power}}. Power state of {{town.b}}: {{hosts[town.b].power}}. Witness: {{cluster.witness.name}} (online: {{cluster.witness.online}}). WAN link failed: {{happened('NetworkCut')}}."
@@ -246,6 +255,7 @@ checks:
   - id: forced
     step: force
     points: 5
+    needs: [all-down]
     happened: { event: ClusterFormed, where: "forced && nodes.all(n, n == town.c || n == town.d)" }
     pass: "At {{seen.at}} the cluster started on {{seen.nodes}} with forced quorum."
     fail: "Cluster running: {{cluster.up}}. {{town.c}} is {{nodes[town.c].state}}, and {{town.d}} is {{nodes[town.d].state}}."
@@ -256,6 +266,7 @@ checks:
   - id: stands-alone
     step: force
     points: 7
+    needs: [forced]
     now: "happened('ClusterFormed') && cluster.up && nodes[town.a].weight == 0 && nodes[town.b].weight == 0 && nodes[town.c].weight == 1 && nodes[town.d].weight == 1 && cluster.witness.online && cluster.votes.total == 3 && !cluster.witness.name.matches('(?i)(FS1|HV0|CLU1|SQL01|DC01|DC02|WEB0|APP01|FILE01|PRINT01)')"
     lasts: { until: back }
     pass: "The cluster has three votes: {{cluster.members}} and {{cluster.witness.name}}."
@@ -267,6 +278,7 @@ checks:
   - id: all-answer
     step: force
     points: 3
+    needs: [forced]
     now: "happened('ClusterFormed') && vms.all(name, vms[name].heartbeat)"
     lasts: false
     pass: "All eight VMs are online. The cluster runs on {{cluster.members}}."
@@ -295,6 +307,7 @@ checks:
   - id: prevented
     step: back
     points: 5
+    needs: [all-down]
     now: "happened('NodePrevented', town.a) && happened('NodePrevented', town.b)"
     lasts: false
     pass: "{{town.a}} and {{town.b}} can join a running cluster, but they cannot form one."
@@ -306,7 +319,9 @@ checks:
   - id: in-time
     step: back
     points: 4
+    needs: [prevented]
     before: [ { event: NodePrevented }, { event: NetworkRepaired } ]
+    while: "happened('NodePrevented', town.a) && happened('NodePrevented', town.b)"
     pass: "The WAN link was repaired at {{seen.at}}, after the nodes had started with -PreventQuorum."
     fail: "{{town.a}} and {{town.b}} did not start with -PreventQuorum before the WAN link was repaired. The node states are {{nodes[town.a].state}} and {{nodes[town.b].state}}."
     why: "Unless a node is started with -PreventQuorum, it can form a second cluster."
@@ -316,6 +331,7 @@ checks:
   - id: whole
     step: back
     points: 6
+    needs: [stands-alone, in-time]
     now: "happened('NodeUp') && cluster.up && !cluster.forced && nodes.all(name, nodes[name].state == 'Up' && nodes[name].weight == 1) && cluster.votes.total == 5 && cluster.witness.online && vms.all(name, vms[name].heartbeat) && !cluster.witness.name.matches('(?i)(FS1|HV0|CLU1|SQL01|DC01|DC02|WEB0|APP01|FILE01|PRINT01)')"
     lasts:
       condition: "cluster.witness.kind != 'None' && !cluster.witness.name.matches('(?i)(FS1|HV0|CLU1|SQL01|DC01|DC02|WEB0|APP01|FILE01|PRINT01)')"

@@ -175,6 +175,7 @@ checks:
   - id: guess
     step: fewer
     points: 2
+    needs: [squeezed]
     answer:
       kind: choice
       ask: "SQL01 modifies memory at {{job.rate}} MB/s again. Compression raises the effective throughput, but not to that rate. What happens when you live migrate SQL01 back to HV01?"
@@ -252,6 +253,7 @@ checks:
   - id: without
     step: other
     points: 3
+    needs: [order]
     never: { event: VmHostSet, where: "performance == 'SMB' && host == 'HV02'" }
     pass: "You did not set the performance option on HV02 to SMB."
     fail: "At {{seen.at}} you set {{seen.host}} to {{seen.performance}}."
@@ -272,6 +274,7 @@ checks:
   - id: unforced
     step: empty
     points: 9
+    needs: [emptied]
     never: { event: GuestSessionsReset }
     pass: "No connection was lost. The last blackout of SQL01 took {{blackout('SQL01')}} s."
     fail: "At {{seen.at}} the connections to {{seen.vm}} were reset after it was unresponsive for {{seen.afterMillis / 1000}} s."

@@ -73,6 +73,7 @@ checks:
   - id: unseen
     step: patch
     points: 8
+    needs: [updated]
     never: { event: GuestInterrupted, where: "vm == 'SHOP01'" }
     pass: "SHOP01 stayed online."
     fail: "At {{seen.at}} SHOP01 went down on {{seen.host}}: {{seen.reason}}."
@@ -117,6 +118,7 @@ checks:
   - id: covered
     step: ready
     points: 12
+    needs: [failed-over]
     now: "['SHOP01', 'DC01'].all(vm, vm in replications && replications[vm].state == 'Replicating' && !replications[vm].resyncRequired)"
     lasts: { until: burns }
     pass: "SHOP01 and DC01 are replicating to Turin again."
@@ -128,6 +130,7 @@ checks:
   - id: whole
     step: ready
     points: 6
+    needs: [failed-over]
     now: "nodes.all(name, nodes[name].state == 'Up') && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: { until: burns }
     pass: "All nodes are Up, and all volumes are healthy."
@@ -147,6 +150,7 @@ checks:
   - id: cost
     step: burns
     points: 7
+    needs: [answers]
     answer: { kind: number, unit: s, ask: "How many seconds of writes will SHOP01 lose if you fail over?", lockBefore: { event: ReplicaFailoverStarted, where: "vm == 'SHOP01'" } }
     truth: "replications['SHOP01'].lost"
     score: { full: 10, zero: 120 }
@@ -159,6 +163,7 @@ checks:
   - id: order
     step: burns
     points: 7
+    needs: [answers]
     before:
       - { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith('DC01') && !vm.endsWith(' - Test')" }
       - { event: VmStarted, where: "host == 'HV11' && vm.startsWith('SHOP01') && !vm.endsWith(' - Test')" }
@@ -171,6 +176,7 @@ checks:
   - id: answers
     step: burns
     points: 15
+    needs: [burned]
     happened: { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith('SHOP01') && !vm.endsWith(' - Test')" }
     pass: "SHOP01 came online in Turin at {{seen.at}}."
     fail: "SHOP01 is not online in Turin. VMs on HV11: {{hosts['HV11'].vms}}."

@@ -12,7 +12,7 @@
 - answer: { fate: "{{nodes[pair.a].vote + nodes[pair.b].vote == 2 ? 'stops' : 'stands'}}" }
 - Invoke-Fault -PowerLoss {{pair.a}},{{pair.b}}
 - settle
-- Repair-Fault -PowerLoss {{pair.a}},{{pair.b}}
+- "Repair-Fault -PowerLoss {{hosts.filter(name, hosts[name].power == 'NoPower')}}"
 - settle
 - Set-ClusterQuorum -FileShareWitness '\\FS1\Witness'
 - answer: { pairs-now: 6 }
@@ -23,6 +23,6 @@
 - Invoke-Fault -PowerLoss {{pair.left}}
 - settle
 - answer: { colleague: "Dynamic quorum helps when nodes fail one after the other, because the cluster counts the votes again each time. When two nodes fail at once, it helps with three of six pairs only. With a witness any two nodes can fail. Fixed votes still count failed nodes, so the cluster stops although a healthy node is left." }
-- Repair-Fault -PowerLoss {{pair.a}},{{pair.b}},{{pair.left}}
+- "Repair-Fault -PowerLoss {{hosts.filter(name, hosts[name].power == 'NoPower')}}"
 - settle
 - (Get-Cluster).DynamicQuorum = 1

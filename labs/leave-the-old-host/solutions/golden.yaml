@@ -21,13 +21,10 @@
 - settle
 - Move-VM ARC01 {{near.to}} -IncludeStorage -DestinationStoragePath C:\ClusterStorage\CSV1\ARC01
 - settle
-- Move-VM {{job.rest}} {{near.to}} -IncludeStorage -DestinationStoragePath C:\ClusterStorage\CSV1\{{job.rest}}
+- |
+  Move-VM {{job.rest}} {{near.to}} -IncludeStorage -DestinationStoragePath C:\ClusterStorage\CSV1\{{job.rest}}
+  foreach ($name in 'FILE01', 'WEB01', 'APP01', 'ARC01', '{{job.rest}}') { Add-ClusterVirtualMachineRole -Cluster CLU1 -VMName $name }
 - settle
-- Add-ClusterVirtualMachineRole -Cluster CLU1 -VMName FILE01
-- Add-ClusterVirtualMachineRole -Cluster CLU1 -VMName WEB01
-- Add-ClusterVirtualMachineRole -Cluster CLU1 -VMName APP01
-- Add-ClusterVirtualMachineRole -Cluster CLU1 -VMName ARC01
-- Add-ClusterVirtualMachineRole -Cluster CLU1 -VMName {{job.rest}}
 - Stop-Computer -ComputerName OLD1
 - settle
 - Suspend-ClusterNode -Cluster CLU1 -Name {{near.to}} -Drain

@@ -12,7 +12,7 @@
 - settle
 - answer: { price: twice }
 - Move-VMStorage -VMName ARC01 -ComputerName {{vms['ARC01'].owner}} -DestinationStoragePath C:\ClusterStorage\CSV2\ARC01 -AsJob
-- Move-ClusterVirtualMachineRole -Name {{near.vm}} -Node {{near.from}} -MigrationType Quick
+- "Move-ClusterVirtualMachineRole -Name {{near.vm}} -Node {{vms[near.vm].owner == near.from ? near.to : near.from}} -MigrationType Quick"
 - settle
 - answer: { over-the-wire: "{{double(near.edge) * 8.6}}" }
 - Invoke-Fault -StoragePath {{near.node}} -Volume CSV3

@@ -51,9 +51,9 @@
 - settle
 - answer: { stuck: "{{odd.answer}}" }
 - answer: { colleague: "On 2022 the mode is one fixed set for all, so encryption and vector code run slower on every host. Equal hosts need no mode: everything moves live already. It pays where generations differ or a newer server is coming. Each VM has to be shut down for it, tonight and when it is taken back. And it opens no way to another manufacturer." }
-- Get-ClusterGroup {{odd.vms}} | Get-VM | Stop-VM
+- "Get-ClusterGroup {{vms.filter(n, vms[n].owner == 'HV03' && vms[n].features.exists(f, !(f in hosts['HV01'].features)))}} | Get-VM | Stop-VM"
 - settle
 - Suspend-ClusterNode -Name HV03 -Drain
 - settle
-- Get-ClusterGroup {{odd.vms}} | Get-VM | Start-VM
+- "Get-ClusterGroup {{vms.filter(n, !vms[n].running)}} | Get-VM | Start-VM"
 - settle

@@ -1,5 +1,5 @@
 # Takes the storage of the whole volume away while only the coordinator node should lose its path.
-mustFail: [calm, state, minutes]
+mustFail: [calm, minutes]
 script:
   - answer: { many: "{{double(8 - vms.filter(n, vms[n].volume == 'CSV1' && vms[n].owner == lead.node).size())}}" }
   - Move-ClusterVirtualMachineRole -Name {{cut.mover}} -Node {{cut.node}} -MigrationType Live

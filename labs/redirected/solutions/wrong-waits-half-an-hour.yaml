@@ -1,5 +1,5 @@
 # Leaves the storage away too long the first time, and tries again.
-mustFail: [no-boot, minutes]
+mustFail: [no-boot]
 script:
   - answer: { many: "{{double(8 - vms.filter(n, vms[n].volume == 'CSV1' && vms[n].owner == lead.node).size())}}" }
   - Move-ClusterVirtualMachineRole -Name {{cut.mover}} -Node {{cut.node}} -MigrationType Live

@@ -1,7 +1,6 @@
 - +6m
 - answer: { patch-away: 0 }
-- "Suspend-ClusterNode -Name {{home.shop}} -Drain -Wait"
-- "Install-HostUpdate -Name {{home.shop}}"
+- "Suspend-ClusterNode -Name {{home.shop}} -Drain -Wait; Install-HostUpdate -Name {{home.shop}}"
 - +11m
 - "Resume-ClusterNode -Name {{home.shop}} -Failback Immediate"
 - settle
@@ -10,7 +9,7 @@
 - +8m
 - answer: { stale: "{{replications['SHOP01'].wouldLose / 60.0}}" }
 - Resume-VMReplication -VMName SHOP01 -ComputerName (Get-ClusterGroup SHOP01).OwnerNode -Resynchronize
-- "Repair-Fault -PowerLoss {{home.shop}}"
+- "Repair-Fault -PowerLoss {{hosts.filter(name, !hosts[name].running)}}"
 - settle
 - +4m
 - Invoke-Fault -Site Lyon

@@ -1,0 +1,43 @@
+# Removes HV04 without its drives, and skips the task.
+mustFail: [left]
+script:
+  - answer: { needed: "{{2 * bays + 1}}" }
+  - answer: { drive-guess: both }
+  - "Invoke-Fault -Drive {{plan.first}}-1"
+  - +1m
+  - "Repair-Fault -Drive {{plan.first}}-1"
+  - settle
+  - answer: { server-guess: both }
+  - "Invoke-Fault -PowerLoss {{plan.first}}"
+  - +1m
+  - "Repair-Fault -PowerLoss {{plan.first}}"
+  - settle
+  - answer: { mixed-guess: "{{ask.one == 'Data' ? 'yes-online' : 'no-offline'}}" }
+  - Invoke-Fault -PowerLoss HV04
+  - "Invoke-Fault -Drive {{plan.first}}-2 -Condition Pulled"
+  - +1m
+  - Repair-Fault -PowerLoss HV04
+  - +10m
+  - "Repair-Fault -Drive {{plan.first}}-2"
+  - settle
+  - answer: { two-guess: "{{ask.two == 'Data' ? 'yes-online' : 'no-offline'}}" }
+  - "Invoke-Fault -PowerLoss HV04,{{plan.second}}"
+  - +1m
+  - answer: { three-guess: no-offline }
+  - "Invoke-Fault -PowerLoss {{plan.first}}"
+  - +1m
+  - "Repair-Fault -PowerLoss HV04,{{plan.first}},{{plan.second}}"
+  - settle
+  - Remove-ClusterNode HV04 -Force
+  - settle
+  - skip: left
+  - answer: { needed-now: "{{(3 * bays + 1) / 2 + 1}}" }
+  - answer: { held: "{{bays + 1}}" }
+  - answer: { last-guess: none }
+  - "Invoke-Fault -PowerLoss {{plan.first}}"
+  - +1m
+  - "Invoke-Fault -PowerLoss {{plan.second}}"
+  - +1m
+  - answer: { reason: pool }
+  - "Repair-Fault -PowerLoss {{plan.first}}"
+  - +10m

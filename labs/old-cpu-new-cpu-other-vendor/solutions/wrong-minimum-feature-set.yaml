@@ -1,0 +1,63 @@
+# Selects the other compatibility mode for SQL01, and skips the task.
+mustFail: [common]
+script:
+  - Move-ClusterVirtualMachineRole -Name {{who.app}} -Node HV03 -MigrationType Live
+  - settle
+  - answer: { home: live }
+  - Move-ClusterVirtualMachineRole -Name {{who.app}} -Node HV01 -MigrationType Live
+  - settle
+  - answer: { missing: "{{double(vms.filter(n, vms[n].owner == 'HV03' && vms[n].features.exists(f, !(f in hosts['HV01'].features))).size())}}" }
+  - answer: { quick: refused }
+  - Get-ClusterGroup {{who.web}} | Get-VM | Stop-VM
+  - settle
+  - Move-ClusterVirtualMachineRole -Name {{who.web}} -Node HV01
+  - settle
+  - Get-ClusterGroup {{who.web}} | Get-VM | Start-VM
+  - settle
+  - Move-ClusterVirtualMachineRole -Name {{who.web}} -Node HV03 -MigrationType Live
+  - settle
+  - Get-ClusterGroup SQL01 | Get-VM | Stop-VM
+  - settle
+  - Set-VMProcessor SQL01 -ComputerName (Get-ClusterGroup SQL01).OwnerNode -CompatibilityForMigrationEnabled $true -CompatibilityForMigrationMode MinimumFeatureSet
+  - skip: common
+  - Get-ClusterGroup SQL01 | Get-VM | Start-VM
+  - settle
+  - Move-ClusterVirtualMachineRole -Name SQL01 -Node HV01 -MigrationType Live
+  - settle
+  - Move-ClusterVirtualMachineRole -Name SQL01 -Node HV03 -MigrationType Live
+  - settle
+  - answer: { falls: fixed }
+  - Get-ClusterGroup OLD01 | Get-VM | Stop-VM
+  - settle
+  - Update-VMVersion OLD01 -ComputerName (Get-ClusterGroup OLD01).OwnerNode
+  - Get-ClusterGroup OLD01 | Get-VM | Start-VM
+  - settle
+  - answer: { bridge: none }
+  - Get-ClusterGroup {{who.file}} | Get-VM | Stop-VM
+  - settle
+  - Move-ClusterVirtualMachineRole -Name {{who.file}} -Node HV04
+  - settle
+  - Get-ClusterGroup {{who.file}} | Get-VM | Start-VM
+  - settle
+  - answer: { lands: boots }
+  - Invoke-Fault -PowerLoss HV02
+  - settle
+  - Repair-Fault -PowerLoss HV02
+  - settle
+  - answer: { keeps: keeps }
+  - Add-ClusterNode -Name HV05
+  - settle
+  - Get-ClusterGroup SQL01 | Get-VM | Stop-VM
+  - settle
+  - Get-ClusterGroup SQL01 | Get-VM | Start-VM
+  - settle
+  - Move-ClusterVirtualMachineRole -Name SQL01 -Node HV05 -MigrationType Live
+  - settle
+  - answer: { stuck: "{{odd.answer}}" }
+  - answer: { colleague: "On 2022 the mode is one fixed set for all, so encryption and vector code run slower on every host. Equal hosts need no mode: everything moves live already. It pays where generations differ or a newer server is coming. Each VM has to be shut down for it, tonight and when it is taken back. And it opens no way to another manufacturer." }
+  - "Get-ClusterGroup {{vms.filter(n, vms[n].owner == 'HV03' && vms[n].features.exists(f, !(f in hosts['HV01'].features)))}} | Get-VM | Stop-VM"
+  - settle
+  - Suspend-ClusterNode -Name HV03 -Drain
+  - settle
+  - "Get-ClusterGroup {{vms.filter(n, !vms[n].running)}} | Get-VM | Start-VM"
+  - settle
