@@ -59,6 +59,13 @@ class ReleasedExerciseTermTest {
                 assertLearners(services);
                 actAs(services, accounts.accounts.signInInstructor("instructor", "kept-since-0b365305", "127.0.0.1"));
                 assertClass(services);
+                assertThat(services.bench
+                                .workbench
+                                .enter(new AttemptId(5))
+                                .look()
+                                .join()
+                                .notices())
+                        .anyMatch(notice -> notice.text().endsWith("The attempt keeps the points that it earned."));
                 assertRecordings(services);
                 assertWorkshop(services.get(Workshops.class));
                 ReleasedExamTermTest.assertAttempts(services, DATA, 7);

@@ -7,8 +7,9 @@ public sealed interface DamageKind {
 
     /// A finding of the health check.
     ///
-    /// @param id the ID of its deduction
-    record Finding(String id) implements DamageKind {}
+    /// @param fact the ID of its health fact, or `required-fact`
+    /// @param unrepaired whether the lab caused it or asked for it, and the learner did not repair it
+    record Finding(String fact, boolean unrepaired) implements DamageKind {}
 
     /// A violated constraint.
     ///

@@ -2,6 +2,7 @@ package io.faultline.course.results;
 
 import io.faultline.course.grades.Deduction;
 import io.faultline.course.grades.GradeInputs;
+import io.faultline.course.grades.HealthGrade;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.WrongRepairs;
 import io.faultline.lab.Guard;
@@ -33,11 +34,13 @@ final class DamageTally {
     }
 
     private static Stream<DamageKind> findings(Submission submission) {
-        return submission.sheet().inputs().damage().stream()
-                .filter(damage -> damage.waiver().isEmpty())
-                .map(damage -> HealthResult.Deduction.kindOf(damage.id()))
-                .distinct()
-                .map(DamageKind.Finding::new);
+        GradeInputs inputs = submission.sheet().inputs();
+        return inputs.health().result().deductions().stream()
+                .filter(damage -> inputs.overrides().stream()
+                        .noneMatch(waiver -> waiver.check().equals(HealthGrade.waiverKey(damage.id()))))
+                .<DamageKind>map(damage ->
+                        new DamageKind.Finding(HealthResult.Deduction.kindOf(damage.id()), damage.isUnrepaired()))
+                .distinct();
     }
 
     /// Returns the violated constraints, worded in one variant for the whole class so that they can be added up.

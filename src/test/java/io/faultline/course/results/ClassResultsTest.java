@@ -17,6 +17,7 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.grades.CheckResult;
+import io.faultline.course.grades.PassMark;
 import io.faultline.course.marks.MarkGiven;
 import io.faultline.course.marks.OverrideGiven;
 import io.faultline.grading.Verdict;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("database")
+@SuppressWarnings("NullAway.Init")
 class ClassResultsTest {
     private static final String QUESTIONS = """
               - id: guess
@@ -98,6 +100,14 @@ class ClassResultsTest {
 
         play(move, "Move-ClusterVirtualMachineRole SQL01 HV03", "Move-ClusterVirtualMachineRole SQL01 HV04");
         assertThat(counts("empty")).isEqualTo(new OutcomeCounts(0, 1, 0, 1, 0));
+    }
+
+    @Test
+    void onlyOlderRulesHaveASecondPercentageWithoutPredictions() {
+        assign(5);
+        assertThat(PassMark.of(results().lab()).apart()).containsExactly("guess");
+        assign(6);
+        assertThat(PassMark.of(results().lab()).apart()).isEmpty();
     }
 
     @Test
@@ -188,14 +198,31 @@ class ClassResultsTest {
     }
 
     @Test
-    void damageIsCountedByKindUnlessItIsWaived() {
-        assign(5);
+    void aSkippedTaskIsWrongAndAStepThatNeverOpenedIsNotReached() {
+        assign(6);
+        AttemptId attempt = start();
+        room.bench.workbench.enter(attempt).skip("hosts");
+        room.bench.commit();
+        room.bench.handIn(attempt);
+
+        assertThat(counts("hosts")).isEqualTo(new OutcomeCounts(0, 1, 0, 0, 0));
+        assertThat(counts("guess")).isEqualTo(new OutcomeCounts(0, 0, 0, 1, 0));
+        assertThat(counts("empty")).isEqualTo(new OutcomeCounts(0, 0, 0, 1, 0));
+        assertThat(room.get(AttemptActions.class).findSkipped(attempt)).containsExactly("hosts");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6})
+    void damageIsCountedByKindUnlessItIsWaived(int rules) {
+        assign(rules);
         play("Checkpoint-VM SQL01");
         AttemptId waived = play("Checkpoint-VM DC01");
-        assertThat(results().damage()).containsExactly(new DamageCount(new DamageKind.Finding("vm-checkpoints"), 2));
+        assertThat(results().damage())
+                .containsExactly(new DamageCount(new DamageKind.Finding("vm-checkpoints", false), 2));
 
         room.get(HealthReviews.class).waive(waived, "vm-checkpoints", "Agreed.");
-        assertThat(results().damage()).containsExactly(new DamageCount(new DamageKind.Finding("vm-checkpoints"), 1));
+        assertThat(results().damage())
+                .containsExactly(new DamageCount(new DamageKind.Finding("vm-checkpoints", false), 1));
     }
 
     @ParameterizedTest

@@ -8,13 +8,13 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.course.assignments.ClassState;
+import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.ReportCard;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.Count;
-import io.faultline.ui.course.DateLine;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.course.Question;
@@ -64,8 +64,7 @@ final class YourCard extends Article {
         about.addClassName("about");
         var line = new Div(due);
         if (ended.isEmpty()) {
-            var dates = new Span(
-                    DateLine.of(given.dates(), given.late(), times, now).words());
+            var dates = new Span(describeDates());
             dates.addClassNames("dim", "s");
             line.add(dates);
         }
@@ -73,6 +72,19 @@ final class YourCard extends Article {
         var side = new Div(standing(), acts(state));
         side.addClassName("your-side");
         add(about, line, side, told);
+    }
+
+    private String describeDates() {
+        Dates dates = given.dates();
+        List<String> parts = new ArrayList<>();
+        if (now.isBefore(dates.opensAt())) {
+            parts.add("opens " + times.words(dates.opensAt(), now));
+        }
+        dates.dueAt().ifPresent(due -> parts.add("due " + times.words(due, now)));
+        dates.closesAt()
+                .filter(_ -> dates.dueAt().isEmpty() || dates.allowsLateWork())
+                .ifPresent(close -> parts.add("closes " + times.words(close, now)));
+        return String.join(" · ", parts);
     }
 
     private Div standing() {

@@ -130,8 +130,8 @@ final class AssignmentResultsPane extends Div {
         if (check.question()
                 .filter(question -> question.kind() != Question.Kind.TEXT)
                 .isPresent()) {
-            var project = new Anchor(projectorPath.apply(check.id()), "Project");
-            project.setAriaLabel("Project: " + name);
+            var project = new Anchor(projectorPath.apply(check.id()), "Project this question");
+            project.setAriaLabel("Project this question: " + name);
             context.add(new Span(parts.isEmpty() ? "" : " · "), project);
         }
         return context;

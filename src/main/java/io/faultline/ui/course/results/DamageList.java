@@ -5,14 +5,65 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.course.results.DamageCount;
 import io.faultline.course.results.DamageKind;
-import io.faultline.lab.health.HealthFact;
 import io.faultline.ui.course.grades.CheckNames;
 import io.faultline.units.Plural;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /// The kinds of damage with their frequency.
 final class DamageList extends UnorderedList {
+    static final String OTHER = "Other damage";
+
+    /// By the ID of the health fact.
+    private static final Map<String, String> NAMES = Map.ofEntries(
+            Map.entry("vm-data", "VM or virtual disk deleted"),
+            Map.entry("vm-disks", "Virtual disk detached, shrunk or reverted"),
+            Map.entry("vm-storage", "VM on less resilient storage"),
+            Map.entry("vm-checkpoints", "Checkpoint left behind"),
+            Map.entry("vm-online", "VM left offline"),
+            Map.entry("vm-resources", "VM with less memory or fewer processors"),
+            Map.entry("vm-network", "VM network disconnected or misconfigured"),
+            Map.entry("vm-clustered", "VM not highly available"),
+            Map.entry("vm-restart", "VM does not restart automatically"),
+            Map.entry("vm-priority", "VM priority lowered"),
+            Map.entry("vm-owners", "VM limited to one possible owner"),
+            Map.entry("vm-anti-affinity", "Anti-affinity lost"),
+            Map.entry("vm-media", "Local ISO file left attached"),
+            Map.entry("vm-single-copy", "VM and its replica both running"),
+            Map.entry("vm-live-migration", "VM cannot live migrate"),
+            Map.entry("vm-failover", "VM cannot fail over"),
+            Map.entry("replication", "Replication removed, paused or failed over"),
+            Map.entry("replication-health", "Replication stopped"),
+            Map.entry("replication-settings", "Replication settings weakened"),
+            Map.entry("replication-encryption", "Replication no longer encrypted"),
+            Map.entry("replica-start", "Replica cannot start"),
+            Map.entry("test-failover", "Test failover left running"),
+            Map.entry("host-online", "Host or Cluster service left down"),
+            Map.entry("host-features", "Host role, feature or logon right removed"),
+            Map.entry("host-migration", "Live migration disabled or blocked on a host"),
+            Map.entry("host-firewall", "Unneeded firewall rules enabled"),
+            Map.entry("host-network", "Host adapter or virtual switch lost"),
+            Map.entry("host-storage", "Storage path lost"),
+            Map.entry("node-member", "Node evicted"),
+            Map.entry("node-active", "Node left paused"),
+            Map.entry("node-vote", "Node vote removed"),
+            Map.entry("storage-maintenance", "Node left in storage maintenance mode"),
+            Map.entry("replica-server", "Replica server disabled or misconfigured"),
+            Map.entry("certificate", "Certificate not valid"),
+            Map.entry("cluster-online", "Cluster stopped or destroyed"),
+            Map.entry("cluster-settings", "Unsafe cluster settings"),
+            Map.entry("cluster-network", "Cluster network lost or partitioned"),
+            Map.entry("heartbeat", "Heartbeat thresholds too short or too long"),
+            Map.entry("witness", "Witness missing or offline"),
+            Map.entry("quorum", "Quorum survives fewer failures"),
+            Map.entry("failover-capacity", "Not enough memory for a node failure"),
+            Map.entry("network", "Network down or degraded"),
+            Map.entry("site-link", "WAN link down or degraded"),
+            Map.entry("volume", "Volume deleted, offline, full or redirected"),
+            Map.entry("volume-resiliency", "Volume left degraded"),
+            Map.entry("drive", "Drive failed, retired or removed"),
+            Map.entry("required-fact", "Result of a task not left intact"));
 
     DamageList(List<DamageCount> damage) {
         addClassName("damage-list");
@@ -25,65 +76,14 @@ final class DamageList extends UnorderedList {
 
     static String name(DamageKind kind) {
         return switch (kind) {
-            case DamageKind.Finding(String id) ->
-                HealthFact.find(id).map(DamageList::name).orElse("The result of a task was not left intact");
+            case DamageKind.Finding(String fact, boolean unrepaired) ->
+                NAMES.getOrDefault(fact, OTHER) + (unrepaired ? " (unfinished task)" : "");
             case DamageKind.Constraint(List<String> rules) ->
                 rules.isEmpty()
                         ? "Constraint violated"
                         : rules.stream()
                                 .map(rule -> "“" + CheckNames.plain(rule) + "”")
                                 .collect(Collectors.joining(" or ", "Constraint violated: ", ""));
-        };
-    }
-
-    private static String name(HealthFact fact) {
-        return switch (fact) {
-            case VM_DATA -> "VM or virtual disk deleted";
-            case VM_DISKS -> "Virtual disk detached, shrunk or reverted";
-            case VM_STORAGE -> "VM on less resilient storage";
-            case VM_CHECKPOINTS -> "Checkpoint left behind";
-            case VM_ONLINE -> "VM left offline";
-            case VM_RESOURCES -> "VM with less memory or fewer processors";
-            case VM_NETWORK -> "VM network disconnected or misconfigured";
-            case VM_CLUSTERED -> "VM not highly available";
-            case VM_RESTART -> "VM does not restart automatically";
-            case VM_PRIORITY -> "VM priority lowered";
-            case VM_OWNERS -> "VM limited to one possible owner";
-            case VM_ANTI_AFFINITY -> "Anti-affinity lost";
-            case VM_MEDIA -> "Local ISO file left attached";
-            case VM_SINGLE_COPY -> "VM and its replica both running";
-            case VM_LIVE_MIGRATION -> "VM cannot live migrate";
-            case VM_FAILOVER -> "VM cannot fail over";
-            case REPLICATION -> "Replication removed, paused or failed over";
-            case REPLICATION_HEALTH -> "Replication stopped";
-            case REPLICATION_SETTINGS -> "Replication settings weakened";
-            case REPLICATION_ENCRYPTION -> "Replication no longer encrypted";
-            case REPLICA_START -> "Replica cannot start";
-            case TEST_FAILOVER -> "Test failover left running";
-            case HOST_ONLINE -> "Host or Cluster service left down";
-            case HOST_FEATURES -> "Host role, feature or logon right removed";
-            case HOST_MIGRATION -> "Live migration disabled or blocked on a host";
-            case HOST_NETWORK -> "Host adapter or virtual switch lost";
-            case HOST_STORAGE -> "Storage path lost";
-            case HOST_FIREWALL -> "Unneeded firewall rules enabled";
-            case NODE_MEMBER -> "Node evicted";
-            case NODE_ACTIVE -> "Node left paused";
-            case NODE_VOTE -> "Node vote removed";
-            case STORAGE_MAINTENANCE -> "Node left in storage maintenance mode";
-            case REPLICA_SERVER -> "Replica server disabled or misconfigured";
-            case CERTIFICATE -> "Certificate not valid";
-            case CLUSTER_ONLINE -> "Cluster stopped or destroyed";
-            case CLUSTER_SETTINGS -> "Unsafe cluster settings";
-            case CLUSTER_NETWORK -> "Cluster network lost or partitioned";
-            case HEARTBEAT -> "Heartbeat thresholds too short or too long";
-            case WITNESS -> "Witness missing or offline";
-            case QUORUM -> "Quorum survives fewer failures";
-            case FAILOVER_CAPACITY -> "Not enough memory for a node failure";
-            case NETWORK -> "Network down or degraded";
-            case SITE_LINK -> "WAN link down or degraded";
-            case VOLUME -> "Volume deleted, offline, full or redirected";
-            case VOLUME_RESILIENCY -> "Volume left degraded";
-            case DRIVE -> "Drive failed, retired or removed";
         };
     }
 }

@@ -52,8 +52,8 @@ final class TechnologyPane extends Div {
     private Div summarize(TechnologyResult weakest) {
         var summary = new Div(
                 new H4("Most mistakes: " + weakest.name()),
-                new Paragraph(weakest.counts().wrong() + " of "
-                        + Plural.of(weakest.counts().graded(), "graded task") + ": " + share(weakest.counts()) + "."));
+                new Paragraph(share(weakest.counts()) + ": " + weakest.counts().wrong() + " of "
+                        + Plural.of(weakest.counts().graded(), "graded task") + "."));
         summary.addClassName("weakest");
         List<LearningPath.Item> labs = weakest.labs();
         if (!labs.isEmpty()) {
@@ -70,7 +70,7 @@ final class TechnologyPane extends Div {
     private UnorderedList list(List<LearningPath.Item> labs) {
         var list = new UnorderedList();
         for (LearningPath.Item lab : labs) {
-            var item = new ListItem(new Span(lab.title() + " · " + lab.lab().minutes() + " min"));
+            var item = new ListItem(new Span(lab.title() + " · " + lab.lab().minutes() + "\u00a0min"));
             if (mayAssign) {
                 var assign = new Anchor(
                         Desk.path(courseClass, "assignments", "new") + "?"
@@ -116,6 +116,6 @@ final class TechnologyPane extends Div {
             return "nothing graded";
         }
         long percent = Math.round(100 * counts.wrongShare());
-        return (percent == 0 && counts.wrong() > 0 ? "less than 1" : String.valueOf(percent)) + "% wrong";
+        return (percent == 0 && counts.wrong() > 0 ? "<1" : String.valueOf(percent)) + "% wrong";
     }
 }

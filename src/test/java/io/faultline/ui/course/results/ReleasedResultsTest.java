@@ -7,8 +7,10 @@ import io.faultline.account.Database;
 import io.faultline.course.ClassResults;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.results.DamageKind;
 import io.faultline.database.DataFolder;
 import io.faultline.database.RecoveringDataSource;
+import io.faultline.lab.health.HealthFact;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.Screens;
 import java.io.IOException;
@@ -23,6 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("database")
 class ReleasedResultsTest {
     private static final Path TERM = Path.of("src/test/resources/released/06b16967/data/term.mv.db");
+
+    @Test
+    void everyKindOfDamageHasItsOwnName() {
+        assertThat(HealthFact.ids())
+                .map(id -> DamageList.name(new DamageKind.Finding(id, false)))
+                .doesNotHaveDuplicates()
+                .doesNotContain(DamageList.OTHER);
+    }
 
     @Test
     void storedAttemptsAreReportedWithoutIds(@TempDir Path folder) throws IOException {
