@@ -110,6 +110,7 @@ checks:
   - id: survived
     step: failure
     points: 15
+    needs: [witness-added]
     now: "cluster.up && !cluster.forced && cluster.witness.kind != 'None' && ['HV01', 'HV02'].all(name, hosts[name].power == 'NoPower') && vms.all(name, vms[name].heartbeat && vms[name].owner in ['HV03', 'HV04'])"
     lasts: false
     pass: "Lyon has no power, and all VMs are online in Turin."

@@ -45,6 +45,7 @@ checks:
   - id: ordered
     step: plan
     points: 20
+    needs: [protected]
     now: "'Shop' in recoveryPlans && recoveryPlans['Shop'].order == (sql.group == 1 ? ['DC01+SQL01', 'WEB01'] : ['DC01', 'SQL01+WEB01'])"
     pass: "The saved plan starts each VM as soon as its dependencies are online."
     fail: "Start order of the saved plan Shop: {{'Shop' in recoveryPlans ? recoveryPlans['Shop'].order : ['no such plan']}}."
@@ -55,6 +56,7 @@ checks:
   - id: test-time
     step: test
     points: 8
+    needs: [tested]
     answer: { kind: number, unit: min, ask: "How many minutes will the test failover take?", lockBefore: { event: RecoveryStarted } }
     truth: "20.0"
     score: { full: 1, zero: 10 }
@@ -66,15 +68,17 @@ checks:
   - id: tested
     step: test
     points: 12
-    now: "'Shop' in recoveryPlans && recoveryPlans['Shop'].test.state == 'Succeeded' && recoveryPlans['Shop'].test.order == (sql.group == 1 ? ['DC01+SQL01', 'WEB01'] : ['DC01', 'SQL01+WEB01'])"
+    needs: [ordered]
+    now: "'Shop' in recoveryPlans && recoveryPlans['Shop'].test.state == 'Succeeded' && recoveryPlans['Shop'].test.order == recoveryPlans['Shop'].order"
     lasts: false
     pass: "The test failover succeeded."
-    fail: "State of the latest test failover of Shop: {{'Shop' in recoveryPlans ? recoveryPlans['Shop'].test.state : 'None'}}. It must succeed with the required start order."
+    fail: "State of the latest test failover of Shop: {{'Shop' in recoveryPlans ? recoveryPlans['Shop'].test.state : 'None'}}. It must succeed with the start order of the saved plan."
     why: "A test failover checks the plan while the production VMs keep running."
 
   - id: cleaned
     step: test
     points: 5
+    needs: [tested]
     now: "'Shop' in recoveryPlans && recoveryPlans['Shop'].test.state == 'Succeeded' && recoveryPlans['Shop'].testVms == 0"
     lasts: false
     pass: "The test VMs are deleted."
@@ -93,7 +97,8 @@ checks:
   - id: recovered
     step: failover
     points: 13
-    now: "'Shop' in recoveryPlans && recoveryPlans['Shop'].failover.state == 'Succeeded' && recoveryPlans['Shop'].failover.order == (sql.group == 1 ? ['DC01+SQL01', 'WEB01'] : ['DC01', 'SQL01+WEB01']) && ['DC01', 'SQL01', 'WEB01'].all(name, vms[name + '@Azure'].heartbeat)"
+    needs: [ordered]
+    now: "'Shop' in recoveryPlans && recoveryPlans['Shop'].failover.state == 'Succeeded' && recoveryPlans['Shop'].failover.order == recoveryPlans['Shop'].order && ['DC01', 'SQL01', 'WEB01'].all(name, vms[name + '@Azure'].heartbeat)"
     lasts: false
     pass: "All three VMs are online in Azure."
     fail: "State of the latest failover of Shop: {{'Shop' in recoveryPlans ? recoveryPlans['Shop'].failover.state : 'None'}}. It must succeed with the required start order, and all three VMs must be online in Azure."
@@ -103,6 +108,7 @@ checks:
   - id: committed
     step: failover
     points: 5
+    needs: [recovered]
     now: "'Shop' in recoveryPlans && recoveryPlans['Shop'].failover.state == 'Succeeded' && ['DC01', 'SQL01', 'WEB01'].all(name, name in replications && replications[name].replicaState == 'FailedOver')"
     pass: "The failover is committed."
     fail: "The failover of Shop must succeed and be committed. Committed VMs: {{size(replications.filter(name, replications[name].replicaState == 'FailedOver'))}} of 3."
@@ -111,8 +117,9 @@ checks:
   - id: data-loss
     step: measure
     points: 10
+    needs: [recovered]
     answer: { kind: number, unit: s, ask: "How many seconds of writes did SQL01 lose?", tries: 2 }
-    truth: "replications['SQL01'].lost"
+    truth: "[replications['SQL01']].filter(r, r.replicaState.startsWith('FailedOver'))[0].lost"  # no value without a failover
     tolerance: 10
     pass: "SQL01 lost {{value}} s of writes, which {{value > 600.0 ? 'misses' : 'meets'}} the RPO of 10 min."
     fail: "You answered {{answer}} s. Compare the latest recovery point with the time of the power loss."
@@ -122,8 +129,9 @@ checks:
   - id: downtime
     step: measure
     points: 10
+    needs: [recovered]
     answer: { kind: number, unit: min, ask: "How many minutes passed from the power loss to the end of the failover job?", tries: 2 }
-    truth: "recoveryPlans['Shop'].failover.seconds / 60.0"
+    truth: "[recoveryPlans['Shop'].failover].filter(job, job.state != 'None')[0].seconds / 60.0"  # no value without a failover
     tolerance: 1
     pass: "Recovery took {{value}} min, which {{value > 30.0 ? 'misses' : 'meets'}} the RTO of 30 min."
     fail: "You answered {{answer}} min. Include the time before you started the job."

@@ -58,6 +58,7 @@ checks:
   - id: need
     step: calm
     points: 8
+    needs: [thin]
     answer: { kind: number, unit: Mbit/s, ask: "What is the minimum bandwidth of the WAN link?", lockBefore: { event: SiteLineChanged } }
     truth: "double(plan.sql + plan.file + 1) * 8.0 / 2.0"
     score: { full: 3, zero: 14 }
@@ -122,6 +123,7 @@ checks:
   - id: warned
     step: late
     points: 8
+    needs: [thin]
     now: "happened('ReplicationCycleMissed', 'SQL01') && 'SQL01' in replications && replications['SQL01'].health == 'Warning' && replications['SQL01'].changeRate == double(gib(plan.peak) / 1024)"
     lasts: false
     pass: "The replication health of SQL01 is Warning. Missed cycles: {{replications['SQL01'].missed}}. Completed cycles: {{replications['SQL01'].cycles}}."
@@ -133,6 +135,7 @@ checks:
   - id: peak-need
     step: peak
     points: 8
+    needs: [wide]
     answer: { kind: number, unit: Mbit/s, ask: "SQL01 now writes {{plan.peak}} MB/s, FILE01 writes {{plan.file}} MB/s, and WEB01 writes 1 MB/s. What is the minimum bandwidth of the WAN link?", lockBefore: { event: SiteLineChanged } }
     truth: "double(plan.peak + plan.file + 1) * 8.0 / 2.0"
     score: { full: 4, zero: 20 }
@@ -145,7 +148,7 @@ checks:
   - id: wide
     step: peak
     points: 20
-    now: "siteLines['Lyon']['Turin'].speed <= double(plan.wide) && since('SiteLineChanged') > 300.0 && since('ReplicationCycleMissed') > 300.0 && ['SQL01', 'FILE01', 'WEB01'].all(vm, vm in replications && replications[vm].interval == 30 && replications[vm].health == 'Normal') && replications['SQL01'].changeRate >= double(gib(plan.peak) / 1024)"
+    now: "happened('SiteLineChanged') && siteLines['Lyon']['Turin'].speed <= double(plan.wide) && since('SiteLineChanged') > 300.0 && since('ReplicationCycleMissed') > 300.0 && ['SQL01', 'FILE01', 'WEB01'].all(vm, vm in replications && replications[vm].interval == 30 && replications[vm].health == 'Normal') && (replications['SQL01'].changeRate >= double(gib(plan.peak) / 1024) || siteLines['Lyon']['Turin'].speed >= double(plan.peak + plan.file + 1) * 4.0)"
     lasts:
       condition: "siteLines['Lyon']['Turin'].speed <= double(plan.wide)"
       fail: "The WAN link has {{siteLines['Lyon']['Turin'].speed}} Mbit/s instead of {{plan.wide}} Mbit/s."
@@ -158,6 +161,7 @@ checks:
   - id: same-line
     step: interval
     points: 7
+    needs: [promise]
     answer: { kind: number, unit: Mbit/s, ask: "The VMs keep writing at the peak rate. You change the replication frequency from 30 s to 15 min. What is the minimum bandwidth of the WAN link?", lockBefore: { event: ReplicationSettingsSet } }
     truth: "double(plan.peak + plan.file + 1) * 8.0 / 2.0"
     score: { full: 4, zero: 20 }

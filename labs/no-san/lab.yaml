@@ -47,6 +47,7 @@ checks:
   - id: witness
     step: create
     points: 6
+    needs: [created]
     now: "cluster.witness.kind in ['FileShare', 'Cloud'] && cluster.witness.online"
     lasts:
       condition: "cluster.witness.kind in ['FileShare', 'Cloud']"
@@ -60,9 +61,10 @@ checks:
   - id: enabled
     step: enable
     points: 12
-    now: "pool.online && pool.servers.size() == 4"
+    needs: [created]
+    now: "pool.online && pool.servers.size() == nodes.size()"
     lasts:
-      condition: "pool.servers.size() == 4"
+      condition: "pool.servers.size() == nodes.size()"
     pass: "The storage pool {{pool.name}} contains drives from {{pool.servers}}."
     fail: "Servers with drives in the storage pool: {{pool.servers}}."
     why: "Every node accesses all drives in the pool over the network, so no SAN is required."
@@ -72,7 +74,7 @@ checks:
     step: enable
     points: 8
     answer: { kind: number, unit: TB, ask: "How many TB of reserve capacity should you leave unallocated for repairs?", tries: 2 }
-    truth: "double(pool.reserve / gib(1024))"
+    truth: "pool.name == '' ? 16.0 : double(pool.reserve / gib(1024))"
     tolerance: 0.5
     pass: "{{value}} TB: one 4 TB drive for each of the four servers."
     fail: "You answered {{answer}} TB. Look at the drive sizes in Get-PhysicalDisk, and reread the guideline for reserve capacity."
@@ -83,9 +85,9 @@ checks:
     step: enable
     points: 10
     answer: { kind: number, unit: TB, ask: "With that reserve, how many TB of usable capacity do three-way mirror volumes provide?", tries: 2 }
-    truth: "double(pool.raw - pool.reserve) / 3.0 / double(gib(1024))"
+    truth: "pool.name == '' ? double(16 * bays - 16) / 3.0 : double(pool.raw - pool.reserve) / 3.0 / double(gib(1024))"
     tolerance: 1
-    pass: "{{(pool.raw - pool.reserve) / gib(1024)}} TB divided by three copies."
+    pass: "{{value}} TB: the capacity without the reserve, divided by three copies."
     fail: "You answered {{answer}} TB. Look at the pool size in Get-StoragePool, and consider how many copies a volume stores."
     why: "A three-way mirror stores three copies of all data, each on a different server."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/fault-tolerance
@@ -93,6 +95,7 @@ checks:
   - id: footprint
     step: volume
     points: 8
+    needs: [made]
     answer: { kind: number, unit: TB, ask: "You create a {{tb}} TB volume. What is its footprint on the pool, in TB?", lockBefore: { event: VirtualDiskCreated } }
     truth: "double(3 * tb)"
     tolerance: 0.1
@@ -104,6 +107,7 @@ checks:
   - id: made
     step: volume
     points: 14
+    needs: [enabled]
     now: "pool.free >= pool.reserve && virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && virtualDisks[name].size >= gib(1024 * tb) && name in csvs && csvs[name].csv && csvs[name].online)"
     lasts:
       condition: "pool.free >= pool.reserve && virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && virtualDisks[name].size >= gib(1024 * tb) && name in csvs && csvs[name].csv)"
@@ -115,7 +119,8 @@ checks:
   - id: moved
     step: role
     points: 6
-    now: "vms['APP01'].volume in virtualDisks && virtualDisks[vms['APP01'].volume].resiliency == 'three-way mirror' && virtualDisks[vms['APP01'].volume].size >= gib(1024 * tb)"
+    needs: [made]
+    now: "vms['APP01'].volume in virtualDisks && (virtualDisks[vms['APP01'].volume].resiliency == 'three-way mirror' && virtualDisks[vms['APP01'].volume].size >= gib(1024 * tb) || !virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && virtualDisks[name].size >= gib(1024 * tb)))"
     pass: "The virtual hard disk of APP01 is stored on {{vms['APP01'].volume}}."
     fail: "The virtual hard disk of APP01 is stored on {{vms['APP01'].volume}}. It must be on the three-way mirror volume of at least {{tb}} TB."
     why: "Other nodes cannot access a virtual hard disk on the local storage of {{home}}."
@@ -124,9 +129,10 @@ checks:
   - id: clustered
     step: role
     points: 6
+    needs: [created]
     now: "vms['APP01'].clustered && vms['APP01'].role == 'Online'"
     lasts: false
-    requires: { fact: vm-failover, of: APP01 }
+    requires: { fact: vm-clustered, of: APP01 }
     pass: "APP01 is a clustered role in {{cluster.name}}."
     fail: "APP01 runs on {{vms['APP01'].owner}}, but it is not a clustered role."
     why: "Only VMs that are configured as clustered roles can fail over."
@@ -136,6 +142,7 @@ checks:
   - id: stays
     step: prove
     points: 8
+    needs: [failed-over]
     answer:
       kind: choice
       ask: "{{home}} loses power, taking a quarter of the pool's drives offline. What happens to the volume?"
@@ -153,8 +160,10 @@ checks:
   - id: failed-over
     step: prove
     points: 8
+    needs: [moved, clustered]
     now: "happened('RoleFailedOver', 'APP01') && vms['APP01'].heartbeat"
     lasts: false
+    requires: { fact: vm-failover, of: APP01 }
     pass: "APP01 is online on {{vms['APP01'].owner}}."
     fail: "APP01 has not failed over. It is on {{vms['APP01'].owner}} and is {{vms['APP01'].state}}."
     why: "Another node starts the VM using the remaining copies of its data."
@@ -164,6 +173,7 @@ checks:
   - id: whole
     step: prove
     points: 6
+    needs: [failed-over]
     now: "happened('NodeDown') && nodes.all(name, nodes[name].state == 'Up') && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: false
     pass: "All nodes are Up, and all volumes are in sync."

@@ -111,6 +111,7 @@ checks:
   - id: only-low
     step: room
     points: 12
+    needs: [sql-answers]
     never: { event: GuestInterrupted, where: "byLearner && !(vm in ['TEST01', 'BUILD01'])" }
     pass: "Only Low priority VMs were interrupted."
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}} ({{seen.reason}})."
@@ -132,7 +133,7 @@ checks:
   - id: returned
     step: order
     points: 3
-    now: "nodes[plan.lost].state == 'Up'"
+    now: "vms['DC01'].starts > 1 && hosts[plan.lost].running && nodes[plan.lost].state == 'Up'"
     lasts: false
     pass: "{{plan.lost}} is Up again."
     fail: "{{plan.lost}} is {{nodes[plan.lost].state}}. Its power state is {{hosts[plan.lost].power}}."
@@ -141,6 +142,7 @@ checks:
   - id: sql-spared
     step: order
     points: 8
+    needs: [returned]
     never: { event: GuestInterrupted, where: "vm == 'SQL01'" }
     pass: "SQL01 moved to {{vms['SQL01'].owner}} without further downtime."
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}} ({{seen.reason}})."
@@ -151,7 +153,8 @@ checks:
   - id: home
     step: order
     points: 6
-    now: "['SQL01', 'DC01', 'TEST01'].all(name, vms[name].owner == plan.lost)"
+    needs: [returned]
+    now: "vms['DC01'].starts > 1 && ['SQL01', 'DC01', 'TEST01'].all(name, vms[name].owner == plan.lost)"
     pass: "SQL01, DC01 and TEST01 are on {{plan.lost}}."
     fail: "SQL01 is on {{vms['SQL01'].owner}}, DC01 is on {{vms['DC01'].owner}}, and TEST01 is on {{vms['TEST01'].owner}}."
     why: "Automatic failback is disabled by default, so the VMs stay where they are until you move them."
@@ -161,7 +164,8 @@ checks:
   - id: all-run
     step: order
     points: 7
-    now: "vms.all(name, vms[name].heartbeat)"
+    needs: [returned]
+    now: "vms['DC01'].starts > 1 && vms.all(name, vms[name].heartbeat)"
     lasts: false
     pass: "All VMs are online."
     fail: "VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."

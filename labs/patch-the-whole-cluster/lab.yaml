@@ -148,6 +148,7 @@ checks:
   - id: moves-live-now
     step: low
     points: 9
+    needs: [raised]
     happened: { event: LiveMigrationCompleted, where: "vm == 'MON01' && from == plan.two" }
     while: "nodes[plan.two].paused"
     pass: "MON01 was live migrated from {{seen.from}}. The blackout lasted {{seen.blackoutMillis}} ms."
@@ -159,7 +160,7 @@ checks:
   - id: back-in-service
     step: low
     points: 5
-    now: "nodes[plan.two].state == 'Up' && vms['MON01'].owner == plan.two && vms['MON01'].priority >= 2000"
+    now: "nodes[plan.two].state == 'Up' && vms['MON01'].owner == plan.two && happened('NodeResumed', plan.two)"
     lasts: false
     pass: "{{plan.two}} is {{nodes[plan.two].state}}, and MON01 runs on it."
     fail: "{{plan.two}} is {{nodes[plan.two].state}}, and MON01 is on {{vms['MON01'].owner}}."
@@ -204,6 +205,7 @@ checks:
   - id: how-far-now
     step: lenient
     points: 4
+    needs: [went-past]
     answer: { kind: number, unit: nodes, ask: "{{plan.two}} is not repaired, and MaxFailedNodes is 1. On how many nodes does this run install the update?", lockBefore: { event: UpdateRunStarted, where: "maxFailedNodes != 0" } }
     truth: "double(updating.updated.size())"
     tolerance: 0.5

@@ -94,7 +94,7 @@ checks:
   - id: in-service
     step: return
     points: 8
-    now: "hosts[plan.one].updates > 0 && nodes[plan.one].state == 'Up' && !(plan.one in pool.maintenance)"
+    now: "(hosts[plan.one].updates > 0 || happened('NodeResumed', plan.one)) && nodes[plan.one].state == 'Up' && !(plan.one in pool.maintenance)"
     lasts: false
     pass: "{{plan.one}} is Up, and the pool uses its drives again."
     fail: "{{plan.one}} is {{nodes[plan.one].state}}. Servers in storage maintenance mode: {{pool.maintenance}}."
@@ -104,7 +104,8 @@ checks:
   - id: synchronised
     step: return
     points: 12
-    now: "hosts[plan.one].updates > 0 && pool.maintenance.size() == 0 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
+    needs: [in-service]
+    now: "(hosts[plan.one].updates > 0 || happened('StorageMaintenanceSet')) && pool.maintenance.size() == 0 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: false
     pass: "All volumes are in sync."
     fail: "Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}. Running storage jobs: {{pool.jobs}}."
@@ -131,6 +132,7 @@ checks:
   - id: guess
     step: haste
     points: 8
+    needs: [lost]
     answer:
       kind: choice
       ask: "You restart {{plan.three}} anyway, while {{plan.two}} is still resynchronizing. What happens to {{asked}}?"
@@ -158,7 +160,8 @@ checks:
   - id: healed
     step: heal
     points: 8
-    now: "nodes.all(name, nodes[name].state == 'Up') && virtualDisks.all(name, virtualDisks[name].status == 'OK') && vms['APP01'].heartbeat"
+    needs: [in-service, lost]
+    now: "happened('VirtualDiskAttached') && nodes.all(name, nodes[name].state == 'Up') && virtualDisks.all(name, virtualDisks[name].status == 'OK') && vms['APP01'].heartbeat"
     lasts: false
     pass: "All volumes are OK, and APP01 is online."
     fail: "Nodes that are not Up: {{nodes.filter(name, nodes[name].state != 'Up')}}. Volumes that are not healthy: {{virtualDisks.filter(name, virtualDisks[name].status != 'OK')}}. APP01 is {{vms['APP01'].state}}."
@@ -168,6 +171,7 @@ checks:
   - id: run
     step: rest
     points: 15
+    needs: [in-service]
     now: "updating.state == 'Succeeded' && hosts.all(name, hosts[name].updates > 0)"
     lasts: false
     pass: "The run updated {{updating.updated}}."
@@ -178,6 +182,7 @@ checks:
   - id: quiet
     step: rest
     points: 8
+    needs: [run]
     never: { event: GuestInterrupted }
     pass: "No VM was interrupted during the run."
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}} ({{seen.reason}})."

@@ -69,6 +69,7 @@ checks:
   - id: server-enabled
     step: server
     points: 8
+    needs: [broker-online]
     now: "nodes.all(name, hosts[name].replicaServer.enabled && hosts[name].replicaServer.kerberos)"
     pass: "{{cluster.name}} accepts replication with Kerberos authentication."
     fail: "Nodes that do not accept replication with Kerberos: {{nodes.filter(name, !hosts[name].replicaServer.enabled || !hosts[name].replicaServer.kerberos)}}."
@@ -96,6 +97,7 @@ checks:
   - id: meets-rpo
     step: replicate
     points: 8
+    needs: [server-enabled, authorized, firewall]
     now: "'ERP01' in replications && replications['ERP01'].interval <= rpo.frequency"
     lasts:
       condition: "replications['ERP01'].state != 'Disabled' && replications['ERP01'].interval <= rpo.frequency"
@@ -109,6 +111,7 @@ checks:
   - id: history
     step: replicate
     points: 8
+    needs: [meets-rpo]
     now: "'ERP01' in replications && replications['ERP01'].recoveryHistory >= recoveryPoints"
     lasts:
       condition: "replications['ERP01'].state != 'Disabled' && replications['ERP01'].recoveryHistory >= recoveryPoints"
@@ -121,6 +124,7 @@ checks:
   - id: replicating
     step: replicate
     points: 12
+    needs: [meets-rpo]
     now: "'ERP01' in replications && replications['ERP01'].state == 'Replicating'"
     lasts: false
     requires: { fact: replication-health, of: ERP01 }
@@ -132,6 +136,7 @@ checks:
   - id: test-online
     step: test
     points: 10
+    needs: [replicating]
     happened: { event: VmHeartbeatOk, where: "vm.endsWith(' - Test')" }
     pass: "At {{seen.at}}, the test VM came online on {{seen.host}}."
     fail: "{{vms.exists(name, name.endsWith(' - Test')) ? 'The test VM exists, but its guest is not online. Start the VM if it is off.' : 'There is no test VM.'}}"
@@ -142,10 +147,11 @@ checks:
   - id: test-removed
     step: clean-up
     points: 8
-    now: "'ERP01' in replications && replications['ERP01'].state == 'Replicating' && !vms.exists(name, name.endsWith(' - Test'))"
+    needs: [test-online]
+    now: "(happened('TestFailoverEnded') || happened('VmRemoved')) && !vms.exists(name, name.endsWith(' - Test'))"
     lasts: false
-    pass: "The test VM is deleted, and ERP01 is still replicating."
-    fail: "{{vms.exists(name, name.endsWith(' - Test')) ? 'The test VM still exists.' : 'ERP01 is not replicating.'}}"
+    pass: "The test VM is deleted."
+    fail: "{{vms.exists(name, name.endsWith(' - Test')) ? 'The test VM still exists.' : 'No test failover has been stopped in this step.'}}"
     why: "A test VM uses memory and disk space, and each replica can have only one."
     read: https://learn.microsoft.com/powershell/module/hyper-v/stop-vmfailover
 
@@ -181,5 +187,8 @@ equallyValid:
   - { step: server, choice: New-VMReplicationAuthorizationEntry -TrustGroup, why: "The trust group can have any name." }
   - { step: server, choice: Set-VMReplicationServer -AllowedAuthenticationType, why: "Certificates can be allowed beside Kerberos." }
   - { step: replicate, choice: Enable-VMReplication -RecoveryHistory, why: "More recovery points also meet the requirement." }
+
+healthExceptions:
+  - { fact: test-failover, of: ERP01, until: test-removed }
 
 scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }

@@ -101,6 +101,7 @@ checks:
   - id: moved
     step: single
     points: 10
+    needs: [uplink-failed]
     now: "happened('ProtectedNetworkMoveBegan', 'SQL01') && vms['SQL01'].owner != 'HV01' && vms['SQL01'].networkConnected"
     lasts: false
     pass: "The cluster moved SQL01 to {{vms['SQL01'].owner}}. It was unreachable for {{int(rto('SQL01'))}} s."
@@ -147,9 +148,10 @@ checks:
   - id: returned
     step: team
     points: 6
+    needs: [teamed]
     happened: { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV01'" }
-    while: "'Production' in hosts['HV01'].uplinks && ['NIC1', 'NIC2'].all(n, n in hosts['HV01'].uplinks['Production']) && vms['SQL01'].owner == 'HV01' && vms['SQL01'].running && vms['SQL01'].networkConnected"
-    pass: "SQL01 runs on the team of HV01."
+    while: "vms['SQL01'].owner == 'HV01' && vms['SQL01'].running && vms['SQL01'].networkConnected"
+    pass: "SQL01 runs on HV01 and is connected."
     fail: "SQL01 is on {{vms['SQL01'].owner}}. Live migrate it to HV01 after you have created the team."
     why: "The cluster does not move a VM back when the network is repaired."
     read: https://learn.microsoft.com/powershell/module/hyper-v/set-vmnetworkadapter
@@ -176,10 +178,11 @@ checks:
   - id: member-failed
     step: retest
     points: 12
+    needs: [teamed]
     happened: { event: PhysicalAdapterChanged, where: "host == 'HV01' && netAdapterName != 'Management' && (!adapterIntact || !enabled)" }
-    while: "'Production' in hosts['HV01'].uplinks && ['NIC1', 'NIC2'].all(n, n in hosts['HV01'].uplinks['Production']) && vms['SQL01'].owner == 'HV01' && vms['SQL01'].running && vms['SQL01'].networkConnected"
+    while: "'Production' in hosts['HV01'].uplinks && ['NIC1', 'NIC2'].all(n, n in hosts['HV01'].uplinks['Production']) && ['NIC1', 'NIC2'].exists(n, n in hosts['HV01'].adaptersUp) && vms['SQL01'].running && vms['SQL01'].networkConnected"
     pass: "At {{seen.at}}, {{seen.netAdapterName}} failed, and SQL01 stayed connected."
-    fail: "SQL01 is on {{vms['SQL01'].owner}}, and {{hosts['HV01'].adaptersUp.size()}} of the 3 adapters of HV01 are up. Fail one team member while SQL01 runs on HV01."
+    fail: "SQL01 is on {{vms['SQL01'].owner}}, and {{hosts['HV01'].adaptersUp.size()}} of the 3 adapters of HV01 are up. Fail one team member while the other is up and SQL01 is connected."
     why: "A team prevents the outage. A protected network only limits its duration."
     read: https://learn.microsoft.com/powershell/module/hyper-v/new-vmswitch
     ledger: [network.uplink, network.team]
@@ -187,6 +190,7 @@ checks:
   - id: repaired
     step: repair
     points: 6
+    needs: [member-failed]
     happened: { event: PhysicalAdapterChanged, where: "host == 'HV01' && adapterIntact && enabled" }
     while: "'Production' in hosts['HV01'].uplinks && ['NIC1', 'NIC2'].all(n, n in hosts['HV01'].uplinks['Production']) && ['NIC1', 'NIC2'].all(n, n in hosts['HV01'].adaptersUp)"
     pass: "Both team members on HV01 are up."
@@ -214,6 +218,7 @@ hints:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Remove-VMSwitch`, and then `New-VMSwitch` with both adapters in `-NetAdapterName`." }
 
 equallyValid:
+  - { step: team, choice: Get-VM -ComputerName, why: "HV01 has no VMs left to move if the earlier steps are complete." }
   - { step: team, choice: New-VMSwitch -AllowManagementOS, why: "The host has its own Management adapter, so it may share the team or not." }
 
 healthExceptions:

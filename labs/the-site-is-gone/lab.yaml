@@ -47,6 +47,7 @@ checks:
   - id: most-time
     step: fire
     points: 8
+    needs: [burned]
     answer: { kind: number, unit: s, ask: "The Lyon site fails at the worst possible moment. How many seconds of writes are lost?", lockBefore: { event: HostPowerLost } }
     truth: "double(plan.interval)"
     score: { full: 20, zero: 200 }
@@ -58,6 +59,7 @@ checks:
   - id: most-data
     step: fire
     points: 8
+    needs: [burned]
     answer: { kind: number, unit: MB, ask: "{{plan.vm}} writes {{rate}} MB/s. How many megabytes are lost in the worst case?", lockBefore: { event: HostPowerLost } }
     truth: "double(rate * plan.interval)"
     score: { full: 60, zero: 600 }
@@ -78,6 +80,7 @@ checks:
   - id: cost
     step: decide
     points: 9
+    needs: [answers]
     answer: { kind: number, unit: s, ask: "How many seconds of writes will be lost if you fail over?", lockBefore: { event: ReplicaFailoverStarted } }
     truth: "replications[plan.vm].lost"
     score: { full: 10, zero: 120 }
@@ -90,6 +93,7 @@ checks:
   - id: answers
     step: decide
     points: 17
+    needs: [copied, burned]
     within: { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith(plan.vm) && !vm.endsWith(' - Test')", limit: 60m }
     pass: "{{plan.vm}} came online on HV11 at {{seen.at}}."
     fail: "{{plan.vm}} has not come online on HV11 within one hour of the power loss. VMs on HV11: {{hosts['HV11'].vms}}."
@@ -99,6 +103,7 @@ checks:
   - id: completed
     step: decide
     points: 5
+    needs: [answers]
     before:
       - { event: VmHeartbeatOk, where: "host == 'HV11' && vm.startsWith(plan.vm) && !vm.endsWith(' - Test')" }
       - { event: ReplicaFailoverCompleted, where: "vm == plan.vm" }
@@ -127,6 +132,7 @@ checks:
   - id: reversed
     step: return
     points: 17
+    needs: [completed]
     now: "plan.vm in replications && replications[plan.vm].from == 'HV11' && replications[plan.vm].state == 'Replicating'"
     lasts: { until: home }
     pass: "Replication is reversed and now runs from HV11 to HV01."
@@ -138,6 +144,7 @@ checks:
   - id: lossless
     step: home
     points: 9
+    needs: [reversed]
     happened: { event: ReplicaFailoverStarted, where: "planned && lostMillis == 0" }
     pass: "All changes had been replicated when you failed over at {{seen.at}}."
     fail: "No planned failover has been performed yet. {{plan.vm}} runs on {{replications[plan.vm].from}}."
@@ -148,7 +155,8 @@ checks:
   - id: back
     step: home
     points: 13
-    now: "vms[plan.vm].heartbeat && vms[plan.vm].owner == 'HV01' && plan.vm in replications && replications[plan.vm].from == 'HV01' && replications[plan.vm].state == 'Replicating'"
+    needs: [lossless]
+    now: "happened('ReplicationReversed') && vms[plan.vm].heartbeat && vms[plan.vm].owner == 'HV01' && plan.vm in replications && replications[plan.vm].from == 'HV01' && replications[plan.vm].state == 'Replicating'"
     lasts:
       condition: "plan.vm in replications && replications[plan.vm].from == 'HV01' && replications[plan.vm].state == 'Replicating'"
       fail: "{{plan.vm}} is not replicating from HV01."

@@ -128,6 +128,7 @@ checks:
   - id: safe
     step: retire
     points: 12
+    needs: [retired]
     never: { event: VirtualDiskDegraded }
     pass: "All data had three copies at all times."
     fail: "At {{seen.at}} some data on {{seen.disk}} had fewer than three copies."
@@ -147,7 +148,7 @@ checks:
     step: out
     points: 6
     answer: { kind: number, unit: drives, ask: "How many drives does the pool have now?", tries: 2 }
-    truth: "double(4 * fit.bays - 1)"
+    truth: "double(pool.drives.size())"
     tolerance: 0.5
     pass: "The pool has {{value}} drives. The removed drive no longer counts toward its capacity."
     fail: "You answered {{answer}}. Count the drives of the pool with Get-PhysicalDisk."
@@ -177,6 +178,7 @@ checks:
   - id: healed
     step: haste
     points: 8
+    needs: [pulled]
     now: "happened('DrivesLost') && (slow.next in pool.retired || !(slow.next in pool.drives)) && pool.jobs == 0 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: false
     pass: "All data has three copies again."

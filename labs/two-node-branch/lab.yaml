@@ -69,6 +69,7 @@ checks:
   - id: footprint
     step: volume
     points: 10
+    needs: [made]
     answer: { kind: number, unit: GB, ask: "What is the footprint on the pool of a {{fit.gb}} GB nested two-way mirror volume?", lockBefore: { event: VirtualDiskCreated } }
     truth: "double(4 * fit.gb)"
     tolerance: 5
@@ -89,7 +90,8 @@ checks:
   - id: moved
     step: move
     points: 8
-    now: "vms['TILL01'].volume in virtualDisks && virtualDisks[vms['TILL01'].volume].resiliency == 'nested two-way mirror' && virtualDisks[vms['TILL01'].volume].size >= gib(fit.gb)"
+    needs: [made]
+    now: "vms['TILL01'].volume in virtualDisks && (virtualDisks[vms['TILL01'].volume].resiliency == 'nested two-way mirror' && virtualDisks[vms['TILL01'].volume].size >= gib(fit.gb) || happened('StorageMigrationCompleted', 'TILL01') && vms['TILL01'].volume != 'Files' && !virtualDisks.exists(name, virtualDisks[name].resiliency == 'nested two-way mirror' && virtualDisks[name].size >= gib(fit.gb)))"
     pass: "The virtual hard disk of TILL01 is stored on {{vms['TILL01'].volume}}."
     fail: "The virtual hard disk of TILL01 is stored on {{vms['TILL01'].volume}}. It must be on the nested volume of at least {{fit.gb}} GB."
     why: "FILE01 stays on the two-way mirror because it is backed up and can tolerate downtime."
@@ -98,6 +100,7 @@ checks:
   - id: guess
     step: drives
     points: 8
+    needs: [failed]
     answer:
       kind: choice
       ask: "Drive {{plan.one}} fails, and then drive {{plan.two}} fails. What happens to {{asked}}?"
@@ -124,6 +127,7 @@ checks:
   - id: open
     step: drives
     points: 10
+    needs: [moved, failed]
     never: { event: GuestInterrupted, where: "vm == 'TILL01'" }
     pass: "TILL01 stayed online."
     fail: "At {{seen.at}} TILL01 went down on {{seen.host}}: {{seen.reason}}."
@@ -133,6 +137,7 @@ checks:
   - id: whole
     step: replace
     points: 10
+    needs: [failed]
     now: "pool.votes.held == pool.votes.total && virtualDisks.all(name, virtualDisks[name].status == 'OK') && vms['FILE01'].heartbeat"
     lasts: { until: server }
     pass: "All drives and volumes are healthy, and FILE01 is online."
@@ -143,6 +148,7 @@ checks:
   - id: away
     step: server
     points: 8
+    needs: [alone]
     answer: { kind: number, unit: s, ask: "{{plan.home}} loses power. After how many seconds is TILL01 back online?", lockBefore: { event: HostPowerLost } }
     truth: "rto('TILL01')"
     score: { full: 20, zero: 200 }
@@ -154,9 +160,10 @@ checks:
   - id: alone
     step: server
     points: 10
-    now: "nodes[plan.home].state == 'Down' && happened('RoleFailedOver', 'TILL01') && vms['TILL01'].heartbeat && virtualDisks.all(name, virtualDisks[name].online)"
+    needs: [whole]
+    now: "nodes[plan.home].state == 'Down' && happened('RoleFailedOver', 'TILL01') && vms['TILL01'].heartbeat"
     lasts: false
-    pass: "TILL01 is running on {{vms['TILL01'].owner}}, and all volumes are online."
+    pass: "TILL01 is running on {{vms['TILL01'].owner}}."
     fail: "{{plan.home}} is {{nodes[plan.home].state}}. TILL01 is {{vms['TILL01'].state}} on {{vms['TILL01'].owner}}. TILL01 must be on {{plan.home}} when it fails."
     why: "The witness vote maintains quorum, and the remaining server has a copy of all data."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum

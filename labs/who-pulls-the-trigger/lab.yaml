@@ -80,6 +80,7 @@ checks:
   - id: gone
     step: one
     points: 8
+    needs: [twice]
     happened: { event: TaskUnregistered }
     lasts:
       condition: "hosts['HV11'].scheduledTasks.size() == 0"
@@ -91,7 +92,8 @@ checks:
   - id: single
     step: one
     points: 24
-    now: "'SHOP01' in replications && replications['SHOP01'].state == 'Replicating' && replications['SHOP01'].replicaState == 'Replicating' && !replications['SHOP01'].failedOver && happened('ChangesReplicated')"
+    needs: [twice]
+    now: "'SHOP01' in replications && replications['SHOP01'].state == 'Replicating' && replications['SHOP01'].replicaState == 'Replicating' && !replications['SHOP01'].failedOver && happened('ChangesReplicated') && (happened('ReplicaFailoverCancelled') || happened('ReplicationReversed') || happened('SiteLineReturned'))"
     lasts: { until: fire }
     pass: "SHOP01 is running only on {{replications['SHOP01'].from}} and is replicating to {{replications['SHOP01'].to}}."
     fail: "The replication state of SHOP01 is {{replications['SHOP01'].state}} on the primary server and {{replications['SHOP01'].replicaState}} on the Replica server.{{replications['SHOP01'].state == 'Error' ? ' When only one instance is running, resume replication with Resume-VMReplication.' : ''}}"

@@ -10,7 +10,7 @@
 - Get-ClusterAvailableDisk | Add-ClusterDisk
 - Add-ClusterSharedVolume -Name '{{lun.large}}'
 - answer: { votes: 5 }
-- Set-ClusterQuorum -DiskWitness '{{lun.small}}'
+- if (Get-ClusterSharedVolume) { Set-ClusterQuorum -DiskWitness '{{lun.small}}' } else { Set-ClusterQuorum -CloudWitness -AccountName clu1witness -AccessKey 'example-key' }
 - answer: { left-behind: waits }
 - Move-VMStorage -VMName APP01 -ComputerName {{plan.home}} -DestinationStoragePath C:\ClusterStorage\Volume1
 - settle

@@ -8,7 +8,7 @@
 - $vm = Get-AzRecoveryServicesAsrProtectableItem -ProtectionContainer $container -FriendlyName WEB01
 - $group = '/subscriptions/00000000-0000-0000-0000-000000000000/resourceGroups/ContosoRG'; $storage = "$group/providers/Microsoft.Storage/storageAccounts/contosoreplicas"; New-AzRecoveryServicesAsrReplicationProtectedItem -ProtectableItem $vm -Name $vm.Name -ProtectionContainerMapping $mapping -OS Windows -OSDiskName WEB01 -RecoveryResourceGroupId $group -RecoveryAzureStorageAccountId $storage
 - settle
-- $dc = Get-AzRecoveryServicesAsrReplicationProtectedItem -ProtectionContainer $container -FriendlyName DC01
+- Set-AzRecoveryServicesAsrVaultContext -Vault (Get-AzRecoveryServicesVault -Name ContosoVault); $fabric = Get-AzRecoveryServicesAsrFabric -FriendlyName Lyon; $container = Get-AzRecoveryServicesAsrProtectionContainer -Fabric $fabric; $dc = Get-AzRecoveryServicesAsrReplicationProtectedItem -ProtectionContainer $container -FriendlyName DC01
 - $sql = Get-AzRecoveryServicesAsrReplicationProtectedItem -ProtectionContainer $container -FriendlyName SQL01
 - $web = Get-AzRecoveryServicesAsrReplicationProtectedItem -ProtectionContainer $container -FriendlyName WEB01
 - New-AzRecoveryServicesAsrRecoveryPlan -Name Shop -PrimaryFabric $fabric -Azure -FailoverDeploymentModel ResourceManager -ReplicationProtectedItem $dc

@@ -1,5 +1,5 @@
 # Forgets the priority: MON01 leaves by quick migration again, and the next step never opens.
-mustFail: [raised, moves-live-now, back-in-service, attempts, how-far, given-up, how-far-now, went-past, explained, all-alike]
+mustFail: [raised, moves-live-now, attempts, how-far, given-up, how-far-now, went-past, explained, all-alike]
 script:
   - answer: { first-node: "{{plan.one}}" }
   - answer: { at-once: 1 }

@@ -6,7 +6,7 @@
 - Set-VMNetworkAdapter -VMName {{plan.exposed}} -ComputerName (Get-ClusterGroup {{plan.exposed}}).OwnerNode -NotMonitoredInCluster $false
 - settle
 - Repair-Fault -NetworkPort HV01 -Adapter {{plan.uplink}}
-- Remove-VMSwitch -Name Production -ComputerName HV01 -Force
+- Get-VM -ComputerName HV01 | Move-ClusterVirtualMachineRole -Node HV02 -MigrationType Live; Remove-VMSwitch -Name Production -ComputerName HV01 -Force
 - New-VMSwitch -Name Production -NetAdapterName NIC1, NIC2 -EnableEmbeddedTeaming $true -AllowManagementOS $false -ComputerName HV01
 - Move-ClusterVirtualMachineRole -Name SQL01 -Node HV01 -MigrationType Live
 - settle

@@ -5,7 +5,7 @@
 - "Set-PhysicalDisk {{slow.drive}} -Usage Retired"
 - settle
 - "Remove-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk {{slow.drive}}) -StoragePoolFriendlyName 'S2D on CLU1'"
-- answer: { votes: "{{4 * fit.bays - 1}}" }
+- answer: { votes: "{{pool.drives.size()}}" }
 - +10s
 - answer: { wait: 15 }
 - "Invoke-Fault -Drive {{slow.next}} -Condition Pulled"

@@ -2,7 +2,7 @@
 - lab: build-it-and-prove-it
   name: pinned
   seed: 1
-  loses: clustered vm-owners
+  loses: failed-over vm-owners
   script:
     - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
     - Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget
@@ -45,7 +45,7 @@
 - lab: build-it-and-prove-it
   name: noautostart
   seed: 1
-  loses: clustered vm-restart
+  loses: failed-over vm-restart
   script:
     - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
     - Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget

@@ -26,7 +26,7 @@ class DamagePlaysTest {
         30 ~ vm-disks ~ patch-a-host-without-downtime ~ `` ~ Checkpoint-VM SQL01 -ComputerName {{plan.patched}} -SnapshotName B // settle // Restore-VMSnapshot -VMName SQL01 -ComputerName {{plan.patched}} -Name B // settle // Get-VM SQL01 -ComputerName {{plan.patched}} | Where-Object State -ne Running | Start-VM // Remove-VMSnapshot -VMName SQL01 -ComputerName {{plan.patched}} -Name B // settle
         85 ~ `` ~ patch-a-host-without-downtime ~ Suspend-ClusterNode ~ Install-HostUpdate {{plan.refuge}} // settle
         85 ~ host-online ~ patch-a-host-without-downtime ~ `` ~ Invoke-Fault -PowerLoss HV04 // settle
-        80 ~ replication ~ set-up-hyper-v-replica ~ -AsTest ~ Suspend-VMReplication ERP01 -ComputerName HV01
+        85 ~ replication ~ set-up-hyper-v-replica ~ -AsTest ~ Suspend-VMReplication ERP01 -ComputerName HV01
         85 ~ replication ~ set-up-hyper-v-replica ~ `` ~ Suspend-VMReplication ERP01 -ComputerName HV01
         80 ~ vm-online ~ set-up-hyper-v-replica ~ `` ~ Stop-VM FILE01 -ComputerName HV01 // settle
         60 ~ vm-online node-active vm-checkpoints ~ set-up-hyper-v-replica ~ `` ~ Stop-VM FILE01 -ComputerName HV01 -TurnOff // Suspend-ClusterNode HV12 // Checkpoint-VM DC01 -ComputerName HV01 // settle
