@@ -8,7 +8,6 @@ import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
-/// Classifies the checks of one submitted attempt from its stored results, under the scoring rules of its lab.
 import io.faultline.lab.Step;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// Classifies the checks of one submitted attempt from its stored results, under the scoring rules of its lab.
 final class CheckOutcomes {
     private final Lab lab;
     private final GradeSheet sheet;

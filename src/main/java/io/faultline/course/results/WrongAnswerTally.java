@@ -6,10 +6,6 @@ import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Numbers;
 import io.faultline.lab.Question;
-/// Finds the most common wrong answer to one choice or number question.
-///
-/// Answers are the same if they choose the same option, or give the same number to the same wording, about the same
-/// scenario. An answer that was correct for another learner shows no common misconception, and is never named.
 import io.faultline.lab.Situation;
 import io.faultline.lab.Variant;
 import java.util.ArrayList;
@@ -20,6 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+/// Finds the most common wrong answer to one choice or number question.
+///
+/// Answers are the same if they choose the same option, or give the same number to the same wording, about the same
+/// scenario. An answer that was correct for another learner shows no common misconception, and is never named.
 final class WrongAnswerTally {
     private static final int MAX_TIED = 2;
 

@@ -201,8 +201,9 @@ class ClassResultsTest {
     void aSkippedTaskIsWrongAndAStepThatNeverOpenedIsNotReached() {
         assign(6);
         AttemptId attempt = start();
-        room.bench.workbench.enter(attempt).skip("hosts");
+        var skipped = room.bench.workbench.enter(attempt).skip("hosts");
         room.bench.commit();
+        skipped.join();
         room.bench.handIn(attempt);
 
         assertThat(counts("hosts")).isEqualTo(new OutcomeCounts(0, 1, 0, 0, 0));

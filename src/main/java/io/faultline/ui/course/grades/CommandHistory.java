@@ -1,7 +1,6 @@
 package io.faultline.ui.course.grades;
 
 import com.vaadin.flow.component.Component;
-/// The commands of an attempt on its score sheet. A long history shows its start, and the rest on request.
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.H5;
 import com.vaadin.flow.component.html.ListItem;
@@ -16,6 +15,7 @@ import io.faultline.units.Plural;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
+/// The commands of an attempt on its score sheet. A long history shows its start, and the rest on request.
 @NullMarked
 final class CommandHistory extends Section {
     private static final int SHOWN = 12;

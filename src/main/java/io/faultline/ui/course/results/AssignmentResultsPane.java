@@ -12,7 +12,6 @@ import io.faultline.course.results.TaskResult;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
-/// The results of one assignment: the tasks or causes with the most mistakes, the damage, and then the other tasks.
 import io.faultline.lab.Variant;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Nothing;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+/// The results of one assignment: the tasks or causes with the most mistakes, the damage, and then the other tasks.
 final class AssignmentResultsPane extends Div {
     private final Function<String, String> projectorPath;
     private final Map<Variant, Lab> worded = new HashMap<>();

@@ -1,7 +1,6 @@
 package io.faultline.ui.course.results;
 
 import com.vaadin.flow.component.Component;
-/// A table of correct, wrong and not reached, with a bar for each row.
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableBody;
@@ -13,6 +12,7 @@ import io.faultline.course.results.OutcomeCounts;
 import java.util.List;
 import java.util.stream.Stream;
 
+/// A table of correct, wrong and not reached, with a bar for each row.
 final class OutcomeTable extends NativeTable {
     private final boolean withGrading;
     private final NativeTableBody body;

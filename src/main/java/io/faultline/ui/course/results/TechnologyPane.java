@@ -1,7 +1,6 @@
 package io.faultline.ui.course.results;
 
 import com.vaadin.flow.component.Component;
-/// The results of a class by technology, with the weakest first. It shows no question or answer.
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H4;
@@ -22,6 +21,7 @@ import io.faultline.units.Plural;
 import io.faultline.workbench.library.LearningPath;
 import java.util.List;
 
+/// The results of a class by technology, with the weakest first. It shows no question or answer.
 final class TechnologyPane extends Div {
     private static final int SUGGESTED_LABS = 3;
 
