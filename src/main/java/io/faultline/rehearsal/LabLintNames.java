@@ -14,6 +14,7 @@ import io.faultline.lab.reader.LabFolder;
 import io.faultline.lab.view.EventFields;
 import io.faultline.rehearsal.health.HealthCheck;
 import io.faultline.source.Nearest;
+import io.faultline.source.ProblemException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,12 +22,16 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Names with which conditions compare a VM, a host or a volume of an event, and which no variant of the lab has:
 /// such an event is never seen.
 final class LabLintNames {
     private static final Pattern COMPARED = Pattern.compile("\\b(\\w+)\\s*[!=]=\\s*(['\"])([^'\"]+)\\2");
+
+    /// An object may exist only in a rare variant, such as the last drive of the largest server.
+    private static final int VARIANTS_SEARCHED = 100;
 
     private final LabFolder folder;
     private final List<FabricState> fabrics;
@@ -54,11 +59,11 @@ final class LabLintNames {
         for (Guard guard : lab.guards()) {
             guard.never().patterns().forEach(pattern -> names.pattern(guard.line(), pattern));
         }
-        names.healthExceptions(lab, seeds);
+        names.healthExceptions(lab);
     }
 
     /// Reports an exception for an object that no variant has, and that neither the setup nor a solution names.
-    private void healthExceptions(Lab lab, List<Long> seeds) {
+    private void healthExceptions(Lab lab) {
         Set<String> known = new TreeSet<>();
         fabrics.forEach(fabric -> known.addAll(HealthCheck.objectNames(fabric)));
         String scripts = folder.list(LabSolution.FOLDER).stream()
@@ -67,11 +72,12 @@ final class LabLintNames {
         lab.scoring().health().exemptions().stream()
                 .flatMap(exemption -> exemption.objects().stream())
                 .filter(name -> !name.equals(HealthPolicy.ANY) && !name.equals(HealthPolicy.NEW))
-                .filter(name -> seeds.stream()
-                        .noneMatch(seed -> known.contains(lab.variant(seed).text(name))))
+                .filter(name -> !known.contains(name))
                 .filter(name -> !Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
                         .matcher(scripts)
                         .find())
+                .filter(name -> LongStream.rangeClosed(1, VARIANTS_SEARCHED)
+                        .noneMatch(seed -> hasObject(lab, seed, name, known)))
                 .forEach(name -> findings.add(
                         lab.scoring().rules().gradesDamageByLevel() ? "L095" : "W017",
                         "lab.yaml",
@@ -79,6 +85,17 @@ final class LabLintNames {
                         name,
                         "This lab has no object named '" + name + "', so its health exception never applies.",
                         Nearest.maybe(name, known)));
+    }
+
+    private static boolean hasObject(Lab lab, long seed, String name, Set<String> known) {
+        try {
+            Play play = Play.of(lab, seed, Mode.ASSISTED);
+            String resolved = play.variant().text(name);
+            return known.contains(resolved)
+                    || HealthCheck.objectNames(play.initialState()).contains(resolved);
+        } catch (ProblemException invalid) {
+            return false; // lint reports an invalid variant when it plays that seed
+        }
     }
 
     private void pattern(int line, EventPattern pattern) {

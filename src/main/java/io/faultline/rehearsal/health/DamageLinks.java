@@ -16,6 +16,7 @@ import io.faultline.lab.EventPattern;
 import io.faultline.lab.Expression;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
+import io.faultline.lab.TaskEvidence;
 import io.faultline.lab.Tense;
 import io.faultline.lab.Variant;
 import io.faultline.lab.health.FactScope;
@@ -51,6 +52,34 @@ record DamageLinks(Lab lab, Variant variant, Sheet sheet, HealthComparison compa
                         .isPresent())
                 .map(Check::id)
                 .toList();
+    }
+
+    /// Returns the protection that a task had set up and that was removed again. The start did not have it either, so
+    /// the comparison does not list it.
+    List<Loss> undoneProtection() {
+        List<Expression> undone = lab.checks().stream()
+                .filter(check ->
+                        sheet.verdict(check.id()).filter(Verdict::wasUndone).isPresent())
+                .flatMap(check -> check.evidence().lasting().stream())
+                .map(TaskEvidence.LastingState::condition)
+                .toList();
+        return comparison.readings().stream()
+                .filter(reading -> reading.scale() == HealthReading.Scale.OPTION && reading.isUnhealthy())
+                .filter(reading -> undone.stream().anyMatch(condition -> asksFor(condition, reading)))
+                .filter(reading -> comparison.losses().stream()
+                        .map(Loss::reading)
+                        .noneMatch(lost -> lost.equals(reading) || reading.isExplainedBy(lost)))
+                .map(reading -> new Loss(reading, false, false))
+                .toList();
+    }
+
+    private boolean asksFor(Expression condition, HealthReading reading) {
+        return switch (reading.fact()) {
+            case WITNESS -> condition.uses("witness");
+            case VM_CLUSTERED -> condition.uses("clustered") && names(condition, reading.name());
+            case REPLICATION -> condition.uses("replications") && names(condition, reading.name());
+            default -> false;
+        };
     }
 
     /// Adds the checks that are lost because they need one of these.

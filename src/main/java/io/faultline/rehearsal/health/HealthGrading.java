@@ -186,10 +186,24 @@ public record HealthGrading(
                 .filter(step -> lab.checksOf(step).stream()
                         .anyMatch(check -> check.tense().isDeed()))
                 .limit(1)
-                .allMatch(step -> sheet.open().contains(step.id())
-                        || sheet.done().contains(step.id())
-                        || lab.checksOf(step).stream()
-                                .anyMatch(check -> check.tense().isDeed() && hasPassed(check.id())));
+                .allMatch(step -> isReached(step.id()));
+    }
+
+    private boolean isReached(String step) {
+        return sheet.open().contains(step)
+                || sheet.done().contains(step)
+                || lab.steps().stream()
+                        .takeWhile(earlier -> !earlier.id().equals(step))
+                        .flatMap(earlier -> lab.checksOf(earlier).stream())
+                        .filter(check -> check.tense().isDeed())
+                        .flatMap(check -> sheet.verdict(check.id()).stream())
+                        .noneMatch(verdict -> verdict.state() == Verdict.State.OPEN);
+    }
+
+    /// Returns whether a repair is complete. The state of a step that was not reached may hold only for the moment.
+    private boolean isRepaired(String task) {
+        return isFinal(task)
+                && (!byLevel() || isReached(lab.check(task).orElseThrow().step()));
     }
 
     boolean wasSkipped(String task) {
@@ -261,7 +275,7 @@ public record HealthGrading(
         return 2L * own.size() > comparison.onlineVms() ? own : List.of();
     }
 
-    private List<Loss> withoutExemptions(List<Loss> losses) {
+    List<Loss> withoutExemptions(List<Loss> losses) {
         return withoutExemptions(losses, this::applies);
     }
 
@@ -294,7 +308,7 @@ public record HealthGrading(
     private boolean applies(HealthPolicy.Exemption exemption) {
         return exemption
                         .until()
-                        .filter(task -> hasPassed(task) ? isFinal(task) : wasSkipped(task))
+                        .filter(task -> hasPassed(task) ? isRepaired(task) : wasSkipped(task))
                         .isEmpty()
                 && fitsVariant(exemption);
     }

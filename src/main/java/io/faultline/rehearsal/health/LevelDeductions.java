@@ -69,6 +69,7 @@ final class LevelDeductions {
     HealthResult result(HealthResult.Status status) {
         List<Loss> charged = grading.charged();
         List<Loss> unrepaired = findUnrepaired(charged);
+        charged.addAll(grading.withoutExemptions(links.undoneProtection()));
         Map<Loss, Key> keys = group(charged);
         keys.forEach((loss, key) -> {
             cause(key).losses().add(loss);
@@ -123,7 +124,9 @@ final class LevelDeductions {
             harmless.stream()
                     .filter(loss -> loss.added() && charged.stream().noneMatch(other -> isCriticalFor(other, loss)))
                     .filter(loss -> links.checks(List.of(loss)).stream()
-                            .anyMatch(check -> grading.isPending(check) && !grading.wasSkipped(check)))
+                            .anyMatch(check -> grading.isPending(check)
+                                    && !grading.wasSkipped(check)
+                                    && !grading.lab().check(check).orElseThrow().isAcceptance()))
                     .forEach(unrepaired::add);
             charged.removeAll(unrepaired);
             grading.unfinishedOutages().stream()
@@ -180,11 +183,13 @@ final class LevelDeductions {
                     List<String> names = required.objects().stream()
                             .map(grading.variant()::text)
                             .toList();
-                    own = charged.stream()
-                            .filter(loss -> REMOVALS.contains(loss.reading().fact())
+                    own = keys.entrySet().stream()
+                            .filter(entry -> REMOVALS.contains(
+                                            entry.getKey().reading().fact())
                                     && (names.isEmpty()
-                                            || names.contains(loss.reading().name())))
-                            .map(keys::get)
+                                            || names.contains(
+                                                    entry.getKey().reading().name())))
+                            .map(Map.Entry::getValue)
                             .toList();
                 }
                 if (own.isEmpty()) {

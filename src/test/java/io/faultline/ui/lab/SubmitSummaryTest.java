@@ -2,8 +2,10 @@ package io.faultline.ui.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.grading.DamageOverlap;
 import io.faultline.grading.HealthResult;
 import io.faultline.lab.Mode;
+import io.faultline.lab.health.DamageLevel;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
@@ -40,6 +42,18 @@ class SubmitSummaryTest {
         assertThat(text(Mode.GUIDED, HealthResult.NOT_CHECKED))
                 .contains("could not finish")
                 .doesNotContain("no damage");
+    }
+
+    @Test
+    void damageStatesWhatItsCauseCostsInTotal() {
+        var overlap = new DamageOverlap(List.of("replicating"), List.of(), 20);
+        var damage = List.of(
+                new HealthResult.Deduction("vm-data", "VM1 was deleted.", DamageLevel.CRITICAL, DamageOverlap.NONE),
+                new HealthResult.Deduction("replication", "It is paused.", DamageLevel.SERIOUS, overlap));
+
+        assertThat(text(Mode.GUIDED, new HealthResult(HealthResult.Status.CHECKED, damage, List.of())))
+                .contains("VM1 was deleted. With critical damage, an attempt keeps 30% of its points.")
+                .contains("It is paused. This costs 20 points in total, already lost in tasks.");
     }
 
     @Test
