@@ -160,7 +160,7 @@ checks:
   - id: alone
     step: server
     points: 10
-    needs: [whole]
+    needs: [witness, whole]
     now: "nodes[plan.home].state == 'Down' && happened('RoleFailedOver', 'TILL01') && vms['TILL01'].heartbeat"
     lasts: false
     pass: "TILL01 is running on {{vms['TILL01'].owner}}."

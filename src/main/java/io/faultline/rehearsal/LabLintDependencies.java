@@ -40,7 +40,17 @@ final class LabLintDependencies {
         for (long seed : seeds) {
             lint.play(Play.of(lab, seed, Mode.ASSISTED), golden, thorough);
         }
+        // A need can be real in only some variants, such as those in which the failed node has the only vote.
+        for (long seed = 1; seed <= LabLint.SEEDS && lint.hasUnconfirmedNeeds(); seed++) {
+            if (!seeds.contains(seed)) {
+                lint.play(Play.of(lab, seed, Mode.ASSISTED), golden, thorough);
+            }
+        }
         lab.checks().forEach(lint::compare);
+    }
+
+    private boolean hasUnconfirmedNeeds() {
+        return lab.checks().stream().anyMatch(check -> !causesOf(check.id()).containsAll(check.needs()));
     }
 
     private void play(Play play, LabSolution golden, boolean thorough) {
