@@ -100,6 +100,7 @@ checks:
   - id: whose
     step: delegate
     points: 3
+    needs: [entries]
     answer:
       kind: choice
       ask: "With Kerberos, {{job.from}} must authenticate to {{job.to}} on your behalf. On which account do you configure constrained delegation?"
@@ -146,9 +147,9 @@ checks:
   - id: from-the-desk
     step: delegate
     points: 10
-    before:
-      - { event: SignedOut }
-      - { event: LiveMigrationCompleted, where: "vm == job.web && to == job.to" }
+    needs: [returned, entries]
+    happened: { event: LiveMigrationCompleted, where: "vm == job.web && to == job.to" }
+    while: "!hosts[job.from].signedIn && !hosts[job.to].signedIn"
     pass: "{{seen.vm}} moved to {{seen.to}} while you were signed in only to ADMIN01."
     fail: "{{job.web}} is on {{vms[job.web].owner}}. Signed in to {{job.from}}: {{hosts[job.from].signedIn}}. Signed in to {{job.to}}: {{hosts[job.to].signedIn}}."
     why: "With Kerberos constrained delegation, you can start a live migration from a remote computer."
@@ -158,6 +159,7 @@ checks:
   - id: one-way
     step: back
     points: 3
+    needs: [home]
     answer:
       kind: choice
       ask: "{{job.web}} is running on {{job.to}}. From ADMIN01, you want to live migrate it back to {{job.from}}. Which account needs additional delegation settings?"
@@ -176,6 +178,7 @@ checks:
   - id: home
     step: back
     points: 13
+    needs: [from-the-desk]
     happened: { event: LiveMigrationCompleted, where: "vm == job.web && to == job.from" }
     lasts:
       condition: "hosts[job.to].authentication == 'Kerberos' && hosts[job.to].anyProtocol && hosts[job.to].delegatesTo.exists(s, s.startsWith('Microsoft Virtual System Migration Service/' + job.from))"
@@ -189,6 +192,7 @@ checks:
   - id: kept-away
     step: back
     points: 4
+    needs: [home]
     never: { event: SignedIn }
     pass: "You did not sign in to a host. {{job.web}} is on {{vms[job.web].owner}}."
     fail: "At {{seen.at}} you signed in to {{seen.host}}."
@@ -263,10 +267,11 @@ checks:
   - id: in-order
     step: help
     points: 4
-    now: "nodes[role.to].state == 'Up' && !nodes[role.to].paused && vms.all(name, vms[name].heartbeat && vms[name].migration == '')"
+    needs: [drained]
+    now: "nodes[role.to].state == 'Up' && !nodes[role.to].paused"
     lasts: false
-    pass: "{{role.to}} is Up, and all VMs are online."
-    fail: "{{role.to}} is {{nodes[role.to].state}}. Running migrations: {{vms.filter(name, vms[name].migration != '')}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."
+    pass: "{{role.to}} is Up."
+    fail: "{{role.to}} is {{nodes[role.to].state}}."
     why: "The cluster does not place roles on a paused node, so resume the node after maintenance."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/resume-clusternode
     ledger: [drain.failback]

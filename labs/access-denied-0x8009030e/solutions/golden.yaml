@@ -23,16 +23,19 @@
 - Set-ADAccountControl {{job.to}}$ -TrustedToAuthForDelegation $true
 - Enter-PSSession {{job.to}}
 - klist purge -li 0x3e7
-- Move-VM {{job.web}} {{job.from}}
+- Move-VM {{job.web}} {{job.from}}; Exit-PSSession
 - settle
-- Exit-PSSession
-- Move-VM -ComputerName {{job.from}} {{job.app}} {{job.to}} -IncludeStorage -DestinationStoragePath D:\VMs\{{job.app}}
+# If step 3 was skipped, the cached ticket must expire, or CredSSP needs a sign-in.
+- +15m
+- |
+  if ('{{hosts[job.from].authentication}}' -eq 'CredSSP') { mstsc /v:{{job.from}} }
+  Move-VM -ComputerName {{job.from}} {{job.app}} {{job.to}} -IncludeStorage -DestinationStoragePath D:\VMs\{{job.app}}
 - settle
 - answer: { nothing-asked: goes }
-- Move-ClusterVirtualMachineRole -Name {{role.vm}} -Node {{role.to}}
+- Move-ClusterVirtualMachineRole -Cluster CLU1 -Name {{role.vm}} -Node {{role.to}}
 - settle
-- Suspend-ClusterNode -Name {{role.to}} -Drain
+- Suspend-ClusterNode -Cluster CLU1 -Name {{role.to}} -Drain
 - settle
 - answer: { colleague: "Which host is the source of the move? I look at the account of that one, not of the destination. Its entries must name the Microsoft Virtual System Migration Service of the destination, and cifs if disks go along, and the account must be trusted with any authentication protocol, because from 2016 on Kerberos only is not enough. If the entries are new, the source may show an older ticket: wait 15 minutes or run klist purge -li 0x3e7 there. That you are a domain administrator does not help, because the source has to speak in your name." }
-- Resume-ClusterNode -Name {{role.to}}
+- Resume-ClusterNode -Cluster CLU1 -Name {{role.to}}
 - settle

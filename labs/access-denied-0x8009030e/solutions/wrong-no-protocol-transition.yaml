@@ -1,0 +1,45 @@
+# Forgets protocol transition, skips the task, and signs in to the source host instead.
+mustFail: [entries, from-the-desk]
+script:
+  - answer: { from-away: refused }
+  - mstsc /v:{{job.from}}
+  - Move-VM {{job.web}} {{job.to}}
+  - settle
+  - answer: { way-back: "{{job.to}}" }
+  - mstsc /v:{{job.to}}
+  - Move-VM {{job.web}} {{job.from}}
+  - settle
+  - logoff
+  - answer: { whose: "{{job.from}}" }
+  - answer: { fresh: refused }
+  - Set-VMHost -ComputerName {{job.from}} -VirtualMachineMigrationAuthenticationType Kerberos
+  - 'Set-ADComputer {{job.from}} -Add @{''msDS-AllowedToDelegateTo''=''cifs/{{job.to}}'',''Microsoft Virtual System Migration Service/{{job.to}}''}'
+  - skip: entries
+  - Enter-PSSession {{job.from}}
+  - klist purge -li 0x3e7
+  - Exit-PSSession
+  - mstsc /v:{{job.from}}
+  - Move-VM {{job.web}} {{job.to}}
+  - settle
+  - logoff
+  - skip: from-the-desk
+  - answer: { one-way: "{{job.to}}" }
+  - Set-VMHost -ComputerName {{job.to}} -VirtualMachineMigrationAuthenticationType Kerberos
+  - 'Set-ADComputer {{job.to}} -Add @{''msDS-AllowedToDelegateTo''=''cifs/{{job.from}}'',''Microsoft Virtual System Migration Service/{{job.from}}''}'
+  - Set-ADAccountControl {{job.to}}$ -TrustedToAuthForDelegation $true
+  - Enter-PSSession {{job.to}}
+  - klist purge -li 0x3e7
+  - Move-VM {{job.web}} {{job.from}}
+  - settle
+  - Exit-PSSession
+  - mstsc /v:{{job.from}}
+  - Move-VM -ComputerName {{job.from}} {{job.app}} {{job.to}} -IncludeStorage -DestinationStoragePath D:\VMs\{{job.app}}
+  - settle
+  - answer: { nothing-asked: goes }
+  - Move-ClusterVirtualMachineRole -Cluster CLU1 -Name {{role.vm}} -Node {{role.to}}
+  - settle
+  - Suspend-ClusterNode -Cluster CLU1 -Name {{role.to}} -Drain
+  - settle
+  - answer: { colleague: "Which host is the source of the move? I look at the account of that one, not of the destination. Its entries must name the Microsoft Virtual System Migration Service of the destination, and cifs if disks go along, and the account must be trusted with any authentication protocol, because from 2016 on Kerberos only is not enough. If the entries are new, the source may show an older ticket: wait 15 minutes or run klist purge -li 0x3e7 there. That you are a domain administrator does not help, because the source has to speak in your name." }
+  - Resume-ClusterNode -Cluster CLU1 -Name {{role.to}}
+  - settle
