@@ -28,7 +28,7 @@ class PackageSizeTest {
             Map.entry("inventory.reader", 50),
             Map.entry("lab", 44),
             Map.entry("lti", 45),
-            Map.entry("rehearsal", 49),
+            Map.entry("rehearsal", 45),
             Map.entry("ui.workshop", 46),
             Map.entry("workbench.live", 44),
             Map.entry("workbench.model", 50));

@@ -11,6 +11,7 @@
             "database",
             "rehearsal",
             "rehearsal :: incident",
+            "rehearsal :: json",
             "proof",
             "proof :: runbook",
             "grading",

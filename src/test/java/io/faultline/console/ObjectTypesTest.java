@@ -9,7 +9,7 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.ObjectType;
 import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
-import io.faultline.rehearsal.RunJson;
+import io.faultline.rehearsal.json.RunJson;
 import io.faultline.testing.Scripted;
 import java.io.IOException;
 import java.io.UncheckedIOException;

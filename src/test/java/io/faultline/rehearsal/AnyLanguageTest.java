@@ -3,6 +3,7 @@ package io.faultline.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.blueprint.Script;
+import io.faultline.rehearsal.json.RunJson;
 import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.blueprint.Script;
+import io.faultline.rehearsal.json.Outcomes;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;
 import java.util.List;

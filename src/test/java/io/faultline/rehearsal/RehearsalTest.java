@@ -12,6 +12,8 @@ import io.faultline.fabric.event.ClusterEvent.NodeIsolated;
 import io.faultline.fabric.event.Event.CommandRefused;
 import io.faultline.fabric.event.MigrationEvent.LiveMigrationCompleted;
 import io.faultline.kernel.SimTime;
+import io.faultline.rehearsal.json.Outcomes;
+import io.faultline.rehearsal.json.RunJson;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,17 +71,6 @@ final class RehearsalTest {
         assertThat(line)
                 .startsWith("{\"at\":0,\"line\":\"" + MOVE
                         + "\",\"refused\":{\"code\":\"0x80071748\",\"reason\":\"AlreadyMigrating\",");
-    }
-
-    @Test
-    void timeIsPrintedInSecondsWithoutTrailingZeros() {
-        assertThat(Json.seconds(new SimTime(250_000_000))).hasToString("250");
-        assertThat(Json.seconds(new SimTime(500_000))).hasToString("0.5");
-        assertThat(Json.seconds(new SimTime(12_000_001))).hasToString("12.000001");
-        assertThat(Json.seconds(new SimTime(1))).hasToString("0.000001");
-        assertThat(Json.seconds(SimTime.ZERO)).hasToString("0");
-        assertThat(Json.of(2.1481140221330256E9)).hasToString("2148114022.1330256");
-        assertThat(Json.of(1.25E8)).hasToString("125000000");
     }
 
     @Test

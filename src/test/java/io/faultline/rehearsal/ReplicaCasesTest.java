@@ -2,6 +2,7 @@ package io.faultline.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.rehearsal.json.RunJson;
 import io.faultline.testing.ReplicaCase;
 import io.faultline.testing.Scripted;
 import java.io.IOException;

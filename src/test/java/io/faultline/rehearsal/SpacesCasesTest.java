@@ -3,6 +3,7 @@ package io.faultline.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.faultline.rehearsal.json.RunJson;
 import io.faultline.testing.Scripted;
 import io.faultline.testing.SpacesCase;
 import java.io.IOException;

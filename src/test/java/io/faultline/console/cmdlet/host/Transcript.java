@@ -3,7 +3,7 @@ package io.faultline.console.cmdlet.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.rehearsal.Entry;
-import io.faultline.rehearsal.RunJson;
+import io.faultline.rehearsal.json.RunJson;
 import io.faultline.testing.Scripted;
 import java.util.List;
 import java.util.stream.Stream;

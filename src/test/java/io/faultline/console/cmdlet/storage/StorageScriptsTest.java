@@ -7,7 +7,7 @@ import io.faultline.console.Shell;
 import io.faultline.fabric.command.PoolCommand;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
-import io.faultline.rehearsal.RunJson;
+import io.faultline.rehearsal.json.RunJson;
 import io.faultline.testing.Scripted;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.faultline.console.cmdlet.vm;
 import static io.faultline.console.cmdlet.vm.VmScripts.strict;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.rehearsal.RunJson;
+import io.faultline.rehearsal.json.RunJson;
 import io.faultline.testing.Scripted;
 import java.io.IOException;
 import java.nio.file.Files;

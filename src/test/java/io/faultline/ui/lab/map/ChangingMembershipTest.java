@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.fabric.host.Host;
 import io.faultline.lab.view.LabView;
-import io.faultline.rehearsal.StateJson;
+import io.faultline.rehearsal.json.StateJson;
 import io.faultline.testing.Story;
 import io.faultline.ui.fabric.text.EventLines;
 import io.faultline.ui.fabric.view.Thing;

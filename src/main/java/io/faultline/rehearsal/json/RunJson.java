@@ -1,8 +1,10 @@
-package io.faultline.rehearsal;
+package io.faultline.rehearsal.json;
 
 import io.faultline.console.Rows;
 import io.faultline.fabric.Refusal;
 import io.faultline.kernel.SimTime;
+import io.faultline.rehearsal.Entry;
+import io.faultline.rehearsal.Run;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package io.faultline.rehearsal;
+package io.faultline.rehearsal.json;
 
 import io.faultline.kernel.SimTime;
 import java.math.BigDecimal;

@@ -1,8 +1,10 @@
-package io.faultline.rehearsal;
+package io.faultline.rehearsal.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.blueprint.Script;
+import io.faultline.rehearsal.Rehearsal;
+import io.faultline.rehearsal.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

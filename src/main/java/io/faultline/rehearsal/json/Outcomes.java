@@ -1,10 +1,13 @@
-package io.faultline.rehearsal;
+package io.faultline.rehearsal.json;
 
 import io.faultline.blueprint.Script;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.rehearsal.Rehearsal;
+import io.faultline.rehearsal.Run;
+import io.faultline.rehearsal.RunProgress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

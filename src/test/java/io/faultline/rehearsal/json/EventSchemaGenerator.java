@@ -1,4 +1,4 @@
-package io.faultline.rehearsal;
+package io.faultline.rehearsal.json;
 
 import static java.util.stream.Collectors.joining;
 

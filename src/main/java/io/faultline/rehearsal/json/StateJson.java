@@ -1,4 +1,4 @@
-package io.faultline.rehearsal;
+package io.faultline.rehearsal.json;
 
 import io.faultline.connectivity.CsvAccess;
 import io.faultline.connectivity.WitnessAccess;
