@@ -19,7 +19,10 @@
 - settle
 - Move-VM APP01 {{near.to}} -IncludeStorage -DestinationStoragePath C:\ClusterStorage\CSV1\APP01
 - settle
-- Move-VM ARC01 {{near.to}} -IncludeStorage -DestinationStoragePath C:\ClusterStorage\CSV1\ARC01
+# In some variants, ARC01 also uses the switch from the previous task.
+- |
+  if ('{{hosts[near.to].uplinks}}' -notlike '*Office*') { New-VMSwitch -Name Office -NetAdapterName Ethernet -ComputerName HV01,HV02 }
+  Move-VM ARC01 {{near.to}} -IncludeStorage -DestinationStoragePath C:\ClusterStorage\CSV1\ARC01
 - settle
 - |
   Move-VM {{job.rest}} {{near.to}} -IncludeStorage -DestinationStoragePath C:\ClusterStorage\CSV1\{{job.rest}}
