@@ -11,7 +11,9 @@ import io.faultline.grading.HealthResult;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.grades.LearnerTableTexts;
 import io.faultline.ui.result.ResultTexts;
+import io.faultline.workbench.Standings;
 import io.faultline.workbench.model.AttemptId;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +36,33 @@ class HealthReviewsTest {
     @AfterEach
     void signOut() {
         SecurityContextHolder.clearContext();
+    }
+
+    @Test
+    void criticalDamageLimitsTheStoredGradeUntilItIsWaived() {
+        var school = new HealthClass(folder, 6, Mode.ASSISTED);
+        AttemptId id = school.submit(
+                "Stop-VM FILE01 -TurnOff",
+                HealthClass.UNCLUSTER,
+                "Get-VM FILE01 -ComputerName HV01, HV02, HV03 | Remove-VM -Force");
+
+        assertThat(school.grade(id).points()).isEqualByComparingTo("30");
+        assertThat(school.room.get(Standings.class).of(List.of(id)).getFirst().earned())
+                .isEqualTo(30);
+
+        school.room.get(HealthReviews.class).waive(id, "vm-data", "Agreed.");
+        assertThat(school.grade(id).points()).isGreaterThan(BigDecimal.valueOf(79));
+    }
+
+    @Test
+    void aRegradeToRules6GradesTheDamageByLevel() {
+        var school = new HealthClass(folder, 5, Mode.ASSISTED);
+        AttemptId id = school.submit("Get-VM FILE01 -ComputerName HV01, HV02, HV03 | Checkpoint-VM");
+        assertThat(school.grade(id).points()).isEqualByComparingTo("85");
+
+        school.regrade(school.revise("rules: 5", "rules: 6"));
+
+        assertThat(school.grade(id).points()).isEqualByComparingTo("95");
     }
 
     @Test

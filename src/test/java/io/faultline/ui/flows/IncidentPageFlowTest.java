@@ -80,6 +80,29 @@ class IncidentPageFlowTest extends BrowserlessFlow {
     }
 
     @Test
+    void untidyWorkSolvesTheIncidentButIsNotSubmittedByItself() {
+        SimulatedBrowser learner = practice("Una Untidy").press("×60");
+        learner.enterCommand("Get-VM *DC* -ComputerName (Get-ClusterNode).Name | Checkpoint-VM");
+        run(learner, incident.solution());
+
+        awaitText(learner.press("Check my fix"), "Remove what you left behind");
+        awaitText(learner.press("Submit as is"), "Solved unaided.");
+
+        assertThat(learner.text()).contains("Points were deducted for what was left behind.");
+        assertThat(learner.texts(".incident-meter").getFirst()).startsWith("1 of");
+    }
+
+    @Test
+    void enablingEveryFirewallRuleIsNoSolution() {
+        SimulatedBrowser learner = practice("Opal Open").press("×60");
+        learner.enterCommand("Get-NetFirewallRule -CimSession (Get-ClusterNode).Name | Enable-NetFirewallRule");
+        run(learner, incident.solution());
+
+        awaitText(learner.press("Check my fix"), "firewall rules enabled that Hyper-V does not need");
+        awaitText(learner.press("Submit as is"), "Not solved: the fix works, but it caused damage.");
+    }
+
+    @Test
     void aPassedCheckAsksBeforeItDiscardsARunningCommand() {
         SimulatedBrowser learner = practice("Bo Busy").press("×60");
         run(learner, incident.solution());
