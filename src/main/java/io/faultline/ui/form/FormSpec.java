@@ -70,7 +70,7 @@ public final class FormSpec {
         return new FormSpec(pages, checks, false);
     }
 
-    boolean givesAdvice() {
+    public boolean givesAdvice() {
         return givesAdvice;
     }
 

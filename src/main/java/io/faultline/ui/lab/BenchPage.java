@@ -49,6 +49,10 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
                 cluster,
                 breaking));
         map.showOnlyListUnless(this::showsMap);
+        if (!attempt.showsAids()) {
+            map.setWithheldNote(
+                    "The map, the timeline and all forecasts are hidden until you have answered or skipped the exam's last question.");
+        }
         map.addBelowTools(slot(new VmSearchBar(this, list, () -> map.selectView("list"))));
         map.map().onMenu(asked -> menu(asked.thing(), asked.x(), asked.y()));
         map.map().onSelect(thing -> select(Optional.of(thing)));

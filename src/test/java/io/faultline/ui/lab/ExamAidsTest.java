@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.dom.DomEvent;
+import com.vaadin.flow.dom.Element;
+import com.vaadin.flow.internal.JacksonUtils;
+import com.vaadin.flow.internal.nodefeature.ElementListenerMap;
 import com.vaadin.flow.server.communication.UidlWriter;
 import io.faultline.lab.Check;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Question;
+import io.faultline.testing.Screens;
 import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.actions.Actions;
+import io.faultline.ui.lab.menus.ClusterMenu;
 import io.faultline.ui.lab.menus.Doer;
 import io.faultline.ui.lab.menus.ObjectMenu;
 import io.faultline.ui.lab.pane.Glance;
@@ -18,6 +24,7 @@ import io.faultline.ui.lab.wizards.QuorumWizard;
 import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.ModeSeat;
+import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Purpose;
 import java.time.Duration;
 import java.util.List;
@@ -78,6 +85,39 @@ class ExamAidsTest extends BrowserlessTest {
             }
             assertSentUnlessExam(
                     mode, "Processor Compatibility Matrix", "processor-specific", "preferably in a third site");
+        }
+    }
+
+    @Test
+    void aWizardWithoutAdviceSuggestsNoLocationForTheWitness() {
+        try (var seat = new ModeSeat("two-nodes-one-missing-vote", Mode.EXAM)) {
+            BenchView view = seat.learner(Purpose.PRACTICE).look().join();
+            var wizard = QuorumWizard.of(
+                    view.state(), view.state().clusters().getFirst().id());
+            assertThat(wizard.lines(view.state(), view.now(), wizard.defaults()))
+                    .singleElement()
+                    .asString()
+                    .contains("-FileShareWitness");
+            assertThat(wizard.lines(
+                            view.state(),
+                            view.now(),
+                            wizard.form().withoutAdvice().defaults()))
+                    .isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ASSISTED", "EXAM"})
+    void theClusterMenuOffersRecoveryPlansWhileTheReplicaViewIsWithheld(Mode mode) {
+        try (var seat = new ModeSeat("fail-over-to-azure", mode)) {
+            Element button =
+                    Screens.all(open(seat), ClusterMenu.class).getFirst().getElement();
+            var place = JacksonUtils.createObjectNode();
+            var listeners = button.getNode().getFeature(ElementListenerMap.class);
+            listeners.getExpressions("click").forEach(name -> place.put(name, 0));
+            listeners.fireEvent(new DomEvent(button, "click", place));
+            assertThat(UI.getCurrent().getElement().getTextRecursively().contains("New Recovery Plan…"))
+                    .isEqualTo(mode == Mode.EXAM);
         }
     }
 

@@ -44,7 +44,8 @@ class HiddenMapTest extends BrowserlessTest {
                     List.of("Paused on the replica", "requires resynchronization", "a certificate has expired")) {
                 assertThat(sent.indexOf(cause) < 0).as(cause).isEqualTo(unaided);
             }
-            assertThat(sent.indexOf("The map is hidden") >= 0).isEqualTo(unaided);
+            assertThat(sent.indexOf(mode == Mode.EXAM ? "The map, the timeline and" : "The map is hidden") >= 0)
+                    .isEqualTo(unaided);
 
             ModeSeat.answerFirstStep(attempt);
             seat.pass(Duration.ofSeconds(1));

@@ -24,6 +24,16 @@ import java.util.List;
 public final class RecoveryActions {
     private RecoveryActions() {}
 
+    /// Returns the actions of the plan's job while that runs, and otherwise those of the plan.
+    public static List<Action> available(FabricState state, RecoveryPlan plan) {
+        return state.replicas().recovery().jobs().reversed().stream()
+                .filter(job -> job.plan().equals(plan.name()))
+                .findFirst()
+                .filter(RecoveryJob::isUnderWay)
+                .map(RecoveryActions::of)
+                .orElseGet(() -> of(state, plan));
+    }
+
     public static List<Action> of(FabricState state, RecoveryPlan plan) {
         List<Replication> inAzure = plan.vms()
                 .flatMap(vm -> state.replicas().of(vm).stream())

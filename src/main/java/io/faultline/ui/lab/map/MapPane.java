@@ -103,6 +103,11 @@ public final class MapPane extends Div implements Pane {
         showsMap = condition;
     }
 
+    /// Replaces the sentence that is shown while the map is withheld.
+    public void setWithheldNote(String text) {
+        withheld.setText(text);
+    }
+
     public void swap() {
         ways.choose(ways.after(way));
         getElement().executeJs(TO_WHAT_IS_SHOWN);

@@ -5,9 +5,11 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.actions.ClusterActions;
+import io.faultline.ui.lab.actions.RecoveryActions;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.wizards.ClusterPropertiesWizard;
+import io.faultline.ui.lab.wizards.RecoveryPlanWizard;
 import io.faultline.ui.lab.words.States;
 import io.faultline.ui.lab.words.Things;
 import java.util.ArrayList;
@@ -57,6 +59,9 @@ public final class ClusterMenu extends MenuButton {
             entries(menu, without, glance);
             menu.line();
             entries(menu, List.of(new Action.SaveScript()), glance);
+            if (!bench.showsAids()) {
+                doer.offer(menu, recoveryPlans(state), glance);
+            }
         }
         return menu;
     }
@@ -70,6 +75,26 @@ public final class ClusterMenu extends MenuButton {
                 current -> ClusterPropertiesWizard.of(current, current.cluster(cluster.id())),
                 cluster.up() ? "" : "the cluster is down"));
         return actions;
+    }
+
+    /// Returns the actions of the Replica view's plan cards, for an exam that withholds that view.
+    private static List<MenuEntry> recoveryPlans(FabricState state) {
+        List<MenuEntry> entries = new ArrayList<>();
+        if (!RecoveryPlanWizard.candidates(state).isEmpty()) {
+            entries.addAll(MenuEntry.items(List.of(new Action.Wizard(
+                    "New Recovery Plan…",
+                    "New-AzRecoveryServicesAsrRecoveryPlan -Name …",
+                    RecoveryPlanWizard::create,
+                    ""))));
+        }
+        state.replicas()
+                .recovery()
+                .plans()
+                .forEach(plan -> entries.add(new MenuEntry.Submenu(
+                        "Recovery plan " + plan.name(),
+                        null,
+                        MenuEntry.items(RecoveryActions.available(state, plan)))));
+        return entries;
     }
 
     private void entries(MenuPopup menu, List<Action> actions, Glance glance) {

@@ -37,7 +37,6 @@ record PlanView(String name, String state, List<Row> rows, List<Action> actions,
         Optional<RecoveryJob> last = state.replicas().recovery().jobs().reversed().stream()
                 .filter(job -> job.plan().equals(plan.name()))
                 .findFirst();
-        Optional<RecoveryJob> now = last.filter(RecoveryJob::isUnderWay);
         List<RecoveryStep> steps = last.map(RecoveryJob::steps).orElse(RecoveryStep.of(plan, RecoveryKind.PLANNED));
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
@@ -47,7 +46,7 @@ record PlanView(String name, String state, List<Row> rows, List<Action> actions,
                 plan.name(),
                 last.map(PlanView::words).orElse(""),
                 rows,
-                now.map(RecoveryActions::of).orElseGet(() -> RecoveryActions.of(state, plan)),
+                RecoveryActions.available(state, plan),
                 last.filter(job -> !job.isUnderWay())
                         .map(job -> cost(state, job))
                         .orElse(List.of()));

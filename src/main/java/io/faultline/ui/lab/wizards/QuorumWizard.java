@@ -57,7 +57,8 @@ public final class QuorumWizard {
                 .withDefault(cluster.quorum().diskOnly())
                 .help("Not recommended: the disk becomes a single point of failure.");
         share = shownFor(Witness.Kind.FILE_SHARE, FormFields.text("share", "File share path"))
-                .withDefault(currentName(Witness.Kind.FILE_SHARE).orElseGet(this::defaultShare))
+                .defaultFrom(values -> currentName(Witness.Kind.FILE_SHARE)
+                        .orElseGet(() -> values.form().givesAdvice() ? defaultShare() : ""))
                 .validate(path -> isCurrent(Witness.Kind.FILE_SHARE, path) ? Optional.empty() : checkShare(path));
         account = shownFor(Witness.Kind.CLOUD, FormFields.text("account", "Azure storage account name"))
                 .withDefault(currentName(Witness.Kind.CLOUD).orElse("witness1"))
