@@ -63,6 +63,25 @@ final class TaskDependencies {
     void review(Map<String, Verdict> verdicts, boolean submitted) {
         Set<String> reviewed = new TreeSet<>();
         lab.checks().forEach(check -> review(check, verdicts, submitted, reviewed));
+        if (!unchanged.isEmpty()) {
+            lab.steps().forEach(step -> reviewConduct(lab.checksOf(step), verdicts));
+        }
+    }
+
+    /// A `never` or `metric` needs a passed action in its step, and a withheld one is none.
+    private static void reviewConduct(List<Check> checks, Map<String, Verdict> verdicts) {
+        List<Verdict> actions = checks.stream()
+                .filter(check -> check.tense().isDeed())
+                .map(check -> Objects.requireNonNull(verdicts.get(check.id())))
+                .toList();
+        if (actions.isEmpty() || actions.stream().anyMatch(TaskDependencies::wasDone)) {
+            return;
+        }
+        for (Check check : checks) {
+            if (check.question().isEmpty() && Objects.requireNonNull(verdicts.get(check.id())).points() > 0) {
+                verdicts.put(check.id(), new Ruling(Verdict.State.OPEN, UnfinishedTask.NO_ACTION, null, 0).of(check));
+            }
+        }
     }
 
     private void review(Check check, Map<String, Verdict> verdicts, boolean submitted, Set<String> reviewed) {
@@ -84,7 +103,7 @@ final class TaskDependencies {
         if (verdict.points() > 0 && isUnearned(check)) {
             verdicts.put(check.id(), new Ruling(Verdict.State.OPEN, cause(missing), null, 0).of(check));
         } else if (verdict.state() != Verdict.State.PASSED && (submitted || isGivenUp(check, missing, verdicts))) {
-            verdicts.put(check.id(), explain(check, verdict, cause(missing), submitted));
+            verdicts.put(check.id(), explain(check, verdict, missing, submitted));
         }
     }
 
@@ -106,7 +125,7 @@ final class TaskDependencies {
     }
 
     /// An action that could not be done counts as not reached. A wrong answer or a violation stays wrong.
-    private Verdict explain(Check check, Verdict verdict, String cause, boolean submitted) {
+    private Verdict explain(Check check, Verdict verdict, List<Check> missing, boolean submitted) {
         Optional<Monitor> monitor = steps.monitor(check.id());
         boolean undecided = monitor.filter(found -> found.ruling().isOpen()).isPresent();
         if (verdict.wasUndone()
@@ -116,16 +135,21 @@ final class TaskDependencies {
                                 .isPresent())) {
             return verdict;
         }
-        return undecided && submitted
+        String cause = undecided ? cause(missing) : "A possible cause is that you did not complete " + names(missing) + ".";
+ return undecided && submitted
                 ? new Ruling(Verdict.State.OPEN, cause, null, 0).of(check)
                 : new Ruling(verdict.state(), (verdict.seen() + " " + cause).strip(), verdict.at(), verdict.points())
                         .of(check);
     }
 
     private String cause(List<Check> missing) {
-        return missing.stream()
+        return "This depends on " + names(missing) + ", which you have not completed.";
+    }
+
+    private String names(List<Check> tasks) {
+        return tasks.stream()
                 .map(task -> "“" + lab.taskText(task).replaceFirst("\\.$", "") + "”")
                 .distinct()
-                .collect(Collectors.joining(" and ", "This depends on ", ", which you have not completed."));
+                .collect(Collectors.joining(" and "));
     }
 }

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// Submitting skips all open tasks, so a later step earns the states that hold. An action fails if it was skipped or
 /// tried without success, and otherwise stays open, which results count as not reached.
 record UnfinishedTask(StepSequence steps, StepWatch step, Monitor monitor, Verdict open) {
-    /// Returns the verdict.
+    static final String NO_ACTION = "Not graded, because no task of this step was completed.";
+
+/// Returns the verdict.
     ///
     /// @param asSubmitted whether to judge the states of a step that was not reached
     /// @param submitted   the time of submission; null before
@@ -38,7 +40,7 @@ record UnfinishedTask(StepSequence steps, StepWatch step, Monitor monitor, Verdi
                 .map(answer -> answer.isGiven() && check.isPrediction()
                         ? "Not graded, because the predicted event did not happen in this step."
                         : open.seen())
-                .orElse("Not graded, because no task of this step was completed.");
+                .orElse(NO_ACTION);
         return new Ruling(Verdict.State.OPEN, reason, null, 0).of(check);
     }
 }

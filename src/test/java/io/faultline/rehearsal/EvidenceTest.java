@@ -1,4 +1,5 @@
 package io.faultline.rehearsal;
+import io.faultline.lab.Check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -97,7 +98,7 @@ class EvidenceTest {
                 "Move-VMStorage APP01 -DestinationStoragePath C:\\ClusterStorage\\Weak");
         assertThat(verdict(run, "moved").state()).isEqualTo(Verdict.State.OPEN);
         assertThat(verdict(run, "moved").seen()).contains("Weak", "three-way");
-        assertThat(verdict(run, "failed-over").seen()).startsWith("Not checked");
+        assertThat(verdict(run, "failed-over").seen()).startsWith("Not reached");
     }
 
     @ParameterizedTest
@@ -163,10 +164,10 @@ class EvidenceTest {
 
     @Test
     void aPredictionLocksAtTheFault() {
-        LabRun run = golden("compare-quorum-designs", "Invoke-Fault");
-        assertThat(run.grader().answer("with-witness", "1")).isTrue();
+        LabRun run = golden("compare-quorum-designs", "answer: with-witness");
+        assertThat(run.grader().predictionsAtRisk()).extracting(Check::id).contains("with-witness");
         run.make(move("Invoke-Fault -Site Lyon"));
-        assertThat(run.grader().answer("with-witness", "360")).isFalse();
+        assertThat(run.grader().predictionsAtRisk()).extracting(Check::id).doesNotContain("with-witness");
     }
 
     @ParameterizedTest

@@ -138,6 +138,15 @@ class SkippedTaskTest {
     }
 
     @Test
+    void aViolationKeepsItsOwnReasonBesideTheMissingTask() {
+        type("Stop-VM DC01 -TurnOff");
+        submit();
+
+        assertThat(verdict("unharmed").seen())
+                .isEqualTo("DC01 was turned off. A possible cause is that you did not complete “Move SQL01”.");
+    }
+
+    @Test
     void workOnAnotherStepDoesNotViolateThatConstraint() {
         grader().skip("moved");
         type("Stop-VM DC01 -TurnOff", "Start-VM DC01", PAUSE, MOVE);
@@ -177,6 +186,24 @@ class SkippedTaskTest {
         assertThat(run.sheet().open()).isEmpty();
         assertThat(submit()).isZero();
         assertThat(verdict("resumed").seen()).contains("“Pause HV03”");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 5"})
+    void aConstraintNeedsARealActionInItsStep(boolean pauses, int points) {
+        draft.with(
+                        "lab.yaml",
+                        "scoring:",
+                        "  - { id: calm, step: last, points: 5, never: { event: QuorumLost }, fail: Lost. }\nscoring:")
+                .with("text/last.md", "checks=resumed", "checks=resumed,calm");
+        start();
+        type(MOVE);
+        if (pauses) {
+            type(PAUSE, RESUME);
+        }
+        grader().skip("paused");
+
+        assertThat(verdict("calm").points()).isEqualTo(points);
     }
 
     @Test
