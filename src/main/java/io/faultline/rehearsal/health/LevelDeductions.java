@@ -193,7 +193,11 @@ final class LevelDeductions {
                             .toList();
                 }
                 if (own.isEmpty()) {
-                    own = List.of(new Key(required.fact(), required.fact().level(), ""));
+                    // Tasks that require different facts can fail for the same reading.
+                    own = List.of(facts.findRootFailure(required)
+                            .map(reading -> Key.of(new Loss(reading, false, false)))
+                            .orElseGet(() ->
+                                    new Key(required.fact(), required.fact().level(), "")));
                     cause(own.getFirst()).reasons().add(task.reason());
                 }
                 own.forEach(key -> cause(key).tasks().add(task.check()));

@@ -24,21 +24,8 @@ record RequiredFacts(List<HealthReading> all, Variant variant, List<Loss> labFau
     /// Returns why a required fact does not hold, and removes from `charged` what the task's points already pay for.
     Optional<HealthResult.UnmetTask> findUnmet(HealthPolicy.RequiredFact required, List<Loss> charged) {
         List<String> names = required.objects().stream().map(variant::text).toList();
-        Predicate<HealthReading> isNamed = reading -> names.isEmpty() || names.contains(reading.name());
-        // A VM that is off, not clustered or not replicated has no result for the test, and fails it.
-        Set<HealthFact> facts = switch (required.fact()) {
-            case VM_FAILOVER, VM_LIVE_MIGRATION -> Set.of(required.fact(), VM_ONLINE, VM_CLUSTERED);
-            case REPLICA_START, REPLICATION_HEALTH -> Set.of(required.fact(), REPLICATION);
-            default -> Set.of(required.fact());
-        };
-        List<HealthReading> readings = all.stream()
-                .filter(isNamed)
-                .filter(reading -> facts.contains(reading.fact()))
-                .toList();
-        List<HealthReading> failed = readings.stream()
-                .filter(HealthReading::isUnhealthy)
-                .filter(reading -> labFaults.stream().noneMatch(fault -> reading.isExplainedBy(fault.reading())))
-                .toList();
+        List<HealthReading> readings = readings(required);
+        List<HealthReading> failed = failed(readings);
         List<Loss> causes = charged.stream()
                 .filter(loss -> loss.reading().fact() != VM_DATA
                         && failed.stream()
@@ -58,5 +45,35 @@ record RequiredFacts(List<HealthReading> all, Variant variant, List<Loss> labFau
                         ? "The health check could not test " + String.join(", ", missing) + "."
                         : readings.isEmpty() ? "The health check found nothing to test." : "";
         return reason.isEmpty() ? Optional.empty() : Optional.of(new HealthResult.UnmetTask(required.check(), reason));
+    }
+
+    /// Returns the first reading that fails a requirement and that no other such reading explains.
+    Optional<HealthReading> findRootFailure(HealthPolicy.RequiredFact required) {
+        List<HealthReading> failed = failed(readings(required));
+        return failed.stream()
+                .filter(reading -> failed.stream().noneMatch(reading::isExplainedBy))
+                .findFirst();
+    }
+
+    private List<HealthReading> readings(HealthPolicy.RequiredFact required) {
+        List<String> names = required.objects().stream().map(variant::text).toList();
+        Predicate<HealthReading> isNamed = reading -> names.isEmpty() || names.contains(reading.name());
+        // A VM that is off, not clustered or not replicated has no result for the test, and fails it.
+        Set<HealthFact> facts = switch (required.fact()) {
+            case VM_FAILOVER, VM_LIVE_MIGRATION -> Set.of(required.fact(), VM_ONLINE, VM_CLUSTERED);
+            case REPLICA_START, REPLICATION_HEALTH -> Set.of(required.fact(), REPLICATION);
+            default -> Set.of(required.fact());
+        };
+        return all.stream()
+                .filter(isNamed)
+                .filter(reading -> facts.contains(reading.fact()))
+                .toList();
+    }
+
+    private List<HealthReading> failed(List<HealthReading> readings) {
+        return readings.stream()
+                .filter(HealthReading::isUnhealthy)
+                .filter(reading -> labFaults.stream().noneMatch(fault -> reading.isExplainedBy(fault.reading())))
+                .toList();
     }
 }
