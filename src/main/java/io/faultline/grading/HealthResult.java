@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param deductions one for each cause of damage
 /// @param unmet      the tasks whose required health facts do not hold
 /// @param tests      the results of the acceptance tests, in the order of the lab
-public record HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet, List<TestResult> tests) {
+/// @param violations the IDs of the violated constraints, from scoring rules 6
+public record HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet, List<TestResult> tests, List<String> violations) {
 
     public static final HealthResult NONE = new HealthResult(Status.NONE, List.of(), List.of());
     public static final HealthResult NOT_CHECKED = new HealthResult(Status.NOT_CHECKED, List.of(), List.of());
@@ -22,6 +23,11 @@ public record HealthResult(Status status, List<Deduction> deductions, List<Unmet
         deductions = List.copyOf(deductions);
         unmet = List.copyOf(unmet);
         tests = List.copyOf(tests);
+        violations = List.copyOf(violations);
+    }
+
+    public HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet, List<TestResult> tests) {
+        this(status, deductions, unmet, tests, List.of());
     }
 
     public HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet) {
@@ -142,11 +148,15 @@ public record HealthResult(Status status, List<Deduction> deductions, List<Unmet
                 .sum();
     }
 
-    /// Returns the result with the points that each cause already costs in these checks and constraints.
+    /// Returns the result with the violated constraints, and with what each cause already costs in them and in checks.
     public HealthResult withOverlaps(Lab lab, List<Verdict> checks, List<Verdict> constraints) {
         List<Verdict> reviewed =
                 checks.stream().map(verdict -> review(verdict, null)).toList();
-        return new HealthResult(status, DamageOverlap.distribute(deductions, lab, reviewed, constraints), unmet, tests);
+        List<String> violated = constraints.stream()
+                .filter(verdict -> lab.scoring().rules().gradesDamageByLevel() && verdict.state() == Verdict.State.FAILED)
+                .map(Verdict::checkId)
+                .toList();
+        return new HealthResult(status, DamageOverlap.distribute(deductions, lab, reviewed, constraints), unmet, tests, violated);
     }
 
     /// Withdraws the points of a task whose required facts do not hold.

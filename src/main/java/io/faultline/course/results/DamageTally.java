@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /// Counts the damage and the violated constraints of submissions. Waived damage does not count.
 ///
-/// An attempt stores only the sum of its hint costs and constraint penalties. The journal has the hints, so the rest
-/// tells which constraints were violated, except among those with the same penalty.
+/// Before scoring rules 6, an attempt stores only the sum of its hint costs and constraint penalties. The journal has
+/// the hints, so the rest tells which constraints were violated, except among those with the same penalty.
 final class DamageTally {
     /// All combinations of up to this many constraints are tried.
     private static final int MAX_CONSTRAINTS = 12;
@@ -56,7 +56,11 @@ final class DamageTally {
             return List.of();
         }
         Variant example = lab.variant(lab.isIncident() ? submission.seed() : exampleSeed);
-        return identify(lab.guards(), Math.max(0, penalty), inputs.voided()).stream()
+        List<List<Guard>> stored = lab.guards().stream()
+                .filter(guard -> inputs.health().result().violations().contains(guard.id()))
+                .map(List::of)
+                .toList();
+        return (stored.isEmpty() ? identify(lab.guards(), Math.max(0, penalty), inputs.voided()) : stored).stream()
                 .<DamageKind>map(guards -> new DamageKind.Constraint(
                         guards.stream().map(guard -> example.text(guard.rule())).toList()))
                 .toList();

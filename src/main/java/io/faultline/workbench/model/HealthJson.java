@@ -1,4 +1,5 @@
 package io.faultline.workbench.model;
+import java.util.Objects;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.faultline.grading.DamageOverlap;
@@ -24,7 +25,8 @@ public final class HealthJson {
             List<StoredTask> unmet,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-            List<StoredTest> tests) {}
+            List<StoredTest> tests,
+ @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> violations) {}
 
     private record StoredTest(
             String check,
@@ -106,7 +108,7 @@ public final class HealthJson {
                                 test.outcome().name(),
                                 StorableText.clean(test.observed(), textLimit),
                                 test.possible() == 0 ? null : new StoredShare(test.points(), test.possible())))
-                        .toList()));
+                        .toList(), result.violations()));
     }
 
     public static HealthResult read(String json) {
@@ -129,6 +131,6 @@ public final class HealthJson {
                                 test.observed(),
                                 test.share() == null ? 0 : test.share().points(),
                                 test.share() == null ? 0 : test.share().possible()))
-                        .toList());
+                        .toList(), Objects.requireNonNullElse(stored.violations(), List.of()));
     }
 }
