@@ -90,6 +90,7 @@ checks:
   - id: returned
     step: sign-in
     points: 7
+    needs: [moved]
     happened: { event: LiveMigrationCompleted, where: "vm == job.web && to == job.from" }
     pass: "{{seen.vm}} was back on {{seen.to}} at {{seen.at}}."
     fail: "{{job.web}} is on {{vms[job.web].owner}}. Signed in to {{job.to}}: {{hosts[job.to].signedIn}}."

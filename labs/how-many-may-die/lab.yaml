@@ -139,6 +139,7 @@ checks:
   - id: mended
     step: mend
     points: 4
+    needs: [mixed-failed]
     now: "(happened('NodeUp', 'HV04') || happened('ClusterFormed')) && pool.votes.held == pool.votes.total && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: false
     pass: "All drives are working, and both volumes are OK."
@@ -269,7 +270,7 @@ checks:
   - id: last-failed
     step: last
     points: 4
-    needs: [left]
+    needs: [mended, left]
     now: "nodes[plan.first].state == 'Down' && nodes[plan.second].state == 'Down' && !pool.online && since('NodeUp', plan.first) <= since('NodeStopBegan', plan.first) && since('NodeUp', plan.second) <= since('NodeStopBegan', plan.second)"
     lasts: false
     pass: "Only {{plan.safe}} is Up. The pool has {{pool.votes.held}} votes and needs {{pool.votes.needed}}."

@@ -127,6 +127,7 @@ checks:
   - id: home-again
     step: run
     points: 6
+    needs: [through]
     now: "hosts.all(name, hosts[name].updates > 0) && vms['SQL01'].owner == plan.three && vms['FILE01'].owner == plan.four && vms['MON01'].owner == plan.two && vms['DC02'].owner == plan.one"
     lasts: false
     pass: "SQL01 is on {{vms['SQL01'].owner}} again, FILE01 is on {{vms['FILE01'].owner}}, and MON01 is on {{vms['MON01'].owner}}."
@@ -160,6 +161,7 @@ checks:
   - id: back-in-service
     step: low
     points: 5
+    needs: [moves-live-now]
     now: "nodes[plan.two].state == 'Up' && vms['MON01'].owner == plan.two && happened('NodeResumed', plan.two)"
     lasts: false
     pass: "{{plan.two}} is {{nodes[plan.two].state}}, and MON01 runs on it."

@@ -62,6 +62,7 @@ checks:
   - id: paused
     step: patch
     points: 6
+    needs: [updated]
     before:
       - { event: NodePaused, where: "node == plan.one" }
       - { event: NodeRestarted, where: "node == plan.one" }
@@ -74,6 +75,7 @@ checks:
   - id: maintenance
     step: patch
     points: 15
+    needs: [updated]
     before:
       - { event: StorageMaintenanceSet, where: "host == plan.one && on" }
       - { event: NodeRestarted, where: "node == plan.one" }

@@ -75,6 +75,7 @@ checks:
   - id: noticed
     step: plug
     points: 3
+    needs: [pulled]
     happened: { event: NodeIsolated, where: "node == victim.host && victim.vm in unmonitored" }
     pass: "The cluster marked {{seen.node}} as Isolated at {{seen.at}}, and {{seen.unmonitored}} as Unmonitored."
     fail: "The cluster has not marked {{victim.host}} as Isolated. Its state is {{nodes[victim.host].state}}."
@@ -85,6 +86,7 @@ checks:
   - id: recovered
     step: plug
     points: 4
+    needs: [pulled]
     now: "happened('NodeDown', victim.host) && vms[victim.vm].owner != victim.host && vms[victim.vm].heartbeat"
     lasts: false
     pass: "{{victim.vm}} is back online on {{vms[victim.vm].owner}}."
@@ -150,6 +152,7 @@ checks:
   - id: host-back
     step: change
     points: 3
+    needs: [pulled]
     now: "vms[victim.vm].starts > 1 && hosts[victim.host].running && nodes[victim.host].state == 'Up'"
     lasts: false
     pass: "{{victim.host}} is Up again."
@@ -159,6 +162,7 @@ checks:
   - id: vm-home
     step: change
     points: 3
+    needs: [host-back]
     happened: { event: LiveMigrationCompleted, where: "vm == victim.vm && to == victim.host" }
     pass: "{{seen.vm}} is back on {{seen.to}}. The blackout lasted {{seen.blackoutMillis}} ms."
     fail: "{{victim.vm}} has not been live migrated back to {{victim.host}}. It is on {{vms[victim.vm].owner}}."

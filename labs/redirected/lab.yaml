@@ -346,7 +346,7 @@ checks:
   - id: both-answer
     step: race
     points: 5
-    needs: [together]
+    needs: [cold, together]
     now: "happened('HostPowerLost', cut.node) && [cut.vm, 'ARC01'].all(name, since('VmStarted', name) < since('HostPowerLost', cut.node)) && vms[cut.vm].heartbeat && vms['ARC01'].heartbeat && vms[cut.vm].owner != cut.node && vms['ARC01'].owner != cut.node"
     lasts: false
     pass: "{{cut.vm}} is online on {{vms[cut.vm].owner}}, and ARC01 is online on {{vms['ARC01'].owner}}."

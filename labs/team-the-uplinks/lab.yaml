@@ -126,6 +126,7 @@ checks:
   - id: evacuated
     step: protect
     points: 6
+    needs: [uplink-failed, protected]
     now: "['SQL01', 'APP01', 'WEB01'].all(n, vms[n].owner != 'HV01' && vms[n].running && vms[n].networkConnected)"
     lasts: false
     pass: "All VMs have left HV01 and are connected."

@@ -118,6 +118,7 @@ checks:
   - id: emptied
     step: retire
     points: 10
+    needs: [retired]
     now: "(happened('DriveUsageSet') || happened('DriveRemoved')) && pool.jobs == 0 && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: false
     pass: "All data from {{slow.drive}} has been moved to other drives."

@@ -266,7 +266,7 @@ checks:
   - id: stands-alone
     step: force
     points: 7
-    needs: [forced]
+    needs: [taken-over, forced]
     now: "happened('ClusterFormed') && cluster.up && nodes[town.a].weight == 0 && nodes[town.b].weight == 0 && nodes[town.c].weight == 1 && nodes[town.d].weight == 1 && cluster.witness.online && cluster.votes.total == 3 && !cluster.witness.name.matches('(?i)(FS1|HV0|CLU1|SQL01|DC01|DC02|WEB0|APP01|FILE01|PRINT01)')"
     lasts: { until: back }
     pass: "The cluster has three votes: {{cluster.members}} and {{cluster.witness.name}}."

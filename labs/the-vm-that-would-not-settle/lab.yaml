@@ -163,6 +163,7 @@ checks:
   - id: sleepy
     step: quiet
     points: 11
+    needs: [home]
     before:
       - { event: VmLoadChanged, where: "vm == 'SQL01'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV02' && blackoutMillis < 2000" }
@@ -225,6 +226,7 @@ checks:
   - id: settled
     step: wide
     points: 12
+    needs: [squeezed]
     before:
       - { event: VmHostSet, where: "host == 'HV01'" }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV02' && blackoutMillis < 2000" }

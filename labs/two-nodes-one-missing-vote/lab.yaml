@@ -114,6 +114,7 @@ checks:
   - id: returned
     step: toss
     points: 6
+    needs: [hit]
     now: "(happened('ClusterFormed') || happened('HostStarted')) && nodes.all(name, nodes[name].state == 'Up') && vms.all(name, vms[name].heartbeat)"
     lasts: false
     pass: "Both nodes are Up, and all VMs are online."

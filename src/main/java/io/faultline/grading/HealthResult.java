@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// @param unmet      the tasks whose required health facts do not hold
 /// @param tests      the results of the acceptance tests, in the order of the lab
 /// @param violations the IDs of the violated constraints, from scoring rules 6
-public record HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet, List<TestResult> tests, List<String> violations) {
+public record HealthResult(
+        Status status,
+        List<Deduction> deductions,
+        List<UnmetTask> unmet,
+        List<TestResult> tests,
+        List<String> violations) {
 
     public static final HealthResult NONE = new HealthResult(Status.NONE, List.of(), List.of());
     public static final HealthResult NOT_CHECKED = new HealthResult(Status.NOT_CHECKED, List.of(), List.of());
@@ -153,10 +158,12 @@ public record HealthResult(Status status, List<Deduction> deductions, List<Unmet
         List<Verdict> reviewed =
                 checks.stream().map(verdict -> review(verdict, null)).toList();
         List<String> violated = constraints.stream()
-                .filter(verdict -> lab.scoring().rules().gradesDamageByLevel() && verdict.state() == Verdict.State.FAILED)
+                .filter(verdict ->
+                        lab.scoring().rules().gradesDamageByLevel() && verdict.state() == Verdict.State.FAILED)
                 .map(Verdict::checkId)
                 .toList();
-        return new HealthResult(status, DamageOverlap.distribute(deductions, lab, reviewed, constraints), unmet, tests, violated);
+        return new HealthResult(
+                status, DamageOverlap.distribute(deductions, lab, reviewed, constraints), unmet, tests, violated);
     }
 
     /// Withdraws the points of a task whose required facts do not hold.

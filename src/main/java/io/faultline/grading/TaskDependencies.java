@@ -78,7 +78,8 @@ final class TaskDependencies {
             return;
         }
         for (Check check : checks) {
-            if (check.question().isEmpty() && Objects.requireNonNull(verdicts.get(check.id())).points() > 0) {
+            if (check.question().isEmpty()
+                    && Objects.requireNonNull(verdicts.get(check.id())).points() > 0) {
                 verdicts.put(check.id(), new Ruling(Verdict.State.OPEN, UnfinishedTask.NO_ACTION, null, 0).of(check));
             }
         }
@@ -135,8 +136,9 @@ final class TaskDependencies {
                                 .isPresent())) {
             return verdict;
         }
-        String cause = undecided ? cause(missing) : "A possible cause is that you did not complete " + names(missing) + ".";
- return undecided && submitted
+        String cause =
+                undecided ? cause(missing) : "A possible cause is that you did not complete " + names(missing) + ".";
+        return undecided && submitted
                 ? new Ruling(Verdict.State.OPEN, cause, null, 0).of(check)
                 : new Ruling(verdict.state(), (verdict.seen() + " " + cause).strip(), verdict.at(), verdict.points())
                         .of(check);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 record UnfinishedTask(StepSequence steps, StepWatch step, Monitor monitor, Verdict open) {
     static final String NO_ACTION = "Not graded, because no task of this step was completed.";
 
-/// Returns the verdict.
+    /// Returns the verdict.
     ///
     /// @param asSubmitted whether to judge the states of a step that was not reached
     /// @param submitted   the time of submission; null before

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Plays the reference solution without one of its tasks, as a learner does who skips that task and goes on.
 ///
@@ -110,12 +111,15 @@ final class TaskOmissions {
         return commands.containsKey(task.id());
     }
 
-    /// Returns the IDs of the other checks that are lost if a task is left out.
+    /// Returns the IDs of the other checks that are lost if a task is left out, or that only a later step completes.
     List<String> lostWithout(Check task) {
         Outcome outcome = hasCommands(task)
                 ? without(Objects.requireNonNull(commands.get(task.id())))
                 : play(Set.of(), Optional.of(task));
-        return outcome.lost().stream().filter(id -> !id.equals(task.id())).toList();
+        return Stream.concat(outcome.lost().stream(), outcome.skipped().stream())
+                .filter(id -> !id.equals(task.id()))
+                .distinct()
+                .toList();
     }
 
     private Outcome without(Set<Integer> lines) {

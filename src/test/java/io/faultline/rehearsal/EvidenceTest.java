@@ -1,10 +1,10 @@
 package io.faultline.rehearsal;
-import io.faultline.lab.Check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.grading.Verdict;
+import io.faultline.lab.Check;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Sentence;
 import io.faultline.lab.reader.LabLibrary;

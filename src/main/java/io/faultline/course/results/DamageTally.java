@@ -60,10 +60,12 @@ final class DamageTally {
                 .filter(guard -> inputs.health().result().violations().contains(guard.id()))
                 .map(List::of)
                 .toList();
-        return (stored.isEmpty() ? identify(lab.guards(), Math.max(0, penalty), inputs.voided()) : stored).stream()
-                .<DamageKind>map(guards -> new DamageKind.Constraint(
-                        guards.stream().map(guard -> example.text(guard.rule())).toList()))
-                .toList();
+        return (stored.isEmpty() ? identify(lab.guards(), Math.max(0, penalty), inputs.voided()) : stored)
+                .stream()
+                        .<DamageKind>map(guards -> new DamageKind.Constraint(guards.stream()
+                                .map(guard -> example.text(guard.rule()))
+                                .toList()))
+                        .toList();
     }
 
     private static int costOfHints(Lab lab, Submission submission) {

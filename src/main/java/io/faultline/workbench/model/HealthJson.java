@@ -1,5 +1,4 @@
 package io.faultline.workbench.model;
-import java.util.Objects;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.faultline.grading.DamageOverlap;
@@ -8,6 +7,7 @@ import io.faultline.grading.HealthResult.Deduction;
 import io.faultline.grading.HealthResult.UnmetTask;
 import io.faultline.grading.TestResult;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,7 +26,9 @@ public final class HealthJson {
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
             List<StoredTest> tests,
- @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> violations) {}
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            List<String> violations) {}
 
     private record StoredTest(
             String check,
@@ -108,7 +110,8 @@ public final class HealthJson {
                                 test.outcome().name(),
                                 StorableText.clean(test.observed(), textLimit),
                                 test.possible() == 0 ? null : new StoredShare(test.points(), test.possible())))
-                        .toList(), result.violations()));
+                        .toList(),
+                result.violations()));
     }
 
     public static HealthResult read(String json) {
@@ -131,6 +134,7 @@ public final class HealthJson {
                                 test.observed(),
                                 test.share() == null ? 0 : test.share().points(),
                                 test.share() == null ? 0 : test.share().possible()))
-                        .toList(), Objects.requireNonNullElse(stored.violations(), List.of()));
+                        .toList(),
+                Objects.requireNonNullElse(stored.violations(), List.of()));
     }
 }

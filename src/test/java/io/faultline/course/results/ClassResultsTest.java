@@ -241,7 +241,8 @@ class ClassResultsTest {
                 .extracting(DamageCount::kind)
                 .containsExactlyInAnyOrder(
                         new DamageKind.Constraint(List.of("Turn off no VM.")),
-                        new DamageKind.Constraint(rules == 6 ? List.of("Save no VM.") : List.of("Save no VM.", "Cut no power.")));
+                        new DamageKind.Constraint(
+                                rules == 6 ? List.of("Save no VM.") : List.of("Save no VM.", "Cut no power.")));
     }
 
     @Test

@@ -35,7 +35,8 @@ class BuildLabFlowTest extends BrowserlessFlow {
                 .await(() -> assertThat(learner.texts(".result"))
                         .singleElement()
                         .asString()
-                        .containsOnlyOnce(SYMPTOM)
+                        .as("once for each of the four requirements")
+                        .satisfies(text -> assertThat(text.split(SYMPTOM, -1)).hasSize(5))
                         .doesNotContain("not graded"));
     }
 

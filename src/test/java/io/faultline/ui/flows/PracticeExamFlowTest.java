@@ -17,7 +17,8 @@ class PracticeExamFlowTest extends BrowserlessFlow {
     void anExamHasNoRunButtonsAndShowsItsPointsAfterSubmission() {
         SimulatedBrowser learner =
                 newLearner("Ella Exam").open("/?lab=pull-the-plug&mode=exam").press("Start exam");
-        awaitMap(learner);
+        learner.await(() -> assertThat(learner.texts(".task")).isNotEmpty());
+        assertThat(learner.texts("fabric-map")).isEmpty();
         assertThat(learner.texts(".tag")).contains("Exam");
         assertThat(learner.texts("button")).noneMatch(name -> name.startsWith("Run "));
         assertThat(learner.text()).doesNotContainPattern(POINTS);
@@ -30,8 +31,8 @@ class PracticeExamFlowTest extends BrowserlessFlow {
         assertThat(learner.texts(".result-head"))
                 .singleElement()
                 .asString()
-                .contains("of 100 points", "Not passed")
-                .containsPattern("Without them, you have \\d+ of (\\d+)\\.[\\s\\S]*\\d+ of \\1 to pass");
+                .contains("of 100 points", "Not passed", "60 to pass")
+                .doesNotContain("predictions");
     }
 
     @Test
