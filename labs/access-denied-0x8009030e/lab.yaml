@@ -285,7 +285,7 @@ guards:
       - { event: VmShutdownBegan }
       - { event: VmSaveBegan }
     fail: "At {{seen.at}} {{seen.vm}} was stopped: {{seen.event}}."
-    effect: -10
+    effect: -15
 
 hints:
   refused:

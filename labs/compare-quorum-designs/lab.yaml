@@ -161,7 +161,7 @@ guards:
     rule: Do not force quorum.
     never: { event: ClusterFormed, where: "forced" }
     fail: "At {{seen.at}}, {{seen.cluster}} was started with forced quorum."
-    effect: -10
+    effect: -15
   - id: no-turn-off
     rule: Do not turn off any VM.
     never: { event: VmTurnedOff, where: "byLearner && reason == 'Operator'" }

@@ -311,7 +311,7 @@ guards:
     rule: "Do not turn off, shut down or save any VM."
     never: { event: GuestInterrupted, where: "byLearner && reason in ['VmTurnedOff', 'VmShutdownBegan', 'VmSaveBegan']" }
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}} ({{seen.reason}})."
-    effect: -10
+    effect: -15
 
 hints:
   drive:

@@ -186,7 +186,7 @@ guards:
     rule: Keep the VMs running. Change only the WAN link and the replication settings.
     never: { event: GuestInterrupted, where: "byLearner" }
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}}: {{seen.reason}}."
-    effect: -10
+    effect: -15
 
 hints:
   calm:

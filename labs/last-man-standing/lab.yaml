@@ -266,7 +266,7 @@ guards:
     rule: Do not force quorum. Restore power to the failed hosts instead.
     never: { event: ClusterFormed, where: "forced" }
     fail: "At {{seen.at}} the cluster was started with forced quorum on {{seen.nodes}}."
-    effect: -10
+    effect: -15
   - id: nobody-turned-off
     rule: Do not turn off, shut down or save any VM.
     never:
@@ -274,7 +274,7 @@ guards:
       - { event: VmShutdownBegan }
       - { event: VmSaveBegan }
     fail: "At {{seen.at}} {{seen.vm}} was stopped ({{seen.event}})."
-    effect: -10
+    effect: -15
 
 hints:
   first:

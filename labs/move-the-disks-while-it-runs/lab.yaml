@@ -100,6 +100,7 @@ checks:
     points: 4
     never:
       - { event: VmTurnedOff, where: "vm == job.vm" }
+      - { event: VmShutdownBegan, where: "vm == job.vm" }
       - { event: VmSaved, where: "vm == job.vm" }
       - { event: VmStarted, where: "vm == job.vm" }
     pass: "{{job.vm}} was not interrupted."
@@ -366,7 +367,7 @@ guards:
       - { event: VmShutdownBegan }
       - { event: VmSaveBegan }
     fail: "At {{seen.at}} {{seen.vm}} was stopped ({{seen.event}})."
-    effect: -10
+    effect: -15
 
 hints:
   copy:

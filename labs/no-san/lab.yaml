@@ -186,7 +186,7 @@ guards:
     rule: Do not stop APP01 or restart its host before the failover test.
     never: { event: GuestInterrupted, where: "byLearner && reason != 'HostPowerLost'" }
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}} ({{seen.reason}})."
-    effect: -10
+    effect: -15
 
 hints:
   create:

@@ -379,7 +379,7 @@ guards:
     never:
       - { event: VmTurnedOff, where: "byLearner && reason == 'Operator'" }
     fail: "At {{seen.at}} {{seen.vm}} was turned off: {{seen.event}}."
-    effect: -10
+    effect: -15
 
 hints:
   newer:

@@ -78,7 +78,7 @@ checks:
 
   - id: paused-first
     step: patch
-    points: 8
+    points: 6
     needs: [patched]
     before:
       - { event: NodePaused, where: "node == plan.patched && byLearner" }
@@ -132,7 +132,7 @@ checks:
 
   - id: brought-home
     step: home
-    points: 10
+    points: 5
     needs: [paused-first, in-service]
     now: "['DC01', 'APP02'].all(name, vms[name].owner == plan.patched && vms[name].heartbeat && (hosts[plan.patched].updates > 0 || happened('LiveMigrationCompleted', name)))"
     lasts: { until: outage }
@@ -155,7 +155,7 @@ checks:
 
   - id: seconds-away
     step: home
-    points: 8
+    points: 15
     needs: [in-service]
     metric: "downtime('SQL01') + downtime('DC01') + downtime('APP02')"
     score: { full: 2s, zero: 120s }
@@ -247,7 +247,7 @@ guards:
     rule: "Do not cut power to any host other than {{plan.patched}}."
     never: { event: HostPowerLost, where: "host != plan.patched" }
     fail: "At {{seen.at}} {{seen.host}} lost power. Affected VMs: {{seen.vms}}."
-    effect: -10
+    effect: -15
   - id: one-update-only
     rule: "Do not update any host other than {{plan.patched}}."
     never: { event: HostUpdated, where: "host != plan.patched" }

@@ -259,7 +259,7 @@ guards:
     rule: "Do not turn off any VM."
     never: { event: VmTurnedOff }
     fail: "At {{seen.at}} {{seen.vm}} was turned off on {{seen.host}}."
-    effect: -10
+    effect: -15
 
 hints:
   run:

@@ -196,7 +196,7 @@ guards:
     rule: "Do not interrupt SQL01."
     never: { event: GuestInterrupted, where: "vm == 'SQL01'" }
     fail: "At {{seen.at}} SQL01 went down on {{seen.host}} ({{seen.reason}})."
-    effect: -10
+    effect: -15
   - id: no-turn-off
     rule: Do not turn off any other VM.
     never: { event: VmTurnedOff, where: "byLearner && reason == 'Operator' && vm != 'SQL01'" }

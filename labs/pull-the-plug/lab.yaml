@@ -301,7 +301,7 @@ guards:
     rule: "Do not cut power to any host other than {{victim.host}}."
     never: { event: HostPowerLost, where: "host != victim.host" }
     fail: "At {{seen.at}} {{seen.host}} lost power. Affected VMs: {{seen.vms}}."
-    effect: -10
+    effect: -15
   - id: nobody-turned-off
     rule: Do not turn off, shut down or save any VM.
     never:
@@ -309,7 +309,7 @@ guards:
       - { event: VmShutdownBegan }
       - { event: VmSaveBegan }
     fail: "At {{seen.at}} {{seen.vm}} was stopped ({{seen.event}})."
-    effect: -10
+    effect: -15
 
 hints:
   plug:

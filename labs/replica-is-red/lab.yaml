@@ -196,7 +196,7 @@ guards:
     rule: Keep the VMs running on HV01.
     never: { event: GuestInterrupted, where: "byLearner" }
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}}: {{seen.reason}}."
-    effect: -10
+    effect: -15
 
 hints:
   read:

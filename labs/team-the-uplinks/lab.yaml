@@ -208,7 +208,7 @@ guards:
       - { event: VmShutdownBegan }
       - { event: VmSaveBegan }
     fail: "At {{seen.at}}, {{seen.vm}} was stopped."
-    effect: -10
+    effect: -15
 
 hints:
   inspect:

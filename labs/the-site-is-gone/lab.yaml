@@ -170,7 +170,7 @@ guards:
     rule: Use Shut Down, not Turn Off, to stop {{plan.vm}} on HV11.
     never: { event: VmTurnedOff, where: "byLearner && host == 'HV11' && reason == 'Operator' && vm.startsWith(plan.vm) && !vm.endsWith(' - Test')" }
     fail: "At {{seen.at}} you turned off {{seen.vm}} on {{seen.host}}."
-    effect: -10
+    effect: -15
 
 hints:
   copy:

@@ -106,7 +106,7 @@ checks:
 
   - id: retired
     step: retire
-    points: 16
+    points: 12
     happened:
       - { event: DriveUsageSet, where: "drive == slow.drive && usage == 'Retired'" }
       - { event: DriveRemoved, where: "drive == slow.drive" }
@@ -128,7 +128,7 @@ checks:
 
   - id: safe
     step: retire
-    points: 12
+    points: 16
     needs: [retired]
     never: { event: VirtualDiskDegraded }
     pass: "All data had three copies at all times."
@@ -192,7 +192,7 @@ guards:
     rule: "Do not interrupt any VM."
     never: { event: GuestInterrupted }
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}} ({{seen.reason}})."
-    effect: -10
+    effect: -15
 
 hints:
   find:

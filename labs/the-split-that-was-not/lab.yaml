@@ -379,7 +379,7 @@ guards:
     rule: Do not force quorum in one site while the cluster is running in the other.
     never: { event: CommandRefused, where: "subject.startsWith('HV') && refusals.exists(r, r == 'NotModelled')" }
     fail: "At {{seen.at}} you tried to force quorum on {{seen.subject}} while the cluster was running on other nodes."
-    effect: -10
+    effect: -15
   - id: nobody-turned-off
     rule: Do not turn off, shut down or save a VM.
     never:
@@ -387,7 +387,7 @@ guards:
       - { event: VmShutdownBegan }
       - { event: VmSaveBegan }
     fail: "At {{seen.at}} {{seen.vm}} was stopped: {{seen.event}}."
-    effect: -10
+    effect: -15
 
 hints:
   line:

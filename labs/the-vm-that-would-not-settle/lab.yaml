@@ -304,7 +304,7 @@ guards:
       - { event: VmTurnedOff, where: "byLearner && reason == 'Operator'" }
       - { event: VmShutdownBegan, where: "byLearner" }
     fail: "At {{seen.at}} {{seen.vm}} was stopped: {{seen.event}}."
-    effect: -10
+    effect: -15
 
 hints:
   calm:

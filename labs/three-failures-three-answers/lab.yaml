@@ -225,7 +225,7 @@ guards:
     rule: Do not turn off, shut down or save a VM in Lyon.
     never: { event: GuestInterrupted, where: "byLearner && host != 'HV11' && reason in ['VmTurnedOff', 'VmShutdownBegan', 'VmStopped', 'VmSaveBegan', 'VmSaved']" }
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}}: {{seen.reason}}."
-    effect: -10
+    effect: -15
 
 hints:
   patch:

@@ -74,9 +74,9 @@ checks:
         - { id: hv01, text: "HV01" }
         - { id: hv02, text: "HV02" }
       lockBefore: [ { event: HostPowerLost }, { event: NodeStopBegan }, { event: WitnessSet } ]
-    truth: "nodes['HV01'].vote == 1 ? 'hv01' : 'hv02'"
-    pass: "DynamicWeight is {{nodes['HV01'].vote}} for HV01 and {{nodes['HV02'].vote}} for HV02."
-    fail: "You answered “{{answer}}”. DynamicWeight is {{nodes['HV01'].vote}} for HV01 and {{nodes['HV02'].vote}} for HV02."
+    truth: "at('votes').nodes['HV01'].vote == 1 ? 'hv01' : 'hv02'"
+    pass: "DynamicWeight was {{at('votes').nodes['HV01'].vote}} for HV01 and {{at('votes').nodes['HV02'].vote}} for HV02."
+    fail: "You answered “{{answer}}”. DynamicWeight was {{at('votes').nodes['HV01'].vote}} for HV01 and {{at('votes').nodes['HV02'].vote}} for HV02."
     why: "Dynamic quorum removes one of the two votes to keep the total odd."
     read: https://learn.microsoft.com/windows-server/failover-clustering/manage-cluster-quorum
     ledger: [quorum.voteless-node]
@@ -94,9 +94,9 @@ checks:
         - { id: stop, text: "They stop, although {{pair.other}} is healthy" }
         - { id: move, text: "They are live migrated" }
       lockBefore: { event: HostPowerLost }
-    truth: "nodes[pair.host].vote == 1 ? 'stop' : 'run'"
-    pass: "DynamicWeight is {{nodes[pair.host].vote}} for {{pair.host}} and {{nodes[pair.other].vote}} for {{pair.other}}."
-    fail: "You answered “{{answer}}”. DynamicWeight is {{nodes[pair.host].vote}} for {{pair.host}} and {{nodes[pair.other].vote}} for {{pair.other}}."
+    truth: "at('votes').nodes[pair.host].vote == 1 ? 'stop' : 'run'"
+    pass: "DynamicWeight was {{at('votes').nodes[pair.host].vote}} for {{pair.host}} and {{at('votes').nodes[pair.other].vote}} for {{pair.other}}."
+    fail: "You answered “{{answer}}”. DynamicWeight was {{at('votes').nodes[pair.host].vote}} for {{pair.host}} and {{at('votes').nodes[pair.other].vote}} for {{pair.other}}."
     why: "A node without quorum stops its VMs to prevent split-brain, in which both nodes run the same VMs."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.lost]
@@ -268,7 +268,7 @@ checks:
     now: "nodes.all(name, happened('HostPowerLost', name) && since('NodeDown', name) < since('HostPowerLost', name))"
     lasts: false
     pass: "HV01 and HV02 have each failed once and been declared Down."
-    fail: "Lost power during this step: HV01: {{happened('HostPowerLost', 'HV01')}}, HV02: {{happened('HostPowerLost', 'HV02')}}. HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}. Each node must be Up when it loses power."
+    fail: "Lost power during this step: HV01: {{happened('HostPowerLost', 'HV01')}}, HV02: {{happened('HostPowerLost', 'HV02')}}. HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}. Each node must be Up when it loses power, and the two outages must not overlap."
     why: "Without the witness, losing the node with the vote stopped the cluster."
 
   - id: stood
@@ -310,7 +310,7 @@ guards:
     rule: Do not force quorum. Restore power to the failed hosts instead.
     never: { event: ClusterFormed, where: "forced" }
     fail: "At {{seen.at}} the cluster was started with forced quorum on {{seen.nodes}}."
-    effect: -10
+    effect: -15
   - id: nobody-turned-off
     rule: Do not turn off, shut down or save any VM.
     never:
@@ -318,7 +318,7 @@ guards:
       - { event: VmShutdownBegan }
       - { event: VmSaveBegan }
     fail: "At {{seen.at}} {{seen.vm}} was stopped ({{seen.event}})."
-    effect: -10
+    effect: -15
 
 hints:
   votes:

@@ -149,7 +149,7 @@ guards:
     rule: Do not remove replication for SHOP01.
     never: { event: ReplicationRemoved, where: "byLearner" }
     fail: "At {{seen.at}} you removed replication for {{seen.vm}}."
-    effect: -10
+    effect: -15
 
 hints:
   script:

@@ -52,7 +52,7 @@ final class QuestionInserter {
         steps = read(root -> {
             root.required("checks")
                     .list()
-                    .forEach(check -> check.required("points").number(1, 1_000));
+                    .forEach(check -> check.required("points").number(0, 1_000));
             return root.required("steps").list().stream().map(this::readStep).toList();
         });
         // Reading the steps has also verified the size of the file and the structure of its checks.

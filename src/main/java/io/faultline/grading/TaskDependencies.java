@@ -21,7 +21,7 @@ final class TaskDependencies {
     private final StepSequence steps;
     private final List<Unchanged> unchanged = new ArrayList<>();
 
-    /// A `now` check whose condition has not been false since the step of a task that it needs was reached.
+    /// A `now` check whose condition has not been false since the steps of the tasks that it needs were reached.
     private record Unchanged(Check check, List<StepWatch> needed, CachedEvaluation<Boolean> condition) {}
 
     /// Creates the dependencies of a lab whose drawn values are filled in.
@@ -41,7 +41,7 @@ final class TaskDependencies {
 
     /// Looks at the environment after an event or a skip. A failure in a later step does not make up for a missing one.
     void observe(Moment moment) {
-        unchanged.removeIf(state -> state.needed().stream().anyMatch(StepWatch::hasBegun)
+        unchanged.removeIf(state -> state.needed().stream().allMatch(StepWatch::hasBegun)
                 && !hasPassedForGood(state.check())
                 && !state.condition().get(moment, historyOf(state.check())));
     }
