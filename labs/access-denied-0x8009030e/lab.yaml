@@ -72,6 +72,7 @@ checks:
   - id: way-back
     step: sign-in
     points: 3
+    needs: [returned]
     answer:
       kind: choice
       ask: "You are signed in to {{job.from}}, and {{job.web}} runs on {{job.to}}. Which computer must you sign in to before you can move {{job.web}} back?"

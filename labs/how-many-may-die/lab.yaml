@@ -85,6 +85,7 @@ checks:
   - id: server-guess
     step: server
     points: 5
+    needs: [server-failed]
     answer:
       kind: choice
       ask: "{{plan.first}} fails with all its drives. Which volumes stay online?"

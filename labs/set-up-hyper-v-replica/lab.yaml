@@ -81,7 +81,7 @@ checks:
     points: 8
     now: "!hosts['HV11'].replicaServer.anyServer && hosts['HV11'].replicaServer.entries.exists(entry, entry.matches('(?i)^((HV01|[*])[.]contoso[.]com|HV01)$')) && hosts['HV11'].replicaServer.entries.all(entry, entry.matches('(?i)^(.+[.]contoso[.]com|[^.*]+)$'))"
     pass: "HV01 is allowed to replicate to {{cluster.name}}."
-    fail: "{{cluster.name}} needs an authorization entry for HV01 and must accept no server outside contoso.com. Authorization entries: {{hosts['HV11'].replicaServer.entries.size()}}."
+    fail: "{{cluster.name}} needs an authorization entry for HV01 and must accept no server outside contoso.com. {{hosts['HV11'].replicaServer.anyServer ? 'It accepts replication from any server.' : 'Authorization entries: ' + string(hosts['HV11'].replicaServer.entries.size()) + '.'}}"
     why: "An authorization entry names a primary server and the location of its replicas."
     read: https://learn.microsoft.com/powershell/module/hyper-v/new-vmreplicationauthorizationentry
 

@@ -80,6 +80,7 @@ checks:
   - id: amount
     step: retire
     points: 10
+    needs: [retired]
     answer: { kind: number, unit: GB, ask: "How much data does the pool have to copy when you retire the drive?", lockBefore: [{ event: DriveUsageSet }, { event: DriveRemoved }] }
     truth: "double(6 * fit.gb) / double(4 * fit.bays)"
     tolerance: 15
@@ -91,6 +92,7 @@ checks:
   - id: copies
     step: retire
     points: 6
+    needs: [retired]
     answer:
       kind: choice
       ask: "While data is being moved off the retired drive, how many copies of that data exist?"

@@ -51,6 +51,7 @@ checks:
   - id: seconds
     step: calm
     points: 3
+    needs: [blink]
     answer:
       kind: number
       unit: s

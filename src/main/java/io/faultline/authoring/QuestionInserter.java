@@ -34,7 +34,7 @@ final class QuestionInserter {
     private static final Pattern HEADING = Pattern.compile("(?m)^#{1,3}[ \\t]+(.{1,200})");
     private static final Pattern TASK_NUMBER = Pattern.compile("(?m)^ {0,8}(\\d{1,2})[.)] +::task\\[");
 
-    /// A prediction earns half its points for being made, so it needs two.
+    /// A late prediction earns half its points, so it needs two.
     private static final int MIN_REDUCED_POINTS = 2;
 
     private final Map<String, String> files;
@@ -222,13 +222,19 @@ final class QuestionInserter {
         return edits;
     }
 
-    /// Leaves out checks with a rubric, which must add up to their points, and values that an anchor shares.
+    /// Leaves out checks whose rubric or tests must add up to their points, and values that an anchor shares.
     private List<Node> reducibleChecks() {
         return checks.getValue().stream()
-                .filter(check -> find(check, "rubric").isEmpty() && sparePoints(check) > 0)
+                .filter(check -> find(check, "rubric").isEmpty() && !hasTestPoints(check) && sparePoints(check) > 0)
                 .filter(check -> check.getAnchor() == null
                         && find(check, "points").orElseThrow().getAnchor() == null)
                 .toList();
+    }
+
+    private static boolean hasTestPoints(Node check) {
+        return find(check, "acceptance").orElse(null) instanceof SequenceNode tests
+                && tests.getValue().stream()
+                        .anyMatch(test -> find(test, "points").isPresent());
     }
 
     private int offset(int codePoints) {

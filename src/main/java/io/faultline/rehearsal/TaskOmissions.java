@@ -36,7 +36,7 @@ final class TaskOmissions {
     /// The steps whose actions the reference solution has finished after a move, and those that are done.
     private record Progress(List<Step> finished, List<String> done) {}
 
-    /// The actions that had to be skipped, and the checks that did not earn their points at submission.
+    /// The checks that were left open in their own step, and the checks that did not earn their points at submission.
     private record Outcome(List<String> skipped, List<String> lost) {}
 
     TaskOmissions(Play play, LabSolution reference) {
@@ -56,6 +56,7 @@ final class TaskOmissions {
         }
         for (Step step : lab.steps()) {
             List<String> tasks = lab.checksOf(step).stream()
+                    .filter(check -> check.tense().isDeed())
                     .map(Check::id)
                     .sorted(Comparator.comparingLong(
                             task -> requiredBy(task, unassigned).size()))
@@ -142,9 +143,11 @@ final class TaskOmissions {
             if (!omitted.contains(i)) {
                 run.attempt(move);
             }
-            List<String> behind = catchUp(run.grader(), progress.get(i));
-            skipped.addAll(behind);
-            if (!behind.isEmpty() && !move.does() && run.stage().nextFault().isPresent()) {
+            int before = run.grader().sheet().skipped().size();
+            skipped.addAll(catchUp(run.grader(), progress.get(i)));
+            if (run.grader().sheet().skipped().size() > before
+                    && !move.does()
+                    && run.stage().nextFault().isPresent()) {
                 run.attempt(move); // the reference solution spent this wait on a fault of the next step
             }
         }
@@ -163,7 +166,8 @@ final class TaskOmissions {
         return reference.implied().contains(check) ? verdict.state() == Verdict.State.OPEN : !LabRun.isEarned(verdict);
     }
 
-    /// Skips what holds up the steps that the reference solution has left behind, and returns those actions.
+    /// Skips what holds up the steps that the reference solution has left behind. Returns those actions, and the
+    /// predictions that are not graded without them.
     private List<String> catchUp(Grader grader, Progress target) {
         List<String> skipped = new ArrayList<>();
         for (Step step : target.finished()) {
@@ -171,6 +175,11 @@ final class TaskOmissions {
             if (target.done().contains(step.id()) && !grader.isDone(step.id())) {
                 skipOpen(grader, step, check -> check.question().isPresent());
             }
+            lab.checksOf(step).stream()
+                    .filter(check -> check.isPrediction() && check.points() > 0 && grader.isDone(step.id()))
+                    .map(Check::id)
+                    .filter(id -> grader.sheet().verdict(id).orElseThrow().state() == Verdict.State.OPEN)
+                    .forEach(skipped::add);
         }
         return skipped;
     }

@@ -110,7 +110,7 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
     }
 
     /// Returns whether the viewer gets only the situation, the tasks and the questions.
-    boolean withholdsExplanations(Lab lab) {
+    public boolean withholdsExplanations(Lab lab) {
         return !showsPoints() && lab.scoring().rules().withholdsExplanations();
     }
 

@@ -30,12 +30,17 @@ class QuestionInserterTest {
         var labs = new CourseRoom().bench.labs;
         for (Lab original : labs.offered()) {
             var files = new TreeMap<>(LabDefinition.withOwnBlueprint(labs.sourceFiles(original.id())));
+            // The points of a build lab belong to its tests, so its total grows.
+            boolean keepsTotal = new QuestionInserter(files).outline().reduciblePoints() > 0;
+            assertThat(keepsTotal).as(original.id()).isEqualTo(!original.id().startsWith("build-for-"));
             original.steps()
-                    .forEach(step -> files.putAll(
-                            new QuestionInserter(files).insert(CHOICE, new QuestionPlacement(step.id(), true, false))));
+                    .forEach(step -> files.putAll(new QuestionInserter(files)
+                            .insert(CHOICE, new QuestionPlacement(step.id(), keepsTotal, false))));
 
             Lab changed = LabLibrary.authored(ID, 1, files);
-            assertThat(changed.points()).as(original.id()).isEqualTo(original.points());
+            assertThat(changed.points())
+                    .as(original.id())
+                    .isEqualTo(original.points() + (keepsTotal ? 0 : CHOICE.points()));
             assertThat(changed.checks())
                     .hasSize(original.checks().size() + original.steps().size());
             assertThat(changed.steps())

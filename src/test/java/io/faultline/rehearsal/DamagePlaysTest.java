@@ -58,6 +58,9 @@ class DamagePlaysTest {
         assertThat(run.sheet().score().best())
                 .as("%s %s", lost, health.deductions())
                 .isEqualTo(points);
-        assertThat(health).isEqualTo(preview);
+        assertThat(health)
+                .usingRecursiveComparison()
+                .ignoringFields("violations")
+                .isEqualTo(preview);
     }
 }

@@ -104,6 +104,11 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     }
 
     @Override
+    public boolean showsExplanations() {
+        return attempt.lab().filter(attempt.disclosure()::withholdsExplanations).isEmpty();
+    }
+
+    @Override
     public Registration onChange(Consumer<Glance> listener) {
         return Registration.addAndRemove(listeners, listener);
     }

@@ -84,7 +84,11 @@ class ExamAidsTest extends BrowserlessTest {
                 assertThat(sent.indexOf(offered)).as(offered).isNotNegative();
             }
             assertSentUnlessExam(
-                    mode, "Processor Compatibility Matrix", "processor-specific", "preferably in a third site");
+                    mode,
+                    "Stop-VM",
+                    "Processor Compatibility Matrix",
+                    "processor-specific",
+                    "preferably in a third site");
         }
     }
 

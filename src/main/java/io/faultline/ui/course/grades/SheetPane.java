@@ -154,11 +154,11 @@ final class SheetPane extends Section {
             mark.addClassNames("btn", "small");
             place.addComponentAsFirst(mark);
         }
-        if (!skipped) {
+        // An exam does not show which task is open, so learners also skip tasks that they have done.
+        if (!skipped || line.result().state() == Verdict.State.PASSED) {
             return List.of(place);
         }
-        var note = new Paragraph("The learner skipped this task"
-                + (line.result().state() == Verdict.State.PASSED ? ", and completed it later." : "."));
+        var note = new Paragraph("The learner went on without completing this task.");
         note.addClassName("sheet-seen");
         return List.of(note, place);
     }

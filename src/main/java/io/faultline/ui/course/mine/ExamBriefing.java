@@ -17,7 +17,7 @@ final class ExamBriefing {
     private ExamBriefing() {}
 
     /// @param lab empty if it is no longer in the catalog
-    static String of(MyAssignment given, Optional<Lab> lab, Instant now) {
+    static List<String> of(MyAssignment given, Optional<Lab> lab, Instant now) {
         List<String> facts = new ArrayList<>();
         given.exam().timeLimit().ifPresent(limit -> {
             facts.add("You have " + GivenWords.exactTime(limit)
@@ -41,10 +41,10 @@ final class ExamBriefing {
         if (IncidentSeries.ofId(given.lab()).isPresent()) {
             facts.add("You get one incident, without hints. Your fix is checked only when you submit it.");
             facts.add(score);
-            return String.join(" ", facts);
+            return facts;
         }
         facts.addAll(lab.map(found -> timed ? ModeWords.examRules(found, score) : ModeWords.beforeExam(found, score))
                 .orElseGet(() -> List.of("Hints and the commands for the tasks are hidden.", score)));
-        return String.join(" ", facts);
+        return facts;
     }
 }

@@ -4,9 +4,11 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Article;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.MyAssignment;
@@ -180,14 +182,10 @@ final class YourCard extends Article {
                 .filter(one -> one.id().equals(given.id()))
                 .findFirst()
                 .orElse(given);
-        String facts = ExamBriefing.of(current, lab, services.clock().instant());
-        new Question(
-                        "Start the exam “" + given.title() + "”?",
-                        facts + " You have " + state.left() + ".",
-                        "Cancel",
-                        "Start exam",
-                        this::start)
-                .open();
+        var facts = new UnorderedList();
+        ExamBriefing.of(current, lab, services.clock().instant()).forEach(fact -> facts.add(new ListItem(fact)));
+        facts.add(new ListItem("You have " + state.left() + "."));
+        new Question("Start the exam “" + given.title() + "”?", facts, "Cancel", "Start exam", this::start).open();
     }
 
     private void start() {

@@ -67,7 +67,7 @@ public final class Inspector extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         cards.setVisible(bench.showsMap());
-        tabs.offer(NOTES, bench.showsAids());
+        tabs.offer(NOTES, bench.showsExplanations());
         panes.forEach(pane -> pane.show(glance));
         quorumIsLost = glance.view().state().clusters().stream().anyMatch(cluster -> !cluster.up());
         collapseUnneededCards();

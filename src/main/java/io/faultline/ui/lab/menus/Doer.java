@@ -23,6 +23,7 @@ public final class Doer {
 
     /// Adds the entries to a menu, as far as they may be shown, and carries out the one that is selected.
     void offer(MenuPopup menu, List<MenuEntry> entries, Glance glance) {
+        menu.showCommands(bench.showsExplanations());
         menu.entries(bench.showsAids() ? entries : ForecastFilter.apply(entries), chosen -> begin(chosen, glance));
     }
 

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 /// back to where it was. Arrow keys, Home, End and first letters move in it, as in any menu (ARIA menu pattern).
 final class MenuPopup extends Div {
     private final Glance glance;
+    private boolean showsCommands = true;
 
     /// @param glance for the lines that its entries stand for
     MenuPopup(String label, Glance glance) {
@@ -45,6 +46,11 @@ final class MenuPopup extends Div {
         line.addClassName("menu-line");
         line.getElement().setAttribute("role", "separator");
         add(line);
+    }
+
+    /// Sets whether the entries that are added from now on show their commands.
+    void showCommands(boolean shown) {
+        showsCommands = shown;
     }
 
     void entries(List<MenuEntry> entries, Consumer<Action> chosen) {
@@ -83,7 +89,9 @@ final class MenuPopup extends Div {
                 ? new Span(new CommandCode(Doer.line(action, glance)))
                 : new Span("Unavailable: " + action.unless() + ".");
         below.addClassName(action.isPossible() ? "menu-cmd" : "menu-not");
-        item.add(below);
+        if (showsCommands || !action.isPossible()) {
+            item.add(below);
+        }
         item.setClassName("hot", action instanceof Action.Risky risky && risky.isIncident());
         if (action.isPossible()) {
             item.addClickListener(click -> chosen.accept(action));

@@ -67,6 +67,11 @@ public interface Bench {
         return true;
     }
 
+    /// Returns whether simulation notes and the commands of menu entries may be shown, which an exam withholds.
+    default boolean showsExplanations() {
+        return true;
+    }
+
     /// Another step of the lab is read now.
     default void turned(Step step) {}
 
