@@ -113,10 +113,10 @@ checks:
           : (replications[vm].failedOver ? 'failed over to Turin, but reversing its replication was refused' : 'did not fail over, because the planned failover was refused')}}.
       - title: After a planned failover, SQL01 replicates back to Lyon.
         points: 8
-        perVm: { of: "['SQL01']", count: 1 }
         script: *plannedFailover
         condition: *reversed
         fail: *notReversed
+        perVm: { of: "['SQL01']", count: 1 }
 
 hints:
   build:
