@@ -67,7 +67,7 @@ class DemoIT extends Journey {
     @Test
     void printedLinksOpenTheGradebookTheWorkshopAndALearnersWork() {
         page.navigate(link("Gradebook"));
-        checkGrades("01", "100 9\\d In progress");
+        checkGrades("01", "100 100 In progress");
         checkGrades("02", "9\\d 100 \\d+ To grade");
         checkGrades("05", "[1-4]\\d [1-4]\\d – Not started");
         checkGrades("08", "– Not started – Not started – Not started");
