@@ -166,18 +166,7 @@ public final class Grader {
     ///
     /// @return false if the lab has older rules, the task's step is not reached, or the task holds up nothing
     public boolean skip(String check) {
-        Monitor monitor = steps.monitor(check).orElse(null);
-        if (handedIn != null
-                || monitor == null
-                || !lab.scoring().rules().allowsSkipping()
-                || !monitor.check().isSkippable()) {
-            return false;
-        }
-        StepWatch step = steps.find(monitor.check().step()).orElseThrow();
-        boolean available = step.opened().isPresent()
-                || monitor.check().question().isEmpty()
-                || monitor.check().isPrediction();
-        if (!available || !step.skip(monitor, now)) {
+        if (handedIn != null || !steps.skip(check, now)) {
             return false;
         }
         sheet = null;
@@ -188,10 +177,7 @@ public final class Grader {
     }
 
     List<String> skipped() {
-        return steps.all().stream()
-                .flatMap(step -> step.monitors().stream().filter(step::wasSkipped))
-                .map(monitor -> monitor.check().id())
-                .toList();
+        return steps.skipped();
     }
 
     /// The learner reads a hint now. Reading it again costs nothing.

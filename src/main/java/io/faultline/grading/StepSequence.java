@@ -4,6 +4,7 @@ import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Check;
 import io.faultline.lab.Expression;
 import io.faultline.lab.Lab;
 import io.faultline.lab.MarkingRules;
@@ -72,6 +73,28 @@ final class StepSequence {
 
     Optional<Monitor> monitor(String check) {
         return monitors().filter(monitor -> monitor.check().id().equals(check)).findFirst();
+    }
+
+    /// Skips a task if it can be done now, and returns whether that changed anything. An action can be done once its
+    /// step is reached, a prediction at any time, and another question once its step is open.
+    boolean skip(String id, SimTime now) {
+        Monitor monitor = monitor(id).orElse(null);
+        if (monitor == null || !rules.allowsSkipping() || !monitor.check().isSkippable()) {
+            return false;
+        }
+        Check check = monitor.check();
+        StepWatch step = find(check.step()).orElseThrow();
+        boolean available = check.question().isEmpty()
+                ? step.hasBegun()
+                : check.isPrediction() || step.opened().isPresent();
+        return available && step.progress().skip(monitor, now);
+    }
+
+    List<String> skipped() {
+        return all().stream()
+                .flatMap(step -> step.monitors().stream().filter(step.progress()::wasSkipped))
+                .map(monitor -> monitor.check().id())
+                .toList();
     }
 
     /// Returns an empty history, as a step would have that begins now.

@@ -19,9 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// One step: its monitors, and what has happened since it began to be watched.
@@ -42,7 +40,7 @@ final class StepWatch {
     private final List<Monitor> timed;
     private final boolean movesWithTime;
     private final Set<Integer> refused = new TreeSet<>();
-    private final Map<String, SimTime> skipped = new TreeMap<>();
+    private final StepProgress progress;
     private @Nullable SkippedActions late;
     private @Nullable Chronicle chronicle;
     private @Nullable SimTime opened;
@@ -66,6 +64,7 @@ final class StepWatch {
         this.monitors = new ArrayList<>(checks.stream()
                 .map(check -> Monitor.of(check, situation, rules, mode))
                 .toList());
+        this.progress = new StepProgress(monitors, rules);
         this.timed = new ArrayList<>(monitors.stream()
                 .filter(monitor -> monitor.check().tense() instanceof Tense.Within)
                 .toList());
@@ -149,21 +148,8 @@ final class StepWatch {
         return attempted;
     }
 
-    /// Lets the step go on without a check, and returns whether that changed anything.
-    boolean skip(Monitor monitor, SimTime now) {
-        return monitor instanceof AnswerMonitor question
-                ? question.skip(now)
-                : begun && skipped.putIfAbsent(monitor.check().id(), now) == null;
-    }
-
-    boolean wasSkipped(Monitor monitor) {
-        return monitor instanceof AnswerMonitor question
-                ? question.wasSkipped()
-                : skippedAt(monitor).isPresent();
-    }
-
-    Optional<SimTime> skippedAt(Monitor action) {
-        return Optional.ofNullable(skipped.get(action.check().id()));
+    StepProgress progress() {
+        return progress;
     }
 
     void otherStepFinished() {
@@ -335,13 +321,8 @@ final class StepWatch {
     ///
     /// @return whether that is now
     boolean finishActions(FabricState state, Moment moment) {
-        if (!begun || actionsFinished != null) {
+        if (!begun || actionsFinished != null || progress.isHeldUp(true)) {
             return false;
-        }
-        for (Monitor monitor : monitors) {
-            if (monitor.check().tense().isDeed() && !monitor.isSettled() && !wasSkipped(monitor)) {
-                return false;
-            }
         }
         finish(state, moment);
         return true;
@@ -352,27 +333,9 @@ final class StepWatch {
         if (hasActions) {
             monitors.forEach(monitor -> monitor.earlyWorkCredited(moment));
             outcome = moment.quietIn(state);
-            List<Monitor> open = openActions();
+            List<Monitor> open = progress.openActions();
             late = open.isEmpty() || chronicle == null ? null : new SkippedActions(open, monitors, chronicle);
-            conclude(moment, monitor -> !(monitor instanceof AnswerMonitor));
-        }
-    }
-
-    private List<Monitor> openActions() {
-        return monitors.stream()
-                .filter(monitor -> monitor.check().tense().isDeed() && !monitor.isSettled())
-                .toList();
-    }
-
-    private void conclude(Moment moment, Predicate<Monitor> concerned) {
-        boolean deeds = isDone();
-        boolean complete = openActions().isEmpty();
-        for (Monitor monitor : monitors) {
-            if (concerned.test(monitor) && complete) {
-                monitor.stepDone(moment, past(), deeds);
-            } else if (concerned.test(monitor)) {
-                monitor.stepCutShort(moment, past(), deeds);
-            }
+            progress.conclude(moment, past(), monitor -> !(monitor instanceof AnswerMonitor));
         }
     }
 
@@ -380,10 +343,10 @@ final class StepWatch {
     ///
     /// @return whether that is now
     boolean close(Moment moment) {
-        if (!isOpen() || !isSettled()) {
+        if (!isOpen() || progress.isHeldUp(false)) {
             return false;
         }
-        conclude(hasActions && outcome != null ? outcome : moment, _ -> true);
+        progress.conclude(hasActions && outcome != null ? outcome : moment, past(), _ -> true);
         done = moment.at();
         return true;
     }
@@ -395,26 +358,7 @@ final class StepWatch {
         }
         Moment judged = hasActions || !rules.allowsSkipping() ? outcome : Objects.requireNonNullElse(outcome, moment);
         if ((isFrozen() || rules.allowsSkipping()) && judged != null) {
-            conclude(judged, _ -> true);
+            progress.conclude(judged, past(), _ -> true);
         }
-    }
-
-    private boolean isSettled() {
-        for (Monitor monitor : monitors) {
-            if (!monitor.isSettled() && !wasSkipped(monitor)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// A step may be over because its deeds are lost.
-    private boolean isDone() {
-        List<Ruling> deeds = monitors.stream()
-                .filter(monitor -> monitor.check().tense().isDeed())
-                .map(Monitor::ruling)
-                .toList();
-        return deeds.stream().allMatch(Ruling::holds)
-                || rules != MarkingRules.FIRST && deeds.stream().anyMatch(deed -> deed.state() == Verdict.State.PASSED);
     }
 }

@@ -26,7 +26,7 @@ record UnfinishedTask(StepSequence steps, StepWatch step, Monitor monitor, Verdi
                     ? Ruling.passed(check, check.pass().about(scene), here.at()).of(check)
                     : open;
         }
-        SimTime skipped = step.skippedAt(monitor).orElse(null);
+        SimTime skipped = step.progress().skippedAt(monitor).orElse(null);
         if (skipped != null) {
             return Ruling.failed(("Skipped. " + open.seen()).strip(), skipped).of(check);
         }
