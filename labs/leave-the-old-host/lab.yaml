@@ -89,7 +89,7 @@ checks:
 
   - id: across
     step: first
-    points: 14
+    points: 10
     needs: [let-in]
     happened: { event: LiveMigrationCompleted, where: "vm == job.vm && from == 'OLD1' && to == near.to" }
     lasts:
@@ -181,7 +181,7 @@ checks:
 
   - id: again
     step: broken
-    points: 7
+    points: 5
     needs: [let-in]
     now: "vms['FILE01'].owner != 'OLD1' && vms['FILE01'].running"
     lasts:
@@ -212,7 +212,7 @@ checks:
 
   - id: held
     step: rest
-    points: 10
+    points: 8
     needs: [again]
     now: "['WEB01', 'APP01'].all(name, vms[name].owner != 'OLD1' && vms[name].running && vms[name].volume == 'CSV1')"
     lasts:
@@ -239,7 +239,7 @@ checks:
 
   - id: nobody-left
     step: leave
-    points: 7
+    points: 15
     needs: [again]
     now: "vms[job.rest].owner != 'OLD1' && vms.all(name, vms[name].clustered || vms[name].owner == 'OLD1' || name == job.vm)"
     pass: "{{job.rest}} and the other VMs that you moved are clustered roles."

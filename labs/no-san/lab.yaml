@@ -60,7 +60,7 @@ checks:
 
   - id: enabled
     step: enable
-    points: 12
+    points: 11
     needs: [created]
     now: "pool.online && pool.servers.size() == nodes.size()"
     lasts:
@@ -106,7 +106,7 @@ checks:
 
   - id: made
     step: volume
-    points: 14
+    points: 15
     needs: [enabled]
     now: "pool.free >= pool.reserve && virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && virtualDisks[name].size >= gib(1024 * tb) && name in csvs && csvs[name].csv && csvs[name].online)"
     lasts:

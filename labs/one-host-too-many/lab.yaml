@@ -100,7 +100,7 @@ checks:
 
   - id: sql-answers
     step: room
-    points: 20
+    points: 15
     within: { event: VmHeartbeatOk, where: "vm == 'SQL01' && host != plan.lost", limit: 60m }
     pass: "SQL01 came online on {{seen.host}} at {{seen.at}}."
     fail: "SQL01 is {{vms['SQL01'].state}}, and its role is {{vms['SQL01'].role}}. {{plan.apps}} has {{hosts[plan.apps].memoryFree / gib(1)}} GB free, and {{plan.webs}} has {{hosts[plan.webs].memoryFree / gib(1)}} GB free."
@@ -110,7 +110,7 @@ checks:
 
   - id: only-low
     step: room
-    points: 12
+    points: 15
     needs: [sql-answers]
     never: { event: GuestInterrupted, where: "byLearner && !(vm in ['TEST01', 'BUILD01'])" }
     pass: "Only Low priority VMs were interrupted."
@@ -141,7 +141,7 @@ checks:
 
   - id: sql-spared
     step: order
-    points: 8
+    points: 15
     needs: [returned]
     never: { event: GuestInterrupted, where: "vm == 'SQL01'" }
     pass: "SQL01 moved to {{vms['SQL01'].owner}} without further downtime."
@@ -152,7 +152,7 @@ checks:
 
   - id: home
     step: order
-    points: 6
+    points: 3
     needs: [returned]
     now: "vms['DC01'].starts > 1 && ['SQL01', 'DC01', 'TEST01'].all(name, vms[name].owner == plan.lost)"
     pass: "SQL01, DC01 and TEST01 are on {{plan.lost}}."
@@ -163,7 +163,7 @@ checks:
 
   - id: all-run
     step: order
-    points: 7
+    points: 5
     needs: [returned]
     now: "vms['DC01'].starts > 1 && vms.all(name, vms[name].heartbeat)"
     lasts: false

@@ -91,7 +91,7 @@ checks:
 
   - id: emptied
     step: patch
-    points: 14
+    points: 13
     happened:
       - { event: NodeDrained, where: "node == plan.patched" }
       - { event: NodeRestarted, where: "node == plan.patched && ownedRoles == 0" }
@@ -112,7 +112,7 @@ checks:
 
   - id: nothing-interrupted
     step: patch
-    points: 14
+    points: 15
     never: { event: GuestInterrupted }
     pass: "No VM was interrupted before {{plan.patched}} was updated."
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}} ({{seen.reason}})."

@@ -105,7 +105,7 @@ checks:
 
   - id: through
     step: run
-    points: 15
+    points: 10
     happened: { event: UpdateRunEnded, where: "state == 'Succeeded' && updated.size() == 4" }
     pass: "The run ended at {{seen.at}}. It updated {{seen.updated}}."
     fail: "The updating run status is {{updating.state}}. Updated nodes: {{updating.updated}}. Current node: {{updating.node}} {{updating.phase}}."
@@ -115,7 +115,7 @@ checks:
 
   - id: nobody-noticed
     step: run
-    points: 8
+    points: 15
     metric: "downtime('SQL01')"
     score: { full: 1s, zero: 30s }
     pass: "The total downtime of SQL01 was {{value}} s."
@@ -126,7 +126,7 @@ checks:
 
   - id: home-again
     step: run
-    points: 6
+    points: 4
     needs: [through]
     now: "hosts.all(name, hosts[name].updates > 0) && vms['SQL01'].owner == plan.three && vms['FILE01'].owner == plan.four && vms['MON01'].owner == plan.two && vms['DC02'].owner == plan.one"
     lasts: false
@@ -148,7 +148,7 @@ checks:
 
   - id: moves-live-now
     step: low
-    points: 9
+    points: 6
     needs: [raised]
     happened: { event: LiveMigrationCompleted, where: "vm == 'MON01' && from == plan.two" }
     while: "nodes[plan.two].paused"
@@ -219,7 +219,7 @@ checks:
 
   - id: went-past
     step: lenient
-    points: 10
+    points: 6
     happened: { event: UpdateRunEnded, where: "plan.two in failed && updated.size() == 3" }
     pass: "The run updated {{seen.updated}}. Updating failed on {{seen.failed}}."
     fail: "The updating run status is {{updating.state}}. Updated nodes: {{updating.updated}}. Failed nodes: {{updating.failed}}."
@@ -241,7 +241,7 @@ checks:
 
   - id: all-alike
     step: order
-    points: 8
+    points: 15
     happened: { event: UpdateRunEnded, where: "state == 'Succeeded' && plan.two in updated" }
     pass: "The run that ended at {{seen.at}} updated {{plan.two}} as well."
     fail: "Updates installed on {{plan.two}}: {{hosts[plan.two].updates}}. The status of the last updating run is {{updating.state}}. Failed nodes: {{updating.failed}}."

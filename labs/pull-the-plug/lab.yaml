@@ -219,7 +219,7 @@ checks:
 
   - id: faster
     step: again
-    points: 14
+    points: 15
     needs: [changed, pulled-again]
     metric: "rto(victim.vm)"
     score: { full: 120s, zero: 250s }
@@ -284,7 +284,7 @@ checks:
 
   - id: order
     step: price
-    points: 5
+    points: 4
     needs: [pulled-again]
     now: "nodes[victim.host].state == 'Up' && vms[victim.vm].owner == victim.host && vms[victim.vm].heartbeat"
     lasts:

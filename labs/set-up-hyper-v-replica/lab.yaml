@@ -58,7 +58,7 @@ checks:
 
   - id: broker-online
     step: broker
-    points: 12
+    points: 8
     now: "hosts['HV11'].replicaServer.broker != ''"
     pass: "The Hyper-V Replica Broker {{hosts['HV11'].replicaServer.broker}} is online."
     fail: "{{cluster.name}} has no Hyper-V Replica Broker that is online. The role needs an IP address, a network name and the broker resource, with their dependencies."
@@ -78,7 +78,7 @@ checks:
 
   - id: authorized
     step: server
-    points: 8
+    points: 15
     now: "!hosts['HV11'].replicaServer.anyServer && hosts['HV11'].replicaServer.entries.exists(entry, entry.matches('(?i)^((HV01|[*])[.]contoso[.]com|HV01)$')) && hosts['HV11'].replicaServer.entries.all(entry, entry.matches('(?i)^(.+[.]contoso[.]com|[^.*]+)$'))"
     pass: "HV01 is allowed to replicate to {{cluster.name}}."
     fail: "{{cluster.name}} needs an authorization entry for HV01 and must accept no server outside contoso.com. {{hosts['HV11'].replicaServer.anyServer ? 'It accepts replication from any server.' : 'Authorization entries: ' + string(hosts['HV11'].replicaServer.entries.size()) + '.'}}"
@@ -87,7 +87,7 @@ checks:
 
   - id: firewall
     step: server
-    points: 10
+    points: 7
     now: "nodes.all(name, hosts[name].replicaServer.httpOpen)"
     pass: "The HTTP listener rule is enabled on both nodes."
     fail: "Nodes on which the HTTP listener rule is disabled: {{nodes.filter(name, !hosts[name].replicaServer.httpOpen)}}."
@@ -96,7 +96,7 @@ checks:
 
   - id: meets-rpo
     step: replicate
-    points: 8
+    points: 15
     needs: [server-enabled, authorized, firewall]
     now: "'ERP01' in replications && replications['ERP01'].interval <= rpo.frequency"
     lasts:
@@ -123,7 +123,7 @@ checks:
 
   - id: replicating
     step: replicate
-    points: 12
+    points: 8
     needs: [meets-rpo]
     now: "'ERP01' in replications && replications['ERP01'].state == 'Replicating'"
     lasts: false
@@ -135,7 +135,7 @@ checks:
 
   - id: test-online
     step: test
-    points: 10
+    points: 7
     needs: [replicating]
     happened: { event: VmHeartbeatOk, where: "vm.endsWith(' - Test')" }
     pass: "At {{seen.at}}, the test VM came online on {{seen.host}}."

@@ -112,7 +112,7 @@ checks:
 
   - id: protected
     step: protect
-    points: 14
+    points: 15
     now: "vms[plan.exposed].protectedNetwork && vms.all(n, vms[n].protectedNetwork)"
     lasts:
       condition: "vms[plan.exposed].protectedNetwork"
@@ -178,7 +178,7 @@ checks:
 
   - id: member-failed
     step: retest
-    points: 12
+    points: 11
     needs: [teamed]
     happened: { event: PhysicalAdapterChanged, where: "host == 'HV01' && netAdapterName != 'Management' && (!adapterIntact || !enabled)" }
     while: "'Production' in hosts['HV01'].uplinks && ['NIC1', 'NIC2'].all(n, n in hosts['HV01'].uplinks['Production']) && ['NIC1', 'NIC2'].exists(n, n in hosts['HV01'].adaptersUp) && vms['SQL01'].running && vms['SQL01'].networkConnected"

@@ -131,7 +131,7 @@ checks:
 
   - id: reversed
     step: return
-    points: 17
+    points: 15
     needs: [completed]
     now: "plan.vm in replications && replications[plan.vm].from == 'HV11' && replications[plan.vm].state == 'Replicating'"
     lasts: { until: home }
@@ -143,7 +143,7 @@ checks:
 
   - id: lossless
     step: home
-    points: 9
+    points: 15
     needs: [reversed]
     happened: { event: ReplicaFailoverStarted, where: "planned && lostMillis == 0" }
     pass: "All changes had been replicated when you failed over at {{seen.at}}."
@@ -154,7 +154,7 @@ checks:
 
   - id: back
     step: home
-    points: 13
+    points: 9
     needs: [lossless]
     now: "happened('ReplicationReversed') && vms[plan.vm].heartbeat && vms[plan.vm].owner == 'HV01' && plan.vm in replications && replications[plan.vm].from == 'HV01' && replications[plan.vm].state == 'Replicating'"
     lasts:

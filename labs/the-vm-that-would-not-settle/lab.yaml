@@ -163,7 +163,7 @@ checks:
 
   - id: sleepy
     step: quiet
-    points: 11
+    points: 9
     needs: [home]
     before:
       - { event: VmLoadChanged, where: "vm == 'SQL01'" }
@@ -226,7 +226,7 @@ checks:
 
   - id: settled
     step: wide
-    points: 12
+    points: 10
     needs: [squeezed]
     before:
       - { event: VmHostSet, where: "host == 'HV01'" }
@@ -240,7 +240,7 @@ checks:
 
   - id: order
     step: other
-    points: 11
+    points: 9
     before:
       - { event: ClusterMigrationSet }
       - { event: LiveMigrationCompleted, where: "vm == 'SQL01' && to == 'HV01' && blackoutMillis < 5000" }
@@ -276,7 +276,7 @@ checks:
 
   - id: unforced
     step: empty
-    points: 9
+    points: 15
     needs: [emptied]
     never: { event: GuestSessionsReset }
     pass: "No connection was lost. The last blackout of SQL01 took {{blackout('SQL01')}} s."

@@ -61,7 +61,7 @@ checks:
 
   - id: updated
     step: patch
-    points: 12
+    points: 8
     now: "hosts[home.shop].updates > 0 && nodes[home.shop].state == 'Up' && virtualDisks.all(name, virtualDisks[name].status == 'OK')"
     lasts: false
     pass: "{{home.shop}} is updated and Up, and storage resynchronization is complete."
@@ -72,7 +72,7 @@ checks:
 
   - id: unseen
     step: patch
-    points: 8
+    points: 15
     needs: [updated]
     never: { event: GuestInterrupted, where: "vm == 'SHOP01'" }
     pass: "SHOP01 stayed online."
@@ -94,7 +94,7 @@ checks:
 
   - id: failed-over
     step: dies
-    points: 8
+    points: 5
     now: "happened('RoleFailedOver', 'SHOP01') && vms['SHOP01'].heartbeat"
     lasts: false
     pass: "SHOP01 is online on {{vms['SHOP01'].owner}}. The failover was automatic."

@@ -45,7 +45,7 @@ steps:
 checks:
   - id: witness
     step: witness
-    points: 8
+    points: 15
     now: "cluster.witness.kind != 'None' && cluster.witness.online"
     lasts:
       condition: "cluster.witness.kind in ['FileShare', 'Cloud']"
@@ -89,7 +89,7 @@ checks:
 
   - id: moved
     step: move
-    points: 8
+    points: 6
     needs: [made]
     now: "vms['TILL01'].volume in virtualDisks && (virtualDisks[vms['TILL01'].volume].resiliency == 'nested two-way mirror' && virtualDisks[vms['TILL01'].volume].size >= gib(fit.gb) || happened('StorageMigrationCompleted', 'TILL01') && vms['TILL01'].volume != 'Files' && !virtualDisks.exists(name, virtualDisks[name].resiliency == 'nested two-way mirror' && virtualDisks[name].size >= gib(fit.gb)))"
     pass: "The virtual hard disk of TILL01 is stored on {{vms['TILL01'].volume}}."
@@ -116,7 +116,7 @@ checks:
 
   - id: failed
     step: drives
-    points: 8
+    points: 4
     now: "!virtualDisks['Files'].online && pool.online"
     lasts: false
     pass: "The status of the Files volume is {{virtualDisks['Files'].status}}. The pool has {{pool.votes.held}} of {{pool.votes.total}} votes."
@@ -126,7 +126,7 @@ checks:
 
   - id: open
     step: drives
-    points: 10
+    points: 15
     needs: [moved, failed]
     never: { event: GuestInterrupted, where: "vm == 'TILL01'" }
     pass: "TILL01 stayed online."
@@ -136,7 +136,7 @@ checks:
 
   - id: whole
     step: replace
-    points: 10
+    points: 6
     needs: [failed]
     now: "pool.votes.held == pool.votes.total && virtualDisks.all(name, virtualDisks[name].status == 'OK') && vms['FILE01'].heartbeat"
     lasts: { until: server }
@@ -159,7 +159,7 @@ checks:
 
   - id: alone
     step: server
-    points: 10
+    points: 8
     needs: [witness, whole]
     now: "nodes[plan.home].state == 'Down' && happened('RoleFailedOver', 'TILL01') && vms['TILL01'].heartbeat"
     lasts: false

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// any       → NOT_GRADABLE when the lab's expression has no answer
 /// ```
 final class DeedMonitor implements Monitor {
+    private static final String MISSING = "Something that this task refers to does not exist.";
+
     private final Check check;
     private final List<EventPattern> patterns;
     private final MarkingRules rules;
@@ -35,7 +37,9 @@ final class DeedMonitor implements Monitor {
         this.rules = rules;
         this.check = check;
         this.patterns = check.tense().patterns();
-        this.failMessage = new CachedEvaluation<>(check.fail()::about);
+        this.failMessage = new CachedEvaluation<>(scene -> rules.allowsSkipping()
+                ? check.fail().ifComplete(scene).orElse(MISSING)
+                : check.fail().about(scene));
     }
 
     @Override

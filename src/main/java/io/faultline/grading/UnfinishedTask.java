@@ -28,7 +28,8 @@ record UnfinishedTask(StepSequence steps, StepWatch step, Monitor monitor, Verdi
         }
         SimTime skipped = step.progress().skippedAt(monitor).orElse(null);
         if (skipped != null) {
-            return Ruling.failed(("Skipped. " + open.seen()).strip(), skipped).of(check);
+            return Ruling.failed(open.seen().isEmpty() ? "Skipped." : open.seen(), skipped)
+                    .of(check);
         }
         if (submitted == null || check.isAcceptance()) {
             return open;

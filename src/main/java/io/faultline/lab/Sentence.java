@@ -84,9 +84,7 @@ public final class Sentence {
 
     /// Returns whether each of its expressions has a value in the scene.
     public boolean hasAllValues(Scene scene) {
-        return pieces.stream()
-                .noneMatch(piece -> piece.expression() != null
-                        && shown(piece.expression(), scene).equals("?"));
+        return ifComplete(scene).isPresent();
     }
 
     /// The sentence about this scene.
@@ -96,6 +94,19 @@ public final class Sentence {
             said.append(piece.expression() == null ? piece.text() : shown(piece.expression(), scene));
         }
         return said.toString();
+    }
+
+    /// Returns the sentence about this scene, unless one of its values is missing.
+    public Optional<String> ifComplete(Scene scene) {
+        var said = new StringBuilder();
+        try {
+            for (Piece piece : pieces) {
+                said.append(piece.expression() == null ? piece.text() : valueOf(piece.expression(), scene));
+            }
+        } catch (Expression.NotGradable missing) {
+            return Optional.empty();
+        }
+        return Optional.of(said.toString());
     }
 
     /// Returns it as a script line. Learners choose names, so every value except a drawn one is escaped.
@@ -130,11 +141,15 @@ public final class Sentence {
 
     private static String shown(Expression expression, Scene scene) {
         try {
-            String said = printed(expression.value(scene));
-            return expression.isReason() ? reason(said) : said;
+            return valueOf(expression, scene);
         } catch (Expression.NotGradable nothing) {
             return "?"; // a verdict stands without one figure of its sentence
         }
+    }
+
+    private static String valueOf(Expression expression, Scene scene) {
+        String said = printed(expression.value(scene));
+        return expression.isReason() ? reason(said) : said;
     }
 
     /// Events give their reasons by name: `VmTurnedOff` is told as "VM turned off".

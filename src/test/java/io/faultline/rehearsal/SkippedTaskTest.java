@@ -108,7 +108,7 @@ class SkippedTaskTest {
 
         assertThat(submit()).isEqualTo(55);
         assertThat(verdict("moved").state()).isEqualTo(FAILED);
-        assertThat(verdict("moved").seen()).isEqualTo("Skipped. SQL01 is on HV01.");
+        assertThat(verdict("moved").seen()).isEqualTo("SQL01 is on HV01.");
         for (String dependent : List.of("guess", "unharmed")) {
             assertThat(verdict(dependent).state()).isEqualTo(OPEN);
             assertThat(verdict(dependent).seen())
@@ -238,6 +238,14 @@ class SkippedTaskTest {
         assertThat(grader().sheetAtSubmission().score().earned()).isEqualTo(25);
         assertThat(submit()).isEqualTo(25);
         assertThat(verdict("moved").state()).isEqualTo(FAILED);
+    }
+
+    @Test
+    void aMessageAboutAMissingObjectSaysSo() {
+        draft.with("lab.yaml", "{{vms['SQL01'].owner}}", "{{vms['NEW01'].owner}}");
+        start();
+
+        assertThat(verdict("moved").seen()).isEqualTo("Something that this task refers to does not exist.");
     }
 
     @Test
