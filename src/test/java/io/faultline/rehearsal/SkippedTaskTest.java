@@ -242,8 +242,12 @@ class SkippedTaskTest {
 
     @Test
     void aMessageAboutAMissingObjectSaysSo() {
-        draft.with("lab.yaml", "{{vms['SQL01'].owner}}", "{{vms['NEW01'].owner}}");
+        draft.with("lab.yaml", "{{vms['SQL01'].owner}}", "{{vms['PRINT01'].owner}}");
         start();
+        type(
+                "Stop-VM PRINT01 -TurnOff",
+                "Remove-ClusterGroup PRINT01 -RemoveResources -Force",
+                "Remove-VM PRINT01 -Force");
 
         assertThat(verdict("moved").seen()).isEqualTo("Something that this task refers to does not exist.");
     }
