@@ -96,7 +96,7 @@ checks:
     step: volume
     points: 8
     needs: [made]
-    answer: { kind: number, unit: TB, ask: "You create a {{tb}} TB volume. What is its footprint on the pool, in TB?", lockBefore: { event: VirtualDiskCreated } }
+    answer: { kind: number, unit: TB, ask: "You create a {{tb}} TB three-way mirror volume. What is its footprint on the pool, in TB?", lockBefore: { event: VirtualDiskCreated } }
     truth: "double(3 * tb)"
     tolerance: 0.1
     pass: "Three copies of {{tb}} TB use {{value}} TB."

@@ -1,7 +1,7 @@
 format: faultline/lab/1
 id: pull-the-plug
 revision: 9
-title: "Unplanned failover and the resiliency period"
+title: "Measure and shorten an unplanned failover"
 about: "Measure VM downtime after a host loses power, then tune the cluster's resiliency period to meet an RTO of 2 minutes."
 language: en
 minutes: 20
@@ -122,11 +122,11 @@ checks:
   - id: booted
     step: parts
     points: 4
-    answer: { kind: number, unit: s, ask: "How many seconds did {{victim.vm}} take to come online after it was started?", tries: 3 }
+    answer: { kind: number, unit: s, ask: "How many seconds did {{victim.vm}} take from being started until its guest responded?", tries: 3 }
     truth: "double(boot)"
     tolerance: 1
-    pass: "{{value}} s from VmStarted to VmHeartbeatOk."
-    fail: "You answered {{answer}} s. In the simulation log, measure the time from VmStarted to VmHeartbeatOk for {{victim.vm}}."
+    pass: "{{value}} s from the start of the VM to its first heartbeat."
+    fail: "You answered {{answer}} s. Measure from the start of {{victim.vm}} on its new node to its first heartbeat."
     why: "Startup time depends on the guest operating system and its services. No cluster setting shortens it."
     ledger: [times.guest-boot]
 

@@ -8,7 +8,9 @@ import java.util.Optional;
 ///
 /// @param check the ID of the task's first check
 /// @param example the variant of one learner, in which the task and its wrong answers are worded
-public record TaskResult(String check, Variant example, OutcomeCounts counts, Optional<WrongAnswer> commonest) {
+/// @param skipped how many of the wrong ones skipped the question
+public record TaskResult(
+        String check, Variant example, OutcomeCounts counts, Optional<WrongAnswer> commonest, int skipped) {
 
     /// The most common wrong answer, or the few that are equally common.
     ///

@@ -1,5 +1,6 @@
 package io.faultline.course.results;
 
+import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
@@ -29,9 +30,12 @@ final class TaskTally {
                 .toList();
     }
 
-    /// Returns the outcomes of all tasks together.
+    /// Returns the outcomes of all tasks together, without the predictions that a lab has not taught.
     OutcomeCounts total() {
-        return tasks().stream().map(this::count).reduce(OutcomeCounts.NONE, OutcomeCounts::plus);
+        return tasks().stream()
+                .filter(task -> task.getFirst().points() > 0)
+                .map(this::count)
+                .reduce(OutcomeCounts.NONE, OutcomeCounts::plus);
     }
 
     /// Returns the tasks that most learners got wrong first, and otherwise in the order of the lab.
@@ -49,11 +53,24 @@ final class TaskTally {
                         task.getFirst().id(),
                         commonest.map(WrongAnswerTally.Found::variant).orElse(variants.getFirst()),
                         counts,
-                        commonest.map(WrongAnswerTally.Found::answer)));
+                        commonest.map(WrongAnswerTally.Found::answer),
+                        countSkipped(task.getFirst())));
             }
         }
         results.sort(Comparator.comparingInt(task -> -task.counts().wrong()));
         return results;
+    }
+
+    /// Returns how many learners gave up a question without an answer.
+    private int countSkipped(Check check) {
+        return (int) submissions.stream()
+                .filter(_ -> lab.scoring().rules().allowsSkipping()
+                        && check.question().isPresent())
+                .flatMap(submission -> submission.sheet().check(check.id()).stream())
+                .filter(line -> !line.isByHand()
+                        && line.result().state() == Verdict.State.FAILED
+                        && line.result().answer().isEmpty())
+                .count();
     }
 
     private OutcomeCounts count(List<Check> task) {

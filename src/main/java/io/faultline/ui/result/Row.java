@@ -62,7 +62,8 @@ record Row(
     static Row of(Result result, Check check) {
         Telling telling = result.telling();
         Verdict verdict = result.sheet().verdict(check.id()).orElse(nothing(check));
-        boolean done = result.sheet().done().contains(check.step());
+        boolean done = result.sheet().done().contains(check.step())
+                && !result.sheet().skipped().contains(check.id());
         SimTime at = result.sheet().isCarried(verdict) ? null : verdict.at();
         Row automatic = new Row(
                 TaskWords.html(result.lab(), check),

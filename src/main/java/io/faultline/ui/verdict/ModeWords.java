@@ -55,7 +55,7 @@ public final class ModeWords {
     private static List<String> taskRules(Lab lab, String score) {
         List<String> said = new ArrayList<>();
         said.add(
-                "You see the situation, the tasks and the questions. Explanations, hints and commands are hidden, except for simulator-only commands.");
+                "You see the situation, the tasks and the questions. Explanations, hints and the commands for the tasks are hidden. Wizards and simulator-only commands remain.");
         if (lab.hasGradedQuestions()) {
             said.add(
                     "You can answer each question once, and a saved prediction is final. Only written answers can be changed.");

@@ -123,6 +123,16 @@ class ClassResultsTest {
     }
 
     @Test
+    void aSkippedQuestionIsToldFromAWrongAnswer() {
+        assign(6);
+        submit(answer("hosts", FAILED, 0, 6, ""));
+        submit(answer("hosts", FAILED, 0, 6, "3"));
+
+        assertThat(task("hosts").counts().wrong()).isEqualTo(2);
+        assertThat(task("hosts").skipped()).isEqualTo(1);
+    }
+
+    @Test
     void halfPointsForAnOlderPredictionAreWrongAndAnUngradedOneIsNot() {
         assign(5);
         Stream.of("b", "b", "c").forEach(given -> submit(answer("guess", PARTLY, 5, 10, given)));

@@ -7,7 +7,6 @@ import com.vaadin.flow.component.html.H4;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.course.results.AssignmentResults;
-import io.faultline.course.results.OutcomeCounts;
 import io.faultline.course.results.TaskResult;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
@@ -95,7 +94,7 @@ final class AssignmentResultsPane extends Div {
             String name = CheckNames.of(lab, check.id());
             List<Component> notes = new ArrayList<>();
             task.commonest().ifPresent(answer -> notes.add(describe(answer)));
-            notes.add(context(lab, check, name, task.counts()));
+            notes.add(context(lab, check, name, task));
             table.addRow(task.counts(), new Span(name), notes);
         }
         return table;
@@ -114,17 +113,20 @@ final class AssignmentResultsPane extends Div {
         return text;
     }
 
-    private Paragraph context(Lab lab, Check check, String name, OutcomeCounts counts) {
+    private Paragraph context(Lab lab, Check check, String name, TaskResult task) {
         List<String> parts = new ArrayList<>();
         lab.step(check.step())
                 .filter(_ -> lab.steps().size() > 1)
                 .ifPresent(step ->
                         parts.add("Step " + (lab.steps().indexOf(step) + 1) + ": " + CheckNames.plain(step.title())));
         if (check.isPrediction()) {
-            parts.add("Prediction");
+            parts.add(check.points() == 0 ? "Prediction without points" : "Prediction");
         }
-        if (counts.partial() > 0) {
-            parts.add(counts.partial() + " with partial credit");
+        if (task.counts().partial() > 0) {
+            parts.add(task.counts().partial() + " with partial credit");
+        }
+        if (task.skipped() > 0) {
+            parts.add(task.skipped() + " skipped it");
         }
         Paragraph context = note(String.join(" · ", parts));
         if (check.question()

@@ -236,7 +236,8 @@ final class TaskLine extends ListItem {
         if (telling.ticks()) {
             return CheckState.of(verdicts);
         }
-        boolean done = checks().stream().allMatch(check -> sheet.done().contains(check.step()));
+        boolean done = (onlyAsks() && lab.scoring().rules().allowsSkipping())
+                || checks().stream().allMatch(check -> sheet.done().contains(check.step()));
         boolean answered = task.checks().stream()
                 .flatMap(check -> sheet.answer(check).stream())
                 .allMatch(answer -> answer.isGiven() || answer.isLocked());
