@@ -84,7 +84,7 @@ checks:
         condition: *reachable
         fail: >-
           {{vm}} was still unavailable 15 minutes after {{item}} lost power ({{vms[vm].online ? 'without a network'
-          : vms[vm].running ? 'not responding' : !vms[vm].clustered ? vms[vm].state : !cluster.up ? 'cluster down, last' : 'role ' + vms[vm].role}}
+          : vms[vm].running ? 'not responding' : !vms[vm].clustered ? vms[vm].state : !cluster.up ? 'the cluster had lost quorum; last' : 'role ' + vms[vm].role}}
           on {{vms[vm].owner}}).
       - title: Each VM is online within {{rtoSeconds}} seconds of a failure of either host.
         points: 16

@@ -75,7 +75,7 @@ checks:
             fail: "{{vm}} failed over, but did not start on {{replications[vm].to}} within the RTO."
         condition: "[vms[replications[vm].replica]].all(copy, copy.networkConnected && copy.config.switchName != '' && copy.config.vlan == 0)"
         pass: "Both VMs were online after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
-        fail: "{{vm}} started in Turin, but was unreachable for users."
+        fail: "{{vm}} started in Turin, but was not connected to the users' network."
   - id: memory
     step: build
     points: 16

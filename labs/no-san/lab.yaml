@@ -60,7 +60,7 @@ checks:
 
   - id: enabled
     step: enable
-    points: 11
+    points: 7
     needs: [created]
     now: "pool.online && pool.servers.size() == nodes.size()"
     lasts:
@@ -108,13 +108,23 @@ checks:
     step: volume
     points: 15
     needs: [enabled]
-    now: "pool.free >= pool.reserve && virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && virtualDisks[name].size >= gib(1024 * tb) && name in csvs && csvs[name].csv && csvs[name].online)"
+    now: "virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && name in csvs && csvs[name].csv && csvs[name].online)"
     lasts:
-      condition: "pool.free >= pool.reserve && virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && virtualDisks[name].size >= gib(1024 * tb) && name in csvs && csvs[name].csv)"
-    pass: "Online volumes: {{virtualDisks.filter(name, true)}}. The pool has {{pool.free / gib(1024)}} TB free."
-    fail: "Volumes in the pool: {{virtualDisks.filter(name, true)}}. The pool has {{pool.free / gib(1024)}} TB free. You need a three-way mirror volume of at least {{tb}} TB, and {{pool.reserve / gib(1024)}} TB must remain free."
+      condition: "virtualDisks.exists(name, virtualDisks[name].resiliency == 'three-way mirror' && name in csvs && csvs[name].csv)"
+    pass: "Online volumes: {{virtualDisks.filter(name, true)}}."
+    fail: "No Cluster Shared Volume is a three-way mirror. Volumes in the pool: {{virtualDisks.map(name, name + ' (' + virtualDisks[name].resiliency + ')')}}."
     why: "A three-way mirror keeps the data available when two servers fail."
     read: https://learn.microsoft.com/powershell/module/storage/new-volume
+
+  - id: sized
+    step: volume
+    points: 4
+    needs: [made]
+    now: "pool.free >= pool.reserve && virtualDisks.exists(name, virtualDisks[name].size >= gib(1024 * tb))"
+    pass: "The pool has {{pool.free / gib(1024)}} TB free."
+    fail: "Volumes of at least {{tb}} TB: {{virtualDisks.filter(name, virtualDisks[name].size >= gib(1024 * tb))}}. The pool has {{pool.free / gib(1024)}} TB free, and {{pool.reserve / gib(1024)}} TB must remain free."
+    why: "Repairs start at once only if the pool has unallocated capacity."
+    read: https://learn.microsoft.com/windows-server/storage/storage-spaces/plan-volumes
 
   - id: moved
     step: role

@@ -84,7 +84,7 @@ checks:
       - { event: NodePaused, where: "node == plan.patched && byLearner" }
       - { event: NodeRestarted, where: "node == plan.patched" }
     pass: "{{plan.patched}} was paused before it restarted at {{seen.at}}."
-    fail: "{{plan.patched}} is {{nodes[plan.patched].state}} (updates installed: {{hosts[plan.patched].updates}}). Pause the node before it restarts."
+    fail: "{{plan.patched}} restarted at {{seen.at}}, and you had not paused it."
     why: "The cluster does not place roles on a paused node. It also records which roles it drained, so that they can fail back."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/suspend-clusternode
     ledger: [drain.pause]
@@ -125,7 +125,7 @@ checks:
     now: "nodes[plan.patched].state == 'Up' && (hosts[plan.patched].updates > 0 || happened('NodeResumed', plan.patched))"
     lasts: false
     pass: "{{plan.patched}} is {{nodes[plan.patched].state}} again."
-    fail: "{{plan.patched}} is {{nodes[plan.patched].state}} (updates installed: {{hosts[plan.patched].updates}})."
+    fail: "{{plan.patched}} is {{nodes[plan.patched].state}}, and has not been resumed after its update."
     why: "A node stays paused after a restart until you run Resume-ClusterNode."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/resume-clusternode
     ledger: [drain.pause]

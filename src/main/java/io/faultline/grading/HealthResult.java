@@ -132,7 +132,11 @@ public record HealthResult(
         /// Returns what its cause costs in total, if that is not simply [#points]; otherwise the empty text.
         public String explanation(int possible) {
             if (limitsGrade) {
-                return "With critical damage, an attempt keeps " + (100 - percent) + "% of its points.";
+                return "With critical damage, an attempt keeps " + (100 - percent) + "% of its points."
+                        + (overlap.points() == 0
+                                ? ""
+                                : " The " + overlap.points()
+                                        + " points that the same cause costs in tasks and constraints are added back first.");
             }
             return overlap.explain(fullPoints(possible));
         }

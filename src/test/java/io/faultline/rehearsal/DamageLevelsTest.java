@@ -72,7 +72,7 @@ class DamageLevelsTest {
         75 ~ '' ~ Stop-VM WEB01 -TurnOff; Start-VM WEB01; settle; Stop-VM SQL01 -TurnOff
         77 ~ This costs 15 points in total: 10 in a constraint and 5 for the damage. ~ Move-ClusterVirtualMachineRole DC01 -Node HV02; settle; Stop-VM SQL01 -TurnOff
         87 ~ '' ~ Move-ClusterVirtualMachineRole DC01 -Node HV02; settle; Checkpoint-VM DC01
-        30 ~ With critical damage, an attempt keeps 30% of its points. ~ Get-VM | Stop-VM -TurnOff
+        30 ~ With critical damage, an attempt keeps 30% of its points. The 18 points that the same cause costs in tasks and constraints are added back first. ~ Get-VM | Stop-VM -TurnOff
         """)
     void onlyTheSameCauseCostsOnce(int points, String explanation, String script) {
         LabRun run = play(STRICT, MOVE + SOLUTION + "; " + script);

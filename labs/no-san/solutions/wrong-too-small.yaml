@@ -1,0 +1,20 @@
+# Creates the volume with half of the required size, and goes on.
+mustFail: [sized]
+script:
+  - New-Cluster -Name CLU1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
+  - Set-ClusterQuorum -FileShareWitness '\\NAS1\Witness'
+  - Enable-ClusterStorageSpacesDirect
+  - settle
+  - answer: { reserve: 16 }
+  - answer: { capacity: "{{double(16 * bays - 16) / 3.0}}" }
+  - answer: { footprint: "{{3 * tb}}" }
+  - "New-Volume -StoragePoolFriendlyName S2D* -FriendlyName Volume1 -FileSystem CSVFS_ReFS -Size {{tb * 512}}GB"
+  - skip: sized
+  - "Move-VMStorage -VMName APP01 -ComputerName {{home}} -DestinationStoragePath 'C:\\ClusterStorage\\Volume1'"
+  - settle
+  - Add-ClusterVirtualMachineRole -VMName APP01
+  - answer: { stays: online }
+  - "Invoke-Fault -PowerLoss {{home}}"
+  - +8m
+  - "Repair-Fault -PowerLoss {{home}}"
+  - settle
