@@ -43,7 +43,8 @@ class FirstSessionIT extends Journey {
         assertEquals(List.of(), Axe.serious(page, "a result"));
         open("/");
         assertThat(page.locator(".lab .pass")).hasText("Passed with guidance");
-        assertThat(page.locator(".returning")).containsText("Repeat unaided: Unplanned failover");
+        assertThat(page.locator(".returning"))
+                .containsText("Repeat unaided: Measure and shorten an unplanned failover");
         picture("study-progress");
     }
 }
