@@ -65,7 +65,7 @@ public final class ReleaseRecorder {
             recorder.runCmdlet(example, true);
         }
         for (String labs : ReleasedFolders.RELEASES.subList(0, ReleasedFolders.RELEASES.indexOf(release) + 1)) {
-            recorder.addAnswerKeys(labs, LabLibrary.in(ReleasedFolders.extract(labs, "labs", scratch)));
+            addAnswerKeys(recorder.record, labs, LabLibrary.in(ReleasedFolders.extract(labs, "labs", scratch)));
         }
         return recorder.record;
     }
@@ -109,7 +109,7 @@ public final class ReleaseRecorder {
         record.put(example, strict ? "strict" : "default", String.join("; ", outcomes));
     }
 
-    private void addAnswerKeys(String release, LabLibrary library) {
+    static void addAnswerKeys(BehaviorRecord record, String release, LabLibrary library) {
         for (String lab : library.ids()) {
             if (library.folder(lab).read("lab.yaml").orElseThrow().contains("\nscenarios:")) {
                 for (Situation scenario : library.lab(lab).situations().pool()) {
