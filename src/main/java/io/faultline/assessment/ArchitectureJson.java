@@ -1,9 +1,10 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.format.TargetText;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.sizing.ArchitectureName;
 import io.faultline.assessment.sizing.AssumedHeadroom;
+import io.faultline.result.DesignResult;
+import io.faultline.result.hardware.ArchitectureName;
+import io.faultline.result.verdict.Check;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -13,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ArchitectureJson {
     private ArchitectureJson() {}
 
-    static void addTo(ObjectNode node, AssessedDesign design) {
+    static void addTo(ObjectNode node, DesignResult design) {
         design.choice()
                 .filter(_ -> !design.design().technologies().isEmpty())
                 .ifPresentOrElse(
@@ -25,7 +26,7 @@ final class ArchitectureJson {
         AssumedHeadroom.percentOf(design.design()).ifPresent(percent -> node.put("assumedHeadroomPercent", percent));
     }
 
-    static ArrayNode others(AssessedDesign recommended) {
+    static ArrayNode others(DesignResult recommended) {
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         recommended.choice().stream()
                 .flatMap(choice -> choice.others().stream())

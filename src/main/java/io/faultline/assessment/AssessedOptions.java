@@ -20,13 +20,15 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleHistory;
 import io.faultline.assessment.architecture.StretchClusterLimit;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.DesignFinding;
-import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.assessment.check.RequirementResult;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.DesignAim;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignFinding;
+import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.VerdictAdvice;
+import io.faultline.result.verdict.VerdictState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -131,9 +133,7 @@ final class AssessedOptions {
             DesignPlan plan, Stream<RequirementResult> results, Option option, Need need) {
         return results.filter(result -> result.requirement().need() == need
                         && (result.requirement().uses(option.technology())
-                                || (VerdictBuilder.asInRules(
-                                                        result.requirement().technology())
-                                                == option.technology()
+                                || (VerdictAdvice.asInRules(result.requirement().technology()) == option.technology()
                                         && option.promises().stream().anyMatch(promise -> promise.need() == need))))
                 .max(SEVERITY)
                 .map(result -> new TriedDesign(

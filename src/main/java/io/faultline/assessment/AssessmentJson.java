@@ -21,16 +21,22 @@ import io.faultline.advisor.facts.CapacityCase;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.advisor.format.AdviceJson;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.ReplicationLink;
-import io.faultline.assessment.sizing.PoolBreakdown;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.Origin;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.VmGroup;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.hardware.PoolBreakdown;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.Threshold;
+import io.faultline.result.verdict.TopicVerdict;
+import io.faultline.result.verdict.VerdictAdvice;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +58,7 @@ public final class AssessmentJson {
     private AssessmentJson() {}
 
     public static ObjectNode of(Assessment assessment, ProductLimits limits) {
-        AssessedDesign current = assessment.withoutPurchases();
+        DesignResult current = assessment.withoutPurchases();
         ObjectNode root = AdviceJson.of(current.advice());
         root.put("recommendation", assessment.recommended().recommendation());
         root.set("requirements", requirements(current));
@@ -82,7 +88,7 @@ public final class AssessmentJson {
         return array;
     }
 
-    private static ArrayNode workloads(Scenario scenario, AssessedDesign design) {
+    private static ArrayNode workloads(Scenario scenario, DesignResult design) {
         Map<Integer, List<RequirementVerdict>> byGroup =
                 design.requirements().stream().collect(Collectors.groupingBy(RequirementVerdict::group));
         ArrayNode array = JSON.arrayNode();
@@ -93,14 +99,14 @@ public final class AssessmentJson {
                     .put("kind", AdviceJson.word(workload.kind()))
                     .set(
                             "design",
-                            AdviceJson.design(VerdictBuilder.about(design.advice(), verdicts)
+                            AdviceJson.design(VerdictAdvice.about(design.advice(), verdicts)
                                     .design()));
         }
         return array;
     }
 
     /// Returns one entry of `designs`.
-    public static ObjectNode design(AssessedDesign assessed, ProductLimits limits) {
+    public static ObjectNode design(DesignResult assessed, ProductLimits limits) {
         ObjectNode node = JSON.objectNode();
         ArrayNode aims = node.putArray("aims");
         assessed.aims().forEach(aim -> aims.add(AdviceJson.word(aim)));
@@ -146,7 +152,7 @@ public final class AssessmentJson {
         return node;
     }
 
-    private static ArrayNode requirements(AssessedDesign design) {
+    private static ArrayNode requirements(DesignResult design) {
         ArrayNode array = JSON.arrayNode();
         for (RequirementVerdict verdict : design.requirements()) {
             ObjectNode node = array.addObject().put("need", verdict.need().key());
@@ -209,7 +215,7 @@ public final class AssessmentJson {
         return array;
     }
 
-    private static ArrayNode questions(AssessedDesign design) {
+    private static ArrayNode questions(DesignResult design) {
         Map<Check, List<RequirementVerdict>> askedFor = new LinkedHashMap<>();
         design.requirements()
                 .forEach(verdict -> verdict.questions()
@@ -237,8 +243,8 @@ public final class AssessmentJson {
     private static Optional<Line> relatedRule(Advice advice, RequirementVerdict verdict, Piece piece) {
         Technology technology = verdict.technology().orElseThrow();
         List<Option> options = Stream.concat(advice.further().stream(), advice.options().stream())
-                .filter(option -> option.technology() == technology
-                        || option.technology() == VerdictBuilder.asInRules(technology))
+                .filter(option ->
+                        option.technology() == technology || option.technology() == VerdictAdvice.asInRules(technology))
                 .toList();
         Stream<Line> prerequisites = options.stream()
                 .flatMap(option -> option.prerequisites().stream())
@@ -248,13 +254,13 @@ public final class AssessmentJson {
                 .findFirst();
     }
 
-    private static ArrayNode claims(AssessedDesign design) {
+    private static ArrayNode claims(DesignResult design) {
         ArrayNode array = JSON.arrayNode();
         design.advice().design().promises().forEach(promise -> array.add(AdviceJson.claim(promise)));
         return array;
     }
 
-    private static ObjectNode sizing(AssessedDesign assessed, ProductLimits limits) {
+    private static ObjectNode sizing(DesignResult assessed, ProductLimits limits) {
         InfrastructureDesign design = assessed.design();
         ObjectNode node = JSON.objectNode();
         DesignValues values = design.values();

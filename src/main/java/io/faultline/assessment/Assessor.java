@@ -6,6 +6,9 @@ import io.faultline.advisor.Scenario;
 import io.faultline.assessment.ArchitecturePlanner.Proposal;
 import io.faultline.assessment.purchase.OrderedStorage;
 import io.faultline.design.Architecture;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
 import java.util.List;
 
 /// Plans and assesses designs with the rules and limits of an advisor. Thread-safe.
@@ -51,7 +54,7 @@ public final class Assessor {
     }
 
     /// Assesses one combination of technologies, with whatever changes it requires within the scenario's budget.
-    public AssessedDesign assess(Scenario scenario, Architecture architecture) {
+    public DesignResult assess(Scenario scenario, Architecture architecture) {
         var evaluator = new DesignEvaluator(advisor);
         Advice advice = evaluator.advice(scenario);
         DesignPlanner planner = DesignPlanner.withinBudget(evaluator, scenario);
@@ -62,17 +65,17 @@ public final class Assessor {
                         evaluator,
                         scenario,
                         List.of(plan.plan()))
-                .build(plan, List.of(), false);
+                .build(plan, false);
     }
 
     /// Starts the search for the values at which a design stops meeting a requirement.
-    public ThresholdSearch thresholds(AssessedDesign design) {
+    public ThresholdSearch thresholds(DesignResult design) {
         return new ThresholdSearch(
                 new DesignEvaluator(advisor), design.design(), OrderedStorage.of(design.design(), design.changes()));
     }
 
     /// Scenario labs are graded by this design, so it is the cheapest one whatever the architecture rules prefer.
-    private static AssessedDesign withoutPurchases(ArchitecturePlanner planner, AssessedOptions options) {
+    private static DesignResult withoutPurchases(ArchitecturePlanner planner, AssessedOptions options) {
         DesignEvaluator evaluator = planner.evaluator;
         DesignPlanner limited = planner.listedChanges;
         List<RankedPlan> plans = new ArchitectureCandidates(evaluator.advice(planner.scenario), evaluator.limits())
@@ -88,6 +91,6 @@ public final class Assessor {
                         evaluator,
                         planner.scenario,
                         plans.stream().map(RankedPlan::plan).toList())
-                .build(planner.optimizer.best(plans, RankedPlan.orderFor(DesignAim.LEAST_COST)), List.of(), true);
+                .build(planner.optimizer.best(plans, RankedPlan.orderFor(DesignAim.LEAST_COST)), true);
     }
 }

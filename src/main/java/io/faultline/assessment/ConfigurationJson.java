@@ -2,7 +2,7 @@ package io.faultline.assessment;
 
 import io.faultline.advisor.format.AdviceJson;
 import io.faultline.advisor.format.TargetText;
-import io.faultline.assessment.sizing.HostConfiguration;
+import io.faultline.result.hardware.HostConfiguration;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,7 +16,7 @@ final class ConfigurationJson {
                 .put(
                         "strategy",
                         AdviceJson.word(configuration.asTarget().strategy().orElseThrow()))
-                .put("hosts", configuration.design().topology().primaryHosts())
+                .put("hosts", configuration.primaryHosts())
                 .put("target", "{ " + String.join(", ", TargetText.entries(configuration.asTarget())) + " }");
         configuration.limitingResource().ifPresent(use -> node.put("limitingResource", use.resource()));
         ArrayNode utilization = node.putArray("utilization");

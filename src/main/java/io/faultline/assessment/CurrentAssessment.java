@@ -9,6 +9,7 @@ import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.figures.DesignFigures;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.DesignResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ public final class CurrentAssessment {
     private CurrentAssessment() {}
 
     /// Returns the verdicts on a design as it is. None of them is Met if.
-    public static AssessedDesign of(Advisor advisor, InfrastructureDesign current) {
+    public static DesignResult of(Advisor advisor, InfrastructureDesign current) {
         DesignEvaluator evaluator = new DesignEvaluator(advisor);
         Advice advice = evaluator.advice(current.scenario());
         var plan = new DesignPlan(new DesignEvaluation(current, evaluator), List.of(), Map.of(), List.of());
@@ -29,7 +30,7 @@ public final class CurrentAssessment {
                         evaluator,
                         current.scenario(),
                         List.of(plan))
-                .build(ranked, List.of(), true);
+                .build(ranked, true);
     }
 
     /// Returns the facts that the design rules read about a design as it is.
@@ -38,7 +39,7 @@ public final class CurrentAssessment {
     }
 
     /// Returns the assessed facts with memory and processors for N+1, whichever failures the requirements ask for.
-    public static List<DesignFact> factsWithOneHostDown(AssessedDesign assessed, ProductLimits limits) {
+    public static List<DesignFact> factsWithOneHostDown(DesignResult assessed, ProductLimits limits) {
         var context = new CheckContext(assessed.design(), limits);
         List<DesignFact> facts = new ArrayList<>(assessed.facts());
         facts.removeIf(fact -> fact instanceof MemoryCapacity || fact instanceof CpuCapacity);

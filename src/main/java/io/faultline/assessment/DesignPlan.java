@@ -1,10 +1,10 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.Need;
-import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.RequirementResult;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

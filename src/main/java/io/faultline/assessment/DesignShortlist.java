@@ -8,10 +8,13 @@ import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.ArchitecturePlanner.Proposal;
 import io.faultline.assessment.HardwareSizer.SizedPlan;
-import io.faultline.assessment.architecture.ArchitectureChoice;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.sizing.ArchitectureName;
 import io.faultline.design.Architecture;
+import io.faultline.result.ArchitectureChoice;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
+import io.faultline.result.DesignTitle;
+import io.faultline.result.hardware.ArchitectureName;
+import io.faultline.result.verdict.Check;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -155,7 +158,7 @@ final class DesignShortlist {
     }
 
     /// Returns the designs with their verdicts, the recommendation first.
-    List<AssessedDesign> assess(AssessedOptions options) {
+    List<DesignResult> assess(AssessedOptions options) {
         Set<StandardArchitecture> shown = listed.stream()
                 .map(Listed::proposal)
                 .filter(proposal -> planner.isNamed(proposal.outline())
@@ -167,7 +170,7 @@ final class DesignShortlist {
         List<Architecture> architectures = planner.outlines.stream()
                 .map(ArchitecturePlanner.Outline::architecture)
                 .toList();
-        List<AssessedDesign> designs = new ArrayList<>();
+        List<DesignResult> designs = new ArrayList<>();
         for (Listed entry : listed) {
             Proposal proposal = entry.proposal();
             Scenario given =
@@ -180,17 +183,21 @@ final class DesignShortlist {
                             .toList();
             DesignPlan plan = new PlanCompletion(planner.evaluator)
                     .complete(proposal.ranked().plan());
-            AssessedDesign design = new VerdictBuilder(options, planner.evaluator, given, tried)
-                    .build(planner.rank(plan), entry.aims(), false)
-                    .withChoice(new ArchitectureChoice(
-                            entry.label(),
-                            entry.reason(),
-                            planner.rating(proposal.ranked()).checks(),
-                            designs.isEmpty() ? reasons.others(shown) : List.of()));
-            designs.add(proposal.sized()
-                    .map(sized -> design.withChosen(
-                            sized.order().baseline().chosen(planner.scenario.target()), planner.scenario.have()))
-                    .orElse(design));
+            var choice = new ArchitectureChoice(
+                    entry.label(),
+                    entry.reason(),
+                    planner.rating(proposal.ranked()).checks(),
+                    designs.isEmpty() ? reasons.others(shown) : List.of());
+            designs.add(new VerdictBuilder(options, planner.evaluator, given, tried)
+                    .build(
+                            planner.rank(plan),
+                            false,
+                            entry.aims(),
+                            Optional.of(choice),
+                            proposal.sized()
+                                    .map(sized -> new VerdictBuilder.Chosen(
+                                            sized.order().baseline().chosen(planner.scenario.target()),
+                                            planner.scenario.have()))));
         }
         return List.copyOf(designs);
     }

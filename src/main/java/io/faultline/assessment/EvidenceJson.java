@@ -4,7 +4,9 @@ import io.faultline.advisor.Finding;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.AdviceJson;
-import io.faultline.assessment.check.Check;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +78,7 @@ final class EvidenceJson {
                         about, weight, check.text(), check.rule(), check.inputs(), check.source(), List.of()));
     }
 
-    static void addTo(ObjectNode node, AssessedDesign design) {
+    static void addTo(ObjectNode node, DesignResult design) {
         node.set("notChecked", checks(design.checks(CheckOutcome.NOT_CHECKED)));
         node.set("warnings", checks(design.checks(CheckOutcome.WARNING)));
         ArrayNode findings = node.putArray("findings");

@@ -6,10 +6,13 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.Assessment;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.TopicVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +75,7 @@ final class OperationBudget {
                 .sorted(Comparator.comparing(RequirementVerdict::need))
                 .toList();
         var topic = new TopicVerdict(Optional.of(VerdictState.UNKNOWN), "Not assessed.", question);
-        var design = new AssessedDesign(
+        var design = DesignResults.of(
                 List.of(),
                 unplanned,
                 List.of(),
@@ -82,7 +85,7 @@ final class OperationBudget {
                 List.of(),
                 List.of(),
                 new Cost(List.of()),
-                VerdictBuilder.about(screening, verdicts),
+                screening,
                 Optional.empty());
         return new Assessment(screening.scenario(), design, List.of(design), screening);
     }

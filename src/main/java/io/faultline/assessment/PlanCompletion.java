@@ -1,26 +1,22 @@
 package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.AZURE;
-import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
 import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
 import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
 import static io.faultline.advisor.ScenarioField.WITNESS;
-import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
-import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.assessment.purchase.CurrentProcessors;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.Witness;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,22 +25,6 @@ import java.util.stream.Stream;
 /// Adds to a shortlisted plan what no requirement asks for, but every order needs: current processors in added hosts,
 /// and a quorum witness. It runs after the ranking, and drops an addition that would make a check worse.
 record PlanCompletion(DesignEvaluator evaluator) {
-
-    private static final List<ScenarioField<?>> FIELDS =
-            List.of(WITNESS, WITNESS_KIND, WITNESS_APART, NEW_HOSTS, COMPATIBILITY_MODE);
-
-    /// Returns whether a design is another one, apart from what completing it has added.
-    static boolean completes(InfrastructureDesign design, InfrastructureDesign plain) {
-        Holdings stated = design.values().stated();
-        Holdings before = plain.values().stated();
-        return design.equals(plain)
-                || (design.groups().equals(plain.groups())
-                        && design.topology().equals(plain.topology())
-                        && design.hosts().equals(plain.hosts())
-                        && !stated.equals(before)
-                        && stated.only(field -> !FIELDS.contains(field))
-                                .equals(before.only(field -> !FIELDS.contains(field))));
-    }
 
     DesignPlan complete(DesignPlan plan) {
         return plan.design().technologies().isEmpty() ? plan : withWitness(withCurrentProcessors(plan));

@@ -1,9 +1,9 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.Advice;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.purchase.PurchaseKind;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeKind;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package io.faultline.assessment;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
@@ -9,15 +10,19 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.VmGroup;
+import io.faultline.result.ArchitectureChoice;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -28,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 
 /// Turns a plan into verdicts, and finds out which of its changes each requirement depends on.
@@ -54,8 +58,25 @@ final class VerdictBuilder {
         }
     }
 
+    /// The values of the target that the user chose, and what the user has.
+    record Chosen(Holdings target, Holdings have) {}
+
+    /// Builds the result of a design outside the shortlist.
+    ///
     /// @param asGiven whether the rules' explanations are to be about the scenario without the changes
-    AssessedDesign build(RankedPlan ranked, List<DesignAim> aims, boolean asGiven) {
+    DesignResult build(RankedPlan ranked, boolean asGiven) {
+        return build(ranked, asGiven, List.of(), Optional.empty(), Optional.empty());
+    }
+
+    /// Builds the result of a design that is offered as an option.
+    ///
+    /// @param chosen for a sized design, the scenario that the user gave and the values that the user chose
+    DesignResult build(
+            RankedPlan ranked,
+            boolean asGiven,
+            List<DesignAim> aims,
+            Optional<ArchitectureChoice> choice,
+            Optional<Chosen> chosen) {
         DesignPlan plan = ranked.plan();
         InfrastructureDesign design = plan.design();
         Map<Architecture.WorkloadNeed, RequirementVerdict> covered = coveredVerdicts(plan);
@@ -71,18 +92,34 @@ final class VerdictBuilder {
         }
         Advice advice = options.applyTo(
                 evaluator.advice(design.withChosenResiliency(asGiven ? given : design.scenario())), plan);
-        return new AssessedDesign(
+        InfrastructureDesign marked = chosen.map(values -> design.withChosen(values.target(), values.have()))
+                .orElse(design);
+        List<Change> changes = chosen.map(values -> explain(plan.changes(), marked, values.have()))
+                .orElse(plan.changes());
+        return DesignResults.of(
                 aims,
-                design,
-                plan.changes(),
+                marked,
+                changes,
                 List.copyOf(verdicts),
-                TopicVerdict.of(DesignTopic.CPU_COMPATIBILITY, plan, verdicts),
-                TopicVerdict.of(DesignTopic.QUORUM, plan, verdicts),
+                TopicVerdicts.of(DesignTopic.CPU_COMPATIBILITY, plan, verdicts),
+                TopicVerdicts.of(DesignTopic.QUORUM, plan, verdicts),
                 plan.evaluation().findings(),
                 plan.evaluation().facts(),
                 ranked.cost(),
-                about(advice, verdicts),
-                Optional.empty());
+                advice,
+                choice);
+    }
+
+    private static List<Change> explain(List<Change> changes, InfrastructureDesign marked, Holdings have) {
+        List<Change> explained = changes;
+        for (ScenarioField<?> field : marked.values().implied()) {
+            if (!have.has(field)) {
+                explained = explained.stream()
+                        .map(change -> change.withUnanswered(field))
+                        .toList();
+            }
+        }
+        return explained;
     }
 
     private Map<Architecture.WorkloadNeed, RequirementVerdict> coveredVerdicts(DesignPlan plan) {
@@ -209,30 +246,5 @@ final class VerdictBuilder {
 
     private static boolean isShortage(Check check) {
         return check.topic() == DesignTopic.CPU_CAPACITY || check.topic() == DesignTopic.MEMORY;
-    }
-
-    /// Returns the advice about the technologies that the verdicts rest on. A need counts as carried only if no
-    /// workload misses it, and a stretch cluster counts as Failover Clustering, as it does in the rules.
-    static Advice about(Advice advice, List<RequirementVerdict> verdicts) {
-        Map<Need, Technology> carriers = new EnumMap<>(Need.class);
-        Set<Technology> all = EnumSet.noneOf(Technology.class);
-        for (RequirementVerdict verdict : verdicts) {
-            verdict.technology()
-                    .filter(_ -> verdict.state() != VerdictState.NOT_MET)
-                    .map(VerdictBuilder::asInRules)
-                    .ifPresent(technology -> {
-                        all.add(technology);
-                        carriers.merge(verdict.need(), technology, BinaryOperator.minBy(Comparator.naturalOrder()));
-                    });
-        }
-        verdicts.stream()
-                .filter(verdict -> verdict.state() == VerdictState.NOT_MET)
-                .forEach(verdict -> carriers.remove(verdict.need()));
-        return advice.with(
-                verdicts.stream().map(RequirementVerdict::need).distinct().toList(), carriers, all);
-    }
-
-    static Technology asInRules(Technology technology) {
-        return technology == Technology.STRETCHED_CLUSTER ? Technology.FAILOVER_CLUSTERING : technology;
     }
 }

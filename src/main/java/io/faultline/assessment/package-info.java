@@ -6,6 +6,8 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "result",
+            "result :: *",
             "units",
             "design",
             "advisor",

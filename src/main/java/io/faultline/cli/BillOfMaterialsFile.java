@@ -1,8 +1,8 @@
 package io.faultline.cli;
 
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.report.BillOfMaterials;
 import io.faultline.report.BillOfMaterialsWorkbook;
+import io.faultline.result.DesignResult;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.IOException;
@@ -40,7 +40,7 @@ final class BillOfMaterialsFile {
         }
     }
 
-    static void write(Path file, AssessedDesign design) {
+    static void write(Path file, DesignResult design) {
         try {
             Files.write(file, BillOfMaterialsWorkbook.write(BillOfMaterials.of(design)));
         } catch (IOException failure) {

@@ -2,11 +2,11 @@ package io.faultline.cli;
 
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.environment.Environment;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.MigrationMatrix;
 import io.faultline.environment.analysis.MigrationMatrix.ProcessorGroup;
 import io.faultline.environment.analysis.SizingFigure;
-import io.faultline.environment.analysis.VmOutcome;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.VmOutcome;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import java.util.List;

@@ -4,19 +4,19 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Workload;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.AssessmentJson;
 import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.environment.InventoryClusters;
 import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.FailureSweep;
 import io.faultline.environment.analysis.MigrationMatrix;
 import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.environment.analysis.SizingFigures;
 import io.faultline.inventory.Inventory;
 import io.faultline.report.EnvironmentFindings;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.nio.file.Path;
@@ -82,7 +82,7 @@ record InventoryAdvice(
         return environment.scenario();
     }
 
-    EnvironmentFindings findings(AssessedDesign design, boolean simulate) {
+    EnvironmentFindings findings(DesignResult design, boolean simulate) {
         return new EnvironmentFindings(
                         environment,
                         figures,
@@ -97,7 +97,7 @@ record InventoryAdvice(
                 .withCurrent(current.assessed());
     }
 
-    ObjectNode json(List<AssessedDesign> designs, boolean simulate) {
+    ObjectNode json(List<DesignResult> designs, boolean simulate) {
         ObjectNode node = EnvironmentJson.of(environment, figures, matrix);
         node.set("currentDesign", AssessmentJson.design(current.assessed(), limits));
         if (simulate) {

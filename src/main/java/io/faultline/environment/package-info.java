@@ -3,6 +3,8 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "result",
+            "result :: *",
             "inventory",
             "proof",
             "assessment",

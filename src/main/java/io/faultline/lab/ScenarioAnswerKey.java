@@ -9,11 +9,11 @@ import io.faultline.advisor.Option;
 import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -45,7 +45,7 @@ record ScenarioAnswerKey(List<Option> options, List<Option> correct) {
     /// Returns the key that follows from the verdicts. It permits only the purchases that `buy` lists, because with
     /// an unlimited budget a second site would be correct for a customer who has none.
     static ScenarioAnswerKey fromAssessment(Scenario scenario) {
-        AssessedDesign design = new Assessor(Advisor.shipped()).assess(scenario).withoutPurchases();
+        DesignResult design = new Assessor(Advisor.shipped()).assess(scenario).withoutPurchases();
         List<Option> options = design.advice().options().stream()
                 .map(option -> blockWhereNotMet(option, design.requirements()))
                 .toList();

@@ -5,6 +5,8 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "result",
+            "result :: *",
             "blueprint",
             "console",
             "advisor",

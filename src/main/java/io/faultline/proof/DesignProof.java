@@ -1,8 +1,8 @@
 package io.faultline.proof;
 
 import io.faultline.advisor.ProductLimits;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.SimulatedResult;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.SimulatedResult;
 import io.faultline.source.ProblemException;
 import java.util.Collections;
 import java.util.List;
@@ -13,10 +13,10 @@ import java.util.Optional;
 /// @param design   with verdicts that take the runs into account
 /// @param fabric   empty if the design cannot be simulated
 /// @param problem  why it cannot; otherwise empty
-public record DesignProof(AssessedDesign design, Optional<Fabric> fabric, List<Evidence> evidence, String problem) {
+public record DesignProof(DesignResult design, Optional<Fabric> fabric, List<Evidence> evidence, String problem) {
 
     /// Simulates all runs of a design.
-    public static DesignProof run(AssessedDesign design, ProductLimits limits, long seed) {
+    public static DesignProof run(DesignResult design, ProductLimits limits, long seed) {
         try {
             return of(new Proof(design, limits, Proof.runsFor(design.design()), seed).run());
         } catch (ProblemException impossible) {
@@ -28,7 +28,7 @@ public record DesignProof(AssessedDesign design, Optional<Fabric> fabric, List<E
         return new DesignProof(finished.simulatedDesign(), Optional.of(finished.fabric()), finished.evidence(), "");
     }
 
-    public static DesignProof failed(AssessedDesign design, String problem) {
+    public static DesignProof failed(DesignResult design, String problem) {
         SimulatedResult none = SimulatedResult.notSimulated(problem);
         return new DesignProof(
                 design.withSimulation(Collections.nCopies(design.requirements().size(), none)),

@@ -5,9 +5,6 @@ import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.SimulatedResult;
 import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.command.Command;
@@ -16,6 +13,9 @@ import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.SimulatedResult;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class Proof {
     private static final int FEWEST_RUNS = 3;
     private static final Duration STEP = Duration.ofMinutes(1);
 
-    private final AssessedDesign assessed;
+    private final DesignResult assessed;
     private final InfrastructureDesign design;
     private final Fabric fabric;
 
@@ -60,7 +60,7 @@ public final class Proof {
     /// @param runs per need
     /// @param seed gives every design of a scenario the same failures
     /// @throws io.faultline.source.ProblemException if the design cannot be simulated
-    public Proof(AssessedDesign assessed, ProductLimits limits, int runs, long seed) {
+    public Proof(DesignResult assessed, ProductLimits limits, int runs, long seed) {
         this(assessed, limits, runs, seed, Trial::begin);
     }
 
@@ -68,7 +68,7 @@ public final class Proof {
     ///
     /// @param environment must have the design's names, and its VMs in the same order
     public Proof(
-            AssessedDesign assessed,
+            DesignResult assessed,
             ProductLimits limits,
             int runs,
             long seed,
@@ -183,7 +183,7 @@ public final class Proof {
     }
 
     /// Returns the design with verdicts that take the runs so far into account.
-    public AssessedDesign simulatedDesign() {
+    public DesignResult simulatedDesign() {
         return assessed.withSimulation(assessed.requirements().stream()
                 .map(verdict -> SimulationCoverage.whyNotSimulated(verdict, design)
                         .map(SimulatedResult::notSimulated)

@@ -2,13 +2,13 @@ package io.faultline.proof;
 
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.SimulatedResult;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
 import io.faultline.rehearsal.Witness;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.SimulatedResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.faultline.proof;
 
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.SimulatedResult;
-import io.faultline.assessment.check.RecoveryEstimate;
+import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.SimulatedResult;
 import java.time.Duration;
 import java.util.Optional;
 

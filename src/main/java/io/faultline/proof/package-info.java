@@ -6,6 +6,8 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "result",
+            "result :: *",
             "units",
             "rehearsal",
             "rehearsal::health",

@@ -13,14 +13,6 @@ import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.QuorumVotes;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Assessment;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.TopicVerdict;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.assessment.check.RecoveryEstimate;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
@@ -32,6 +24,14 @@ import io.faultline.report.text.ArchitectureText.Alternative;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.TopicVerdict;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class AdviceSummary {
     private static final int MOST_LINES = 30;
     private static final int NAMED_ALTERNATIVES = 2;
 
-    private final AssessedDesign design;
+    private final DesignResult design;
     private final boolean named;
     private final List<String> lines = new ArrayList<>();
 

@@ -3,15 +3,15 @@ package io.faultline.report;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Silenced;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.report.text.EvidenceText;
+import io.faultline.result.DesignResult;
 import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Writes what the signed results rest on, and what they leave out.
-record BasisSection(AssessedDesign design, Optional<EnvironmentFindings> findings) {
+record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings) {
 
     void write(SectionWriter out) {
         out.section("Basis");

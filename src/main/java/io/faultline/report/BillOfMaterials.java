@@ -1,14 +1,14 @@
 package io.faultline.report;
 
 import io.faultline.advisor.UnitPrices;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.assessment.purchase.PurchaseNotes;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.Witness;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
@@ -98,12 +98,12 @@ public record BillOfMaterials(
     }
 
     /// Returns the bill of a design, with the prices of its scenario.
-    public static BillOfMaterials of(AssessedDesign design) {
+    public static BillOfMaterials of(DesignResult design) {
         return of(design, design.design().scenario().prices());
     }
 
     /// Returns the bill of a design, with prices that were not part of its assessment.
-    public static BillOfMaterials of(AssessedDesign design, UnitPrices prices) {
+    public static BillOfMaterials of(DesignResult design, UnitPrices prices) {
         List<Item> items = PurchaseList.of(design.design(), design.changes()).stream()
                 .map(purchase -> item(purchase, site(purchase, design.design()), prices))
                 .sorted(Comparator.comparing(Item::recurring))

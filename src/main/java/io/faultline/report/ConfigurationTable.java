@@ -1,11 +1,11 @@
 package io.faultline.report;
 
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.design.Origin;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.DesignValueRow;
+import io.faultline.result.DesignResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,16 +31,16 @@ final class ConfigurationTable {
     private ConfigurationTable() {}
 
     /// Returns whether the table already states a proposed value of the design.
-    static boolean shows(AssessedDesign design, DesignValueRow row) {
+    static boolean shows(DesignResult design, DesignValueRow row) {
         return design.configuration().isPresent()
                 && row.origin() == Origin.PROPOSED
                 && HARDWARE.stream().anyMatch(field -> field.label().equals(row.label()));
     }
 
-    static void write(SectionWriter out, List<AssessedDesign> designs, AssessedDesign selected) {
+    static void write(SectionWriter out, List<DesignResult> designs, DesignResult selected) {
         List<String> columns = new ArrayList<>(List.of("Item"));
         List<Map<String, String>> configurations = new ArrayList<>();
-        for (AssessedDesign design : designs) {
+        for (DesignResult design : designs) {
             design.configuration().ifPresent(configuration -> {
                 columns.add(ArchitectureText.label(design)
                         + (design.design().equals(selected.design()) ? " (selected)" : ""));

@@ -8,13 +8,8 @@ import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.Threshold;
-import io.faultline.assessment.check.DesignFinding;
 import io.faultline.design.Origin;
 import io.faultline.design.StorageDemand;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.proof.DesignProof;
 import io.faultline.proof.Proof;
@@ -27,6 +22,11 @@ import io.faultline.report.text.DesignValueRow;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.verdict.DesignFinding;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.Threshold;
 import io.faultline.units.Units;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
@@ -53,13 +53,13 @@ public final class DecisionReport {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.UK);
 
     private final Scenario scenario;
-    private final AssessedDesign design;
+    private final DesignResult design;
     private final Advice advice;
     private final List<DesignValueRow> values;
     private final SectionWriter out = new SectionWriter();
     private final Set<String> sources = new LinkedHashSet<>();
 
-    private DecisionReport(Scenario scenario, AssessedDesign design) {
+    private DecisionReport(Scenario scenario, DesignResult design) {
         this.scenario = scenario;
         this.design = design;
         this.advice = design.advice();
@@ -73,7 +73,7 @@ public final class DecisionReport {
     /// @param thresholds of the selected design
     public static Report write(
             Scenario scenario,
-            List<AssessedDesign> designs,
+            List<DesignResult> designs,
             int selected,
             Optional<DesignProof> proof,
             List<Threshold> thresholds,
@@ -87,16 +87,16 @@ public final class DecisionReport {
     /// @param seed with which `proof` was simulated
     public static Report write(
             Scenario scenario,
-            List<AssessedDesign> designs,
+            List<DesignResult> designs,
             int selected,
             Optional<DesignProof> proof,
             List<Threshold> thresholds,
             Optional<EnvironmentFindings> findings,
             DecisionNotes notes,
             long seed) {
-        List<AssessedDesign> options = new ArrayList<>(designs);
+        List<DesignResult> options = new ArrayList<>(designs);
         proof.ifPresent(finished -> options.set(selected, finished.design()));
-        AssessedDesign design = options.get(selected);
+        DesignResult design = options.get(selected);
         WeakPoints weakPoints = new WeakPoints(design, thresholds, findings);
         DecisionReport report = new DecisionReport(scenario, design);
         AppendixSections appendix = new AppendixSections(report.out);
@@ -163,7 +163,7 @@ public final class DecisionReport {
         lines("Trade-offs", advice.design().despite());
     }
 
-    static List<String> topics(AssessedDesign design, String qualifier) {
+    static List<String> topics(DesignResult design, String qualifier) {
         String quorum = TopicSummary.quorumVerdict(design);
         return List.of(
                 "CPU compatibility" + qualifier + ": " + VerdictText.topic(design.cpuCompatibility()) + ". "
@@ -209,7 +209,7 @@ public final class DecisionReport {
         return phases.isEmpty() ? List.of() : List.of("Expected RTO: " + phases + "." + dataLoss);
     }
 
-    private void sizing(List<AssessedDesign> designs) {
+    private void sizing(List<DesignResult> designs) {
         out.section("Sizing");
         if (!design.changes().isEmpty()) {
             out.prose("This section describes the design after the required changes, not what exists today.");

@@ -5,16 +5,16 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.InitialReplication;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.assessment.check.RecoveryEstimate;
-import io.faultline.assessment.check.UntypedVms;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.summary.DesignDrawbacks;
 import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.DesignResult;
+import io.faultline.result.UntypedVms;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.RecoveryEstimate;
 import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /// Names the components of which a design has only one, and the recoveries that wait for a person. It describes the
 /// design and decides no verdict.
-record DesignRisks(AssessedDesign assessed) {
+record DesignRisks(DesignResult assessed) {
 
     List<String> sentences() {
         InfrastructureDesign design = assessed.design();

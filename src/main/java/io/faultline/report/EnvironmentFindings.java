@@ -1,11 +1,11 @@
 package io.faultline.report;
 
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.environment.Environment;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.reader.RoutineNotes;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public record EnvironmentFindings(
         List<FailureResult> currentFailures,
         List<FailureResult> designFailures,
         Optional<Inventory> inventory,
-        Optional<AssessedDesign> current,
+        Optional<DesignResult> current,
         ReportBlock.Table clusters,
         Map<Integer, List<FailureResult>> optionFailures) {
 
@@ -67,7 +67,7 @@ public record EnvironmentFindings(
                 optionFailures);
     }
 
-    public EnvironmentFindings withCurrent(AssessedDesign today) {
+    public EnvironmentFindings withCurrent(DesignResult today) {
         return new EnvironmentFindings(
                 environment,
                 figures,

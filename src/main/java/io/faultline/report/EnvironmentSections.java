@@ -3,7 +3,6 @@ package io.faultline.report;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.design.DesignVm;
 import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentHost;
@@ -11,6 +10,7 @@ import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.reader.RoutineNotes;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
 import io.faultline.units.Units;
 import java.util.List;
 import java.util.TreeMap;
@@ -25,7 +25,7 @@ final class EnvironmentSections {
 
     private EnvironmentSections() {}
 
-    static void write(EnvironmentFindings findings, AssessedDesign design, SectionWriter out) {
+    static void write(EnvironmentFindings findings, DesignResult design, SectionWriter out) {
         Environment environment = findings.environment();
         out.section("Current environment");
         out.prose(environment.title() + " has " + InventoryText.size(environment)
@@ -93,7 +93,7 @@ final class EnvironmentSections {
     }
 
     /// Leaves out the licenses of hosts that are replaced, and pool sizes for hosts that get no pool.
-    private static boolean concerns(SizingFigure figure, AssessedDesign design) {
+    private static boolean concerns(SizingFigure figure, DesignResult design) {
         boolean replaced = design.design().scenario().target().is(TargetHardware.Strategy.REPLACE);
         if (figure.topic().startsWith("S2D ")) {
             return !replaced && design.design().storage().pool().isPresent();

@@ -1,9 +1,9 @@
 package io.faultline.report;
 
 import io.faultline.advisor.Need;
-import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.SingleFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,14 +3,14 @@ package io.faultline.report;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Sentence;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.Change;
 import io.faultline.report.ReportBlock.Bullet;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
     ///
     /// @param unswept whether a design lacks the failure sweep that the selected one has
     void write(List<DesignSummary> summaries, int selected, IntPredicate unswept) {
-        List<AssessedDesign> designs =
+        List<DesignResult> designs =
                 summaries.stream().map(DesignSummary::assessed).toList();
         out.section("Options");
         out.table(
@@ -64,8 +64,8 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
                         .toList());
     }
 
-    private static TableRow option(DesignSummary summary, AssessedDesign chosen, boolean selected, boolean unswept) {
-        AssessedDesign option = summary.assessed();
+    private static TableRow option(DesignSummary summary, DesignResult chosen, boolean selected, boolean unswept) {
+        DesignResult option = summary.assessed();
         boolean calculated = option.requirements().stream()
                 .anyMatch(verdict -> verdict.simulated().isEmpty());
         String none = option.questions().isEmpty() ? "none" : "none so far";

@@ -1,8 +1,8 @@
 package io.faultline.report;
 
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.sizing.PoolBreakdown;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.DesignResult;
+import io.faultline.result.hardware.PoolBreakdown;
 import java.util.List;
 
 /// Writes the raw and the usable capacity of the stated drives.
@@ -10,7 +10,7 @@ final class PoolTable {
 
     private PoolTable() {}
 
-    static void write(SectionWriter out, AssessedDesign design) {
+    static void write(SectionWriter out, DesignResult design) {
         PoolBreakdown.of(design.design()).ifPresent(pool -> {
             out.subsection("Drive capacity");
             out.table(

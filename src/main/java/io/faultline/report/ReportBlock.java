@@ -1,6 +1,6 @@
 package io.faultline.report;
 
-import io.faultline.assessment.check.VerdictState;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Optional;
 

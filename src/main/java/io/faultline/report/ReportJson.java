@@ -1,10 +1,10 @@
 package io.faultline.report;
 
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.ReportBlock.Bullet;
 import io.faultline.report.ReportBlock.DiagramLayer;
 import io.faultline.report.ReportBlock.DiagramSite;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -1,15 +1,15 @@
 package io.faultline.report;
 
 import io.faultline.advisor.Need;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.SimulatedResult;
-import io.faultline.assessment.check.VerdictState;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.SimulatedResult;
+import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ final class RequirementRows {
     /// @param simulated whether the table has a column for the simulated results
     /// @param details the sentences below the row of a verdict
     static void write(
-            AssessedDesign design,
+            DesignResult design,
             List<FailureResult> sweep,
             boolean simulated,
             Function<RequirementVerdict, List<String>> details,
@@ -83,7 +83,7 @@ final class RequirementRows {
     }
 
     private static TableRow results(
-            AssessedDesign design, WorstCaseResult worst, boolean simulated, List<String> details) {
+            DesignResult design, WorstCaseResult worst, boolean simulated, List<String> details) {
         RequirementVerdict verdict = worst.verdict();
         VerdictState state = worst.stateIn(design);
         List<String> cells = new ArrayList<>(List.of(VerdictText.target(verdict), VerdictText.expected(verdict)));

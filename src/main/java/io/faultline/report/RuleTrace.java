@@ -2,12 +2,12 @@ package io.faultline.report;
 
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.DesignFinding;
 import io.faultline.report.ReportBlock.Bullet;
 import io.faultline.report.text.EvidenceText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignFinding;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// Writes which rules stand behind the changes, failures, conditions and warnings of the signed part.
 ///
 /// @param cite returns a sentence with its rule, and records its source
-record RuleTrace(AssessedDesign design, SectionWriter out, Function<Sentence, String> cite) {
+record RuleTrace(DesignResult design, SectionWriter out, Function<Sentence, String> cite) {
 
     void write() {
         out.section("Rule trace");

@@ -2,21 +2,21 @@ package io.faultline.report;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.PurchaseNotes;
 import io.faultline.assessment.sizing.AssumedHeadroom;
 import io.faultline.environment.Environment;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
 import io.faultline.report.summary.DesignCondition;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.WorstCaseResult;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /// Writes the part of a record that is signed. It is never shortened: a larger design takes more pages.
 record SummaryPages(
-        AssessedDesign design,
+        DesignResult design,
         WeakPoints weakPoints,
         BillOfMaterials bill,
         Optional<EnvironmentFindings> findings,

@@ -3,13 +3,13 @@ package io.faultline.report;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.RequirementVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +21,7 @@ final class TechnologyReasons {
 
     private TechnologyReasons() {}
 
-    static List<String> of(AssessedDesign design) {
+    static List<String> of(DesignResult design) {
         List<String> reasons = new ArrayList<>();
         design.design().technologies().forEach(technology -> reasons.add(reason(design, technology)));
         if (!reasons.isEmpty()
@@ -33,7 +33,7 @@ final class TechnologyReasons {
         return reasons;
     }
 
-    private static String reason(AssessedDesign design, Technology technology) {
+    private static String reason(DesignResult design, Technology technology) {
         List<RequirementVerdict> served = design.requirements().stream()
                 .filter(verdict -> verdict.technology().equals(Optional.of(technology)))
                 .toList();

@@ -2,13 +2,13 @@ package io.faultline.report;
 
 import io.faultline.design.DesignVm;
 import io.faultline.environment.Environment;
-import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.SingleFailure;
-import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.report.VmTable.Amount;
 import io.faultline.report.VmTable.Text;
 import io.faultline.report.VmTable.Value;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.failure.VmOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,18 +5,18 @@ import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.Threshold;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.DesignValues;
-import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.SingleFailure;
-import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.failure.VmOutcome;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.Threshold;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.units.Units;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The weakest points of the selected design and of the current state, as sentences.
-record WeakPoints(AssessedDesign design, List<Threshold> thresholds, Optional<EnvironmentFindings> findings) {
+record WeakPoints(DesignResult design, List<Threshold> thresholds, Optional<EnvironmentFindings> findings) {
 
     /// An assumed value with less headroom than this is a risk of its own.
     private static final double LITTLE_HEADROOM = 0.25;

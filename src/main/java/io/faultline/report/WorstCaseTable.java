@@ -2,15 +2,15 @@ package io.faultline.report;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Times;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.RecoveryEstimate;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.summary.DesignCondition;
 import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes the signed table of requirements, each with the worst of its calculated and simulated results.
-record WorstCaseTable(AssessedDesign design, Optional<EnvironmentFindings> findings, SectionWriter out) {
+record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> findings, SectionWriter out) {
 
     private record Outcome(Need need, TableRow results) {}
 
@@ -95,7 +95,7 @@ record WorstCaseTable(AssessedDesign design, Optional<EnvironmentFindings> findi
         return assumed.isEmpty() ? "" : " The RTO includes assumed times: " + assumed + ".";
     }
 
-    private Optional<AssessedDesign> current() {
+    private Optional<DesignResult> current() {
         return findings.flatMap(EnvironmentFindings::current);
     }
 

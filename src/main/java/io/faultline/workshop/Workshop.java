@@ -1,6 +1,6 @@
 package io.faultline.workshop;
 
-import io.faultline.environment.analysis.SingleFailure;
+import io.faultline.result.failure.SingleFailure;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.faultline.workshop;
 
 import io.faultline.account.person.PersonId;
-import io.faultline.environment.analysis.SingleFailure;
+import io.faultline.result.failure.SingleFailure;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workshop.Workshop.Action;
 import io.faultline.workshop.Workshop.FrozenDecision;

@@ -5,6 +5,8 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "result",
+            "result :: *",
             "coordination",
             "coordination::gate",
             "account",

@@ -18,12 +18,14 @@ import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.advisor.library.RuleLibrary;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.Purchases;
 import io.faultline.proof.Proof;
 import io.faultline.report.AdviceSummary;
 import io.faultline.report.text.ArchitectureText;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.VerdictState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +66,7 @@ class ArchitectureChoiceTest {
             String name, StandardArchitecture type, int hosts, int secondSiteHosts, VerdictState state)
             throws IOException {
         Assessment assessment = ASSESSOR.assess(file(name, ""));
-        AssessedDesign design = assessment.recommended();
+        DesignResult design = assessment.recommended();
 
         assertThat(design.architecture().type()).isEqualTo(type);
         assertThat(design.state()).isEqualTo(state);
@@ -101,7 +103,7 @@ class ArchitectureChoiceTest {
             { rpo: 5m, rto: 1h }, plannedHostMaintenance: { rto: 30m } | 12 | REPLICA_PAIR
             """)
     void replicaAnswersAHostFailureOnlyInASmallOffice(String targets, int vms, StandardArchitecture type) {
-        AssessedDesign design =
+        DesignResult design =
                 assess("unplannedHostFailure: " + targets, OFFICE + vms, "").recommended();
 
         assertThat(design.architecture().type()).isEqualTo(type);
@@ -118,7 +120,7 @@ class ArchitectureChoiceTest {
             2h  | 13, hosts: 2, hostMemory: 128GB       | REPLICA_PAIR
             """)
     void aDayOfDowntimeNeedsOneHostAndAnOwnedPairStays(String rto, String have, StandardArchitecture type) {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "unplannedHostFailure: { rpo: 24h, rto: " + rto + " }",
                         "sharedStorage: no, " + OFFICE + have,
                         "")
@@ -131,7 +133,7 @@ class ArchitectureChoiceTest {
     @ParameterizedTest
     @CsvSource({"no, Standalone host with Site Recovery", "yes, Replica pair"})
     void aSmallOfficeRecoversInAzureUnlessItHasASecondSite(String secondSite, String name) {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         RELAXED + ", siteDisaster: { rpo: 1h, rto: 8h }",
                         OFFICE + "4, azure: yes, toAzure: 200Mbit/s, secondSite: " + secondSite
                                 + (secondSite.equals("yes") ? ", betweenSites: 200Mbit/s" : ""),
@@ -287,7 +289,7 @@ class ArchitectureChoiceTest {
                 "target: { hosts: 2, hostMemory: 64GB } | 64 | true"
             })
     void defaultHeadroomSizesNewHostsAndOnlyWarnsOnSpecifiedOnes(String line, long gigabytes, boolean warns) {
-        AssessedDesign design = assess(RELAXED, OFFICE + 4, line).recommended();
+        DesignResult design = assess(RELAXED, OFFICE + 4, line).recommended();
 
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
         assertThat(design.design().get(HOST_MEMORY)).isEqualTo(gigabytes << 30);
@@ -317,7 +319,7 @@ class ArchitectureChoiceTest {
     void theEditionFollowsTheVmsOnAHostAfterAFailure(int vms, String licenses, int editions) {
         Assessment assessment =
                 assess("unplannedHostFailure: yes", OFFICE + vms + ", sharedStorage: yes", "target: { hosts: 2 }");
-        AssessedDesign design = assessment.recommended();
+        DesignResult design = assessment.recommended();
 
         assertThat(Purchases.of(design.design(), design.changes()))
                 .extracting(line -> line.quantity() + " " + line.kind())
@@ -331,7 +333,7 @@ class ArchitectureChoiceTest {
     @Test
     void whatExistsIsAdjustedBeforeAnythingElseIsBought() throws IOException {
         Scenario largeVm = file("large-vm", "");
-        AssessedDesign standby = ASSESSOR.assess(largeVm).recommended();
+        DesignResult standby = ASSESSOR.assess(largeVm).recommended();
 
         assertThat(changes(standby)).containsExactly(Change.FREE_HOST.text());
         assertThat(ASSESSOR.assess(largeVm.with("standbyHost", "yes"))

@@ -8,10 +8,11 @@ import io.faultline.Sweep;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.Purchases;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -39,7 +40,7 @@ class ArchitecturePropertiesTest {
         int previous = Integer.MAX_VALUE;
         int met = 0;
         for (int step = 0; step < 7; step++) {
-            AssessedDesign design = ASSESSOR.assess(scenario(targets, have)).recommended();
+            DesignResult design = ASSESSOR.assess(scenario(targets, have)).recommended();
             if (design.state().compareTo(VerdictState.UNKNOWN) < 0) {
                 assertThat(complexity(design))
                         .as("%s for %s with %s", design.title(), Arrays.toString(targets), have)
@@ -63,7 +64,7 @@ class ArchitecturePropertiesTest {
             random.nextInt(have.contains("roundTrip: 12ms") ? 1 : 0, 5),
             random.nextInt(1, 6)
         };
-        AssessedDesign proposal = ASSESSOR.assess(scenario(targets, have)).recommended();
+        DesignResult proposal = ASSESSOR.assess(scenario(targets, have)).recommended();
         Scenario built = proposal.design().scenario().withTarget(TargetHardware.NONE);
         for (Purchase purchase : Purchases.of(proposal.design(), proposal.changes())) {
             // Only the bill has the size of the volumes for existing hosts at the second site.
@@ -75,7 +76,7 @@ class ArchitecturePropertiesTest {
         }
         String text = ScenarioText.of(built);
 
-        AssessedDesign owned = ASSESSOR.assess(Scenario.of("owned.yaml", text)).recommended();
+        DesignResult owned = ASSESSOR.assess(Scenario.of("owned.yaml", text)).recommended();
 
         assertThat(owned.state())
                 .as("%s %s %s for %s", owned.title(), Assessments.changes(owned), Assessments.questions(owned), text)
@@ -88,7 +89,7 @@ class ArchitecturePropertiesTest {
                 .allMatch(purchase -> purchase.kind() == PurchaseKind.AZURE_PROTECTION);
     }
 
-    private static int complexity(AssessedDesign design) {
+    private static int complexity(DesignResult design) {
         return switch (design.architecture().type()) {
             case STANDALONE -> 0;
             case REPLICA_PAIR -> 1;

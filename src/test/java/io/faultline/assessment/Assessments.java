@@ -3,10 +3,13 @@ package io.faultline.assessment;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
 import io.faultline.proof.DesignProof;
 import io.faultline.proof.Proof;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
 import java.util.List;
 
 /// Assesses scenarios that tests write as two YAML maps.
@@ -21,29 +24,29 @@ final class Assessments {
         return ASSESSOR.assess(Scenario.of("test.yaml", text));
     }
 
-    static AssessedDesign designFor(Assessment assessment, DesignAim aim) {
+    static DesignResult designFor(Assessment assessment, DesignAim aim) {
         return assessment.designs().stream()
                 .filter(design -> design.aims().contains(aim))
                 .findFirst()
                 .orElseThrow();
     }
 
-    static List<String> changes(AssessedDesign design) {
+    static List<String> changes(DesignResult design) {
         return design.changes().stream().map(Change::text).toList();
     }
 
-    static List<String> questions(AssessedDesign design) {
+    static List<String> questions(DesignResult design) {
         return design.questions().stream().map(Check::text).toList();
     }
 
-    static List<String> reasons(AssessedDesign design) {
+    static List<String> reasons(DesignResult design) {
         return design.requirements().stream()
                 .flatMap(verdict -> verdict.reasons().stream())
                 .map(Check::text)
                 .toList();
     }
 
-    static DesignProof simulate(AssessedDesign design) {
+    static DesignProof simulate(DesignResult design) {
         return DesignProof.run(design, ProductLimits.shipped(), Proof.SEED);
     }
 }

@@ -15,9 +15,10 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.Architecture;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +66,8 @@ class CapacityVerdictTest {
         """)
     void theLastSufficientValueIsMetAndTheNextIsNot(
             String kind, String rule, String have, String enough, String tooLittle) {
-        AssessedDesign sufficient = assess(kind, have.replace("?", enough));
-        AssessedDesign insufficient = assess(kind, have.replace("?", tooLittle));
+        DesignResult sufficient = assess(kind, have.replace("?", enough));
+        DesignResult insufficient = assess(kind, have.replace("?", tooLittle));
 
         assertThat(objections(sufficient)).isEmpty();
         assertThat(sufficient.state()).isEqualTo(VerdictState.MET);
@@ -78,14 +79,14 @@ class CapacityVerdictTest {
     @ParameterizedTest
     @CsvSource({"192, MET, 0", "193, UNKNOWN, 0", "384, UNKNOWN, 0", "385, UNKNOWN, 1"})
     void withoutVcpusTheNumberOfVmsDecides(int vms, VerdictState state, int changes) {
-        AssessedDesign design = assess("cluster", "vmCount: " + vms);
+        DesignResult design = assess("cluster", "vmCount: " + vms);
 
         assertThat(design.state()).isEqualTo(state);
         assertThat(design.changes()).hasSize(changes);
         assertThat(objections(design)).isEqualTo(state == VerdictState.MET ? List.of() : List.of("DCU-001"));
     }
 
-    private static AssessedDesign assess(String kind, String have) {
+    private static DesignResult assess(String kind, String have) {
         return switch (kind) {
             case "cluster" -> assess(HOST_FAILURE, have, Technology.FAILOVER_CLUSTERING, false);
             case "pool" -> assess(HOST_FAILURE, POOL + ", " + have, Technology.FAILOVER_CLUSTERING, true);
@@ -96,7 +97,7 @@ class CapacityVerdictTest {
         };
     }
 
-    private static AssessedDesign assess(String needs, String have, Technology technology, boolean pooled) {
+    private static DesignResult assess(String needs, String have, Technology technology, boolean pooled) {
         Scenario scenario = SoundScenario.of(needs, have);
         return ASSESSOR.assess(
                 scenario, new Architecture(Map.of(scenario.wanted().getFirst(), technology), pooled));
@@ -104,7 +105,7 @@ class CapacityVerdictTest {
 
     @Test
     void sixHundredVmsDoNotRunOnThirtyTwoCores() {
-        AssessedDesign design = assess("cluster", "hosts: 3, hostCores: 16, vmCount: 600, buy: [hosts]");
+        DesignResult design = assess("cluster", "hosts: 3, hostCores: 16, vmCount: 600, buy: [hosts]");
 
         assertThat(changes(design)).containsExactly("Add 8 hosts of 512 GB (11 in total)");
         assertThat(design.changes().getFirst().causes().getFirst().inputs())
@@ -131,7 +132,7 @@ class CapacityVerdictTest {
         cluster | DLC-002 | datacenterEdition: no | datacenterEdition: no, vmCount: 6
         """)
     void aWarningLeavesTheVerdictMet(String kind, String rule, String warned, String quiet) {
-        AssessedDesign design = assess(kind, warned);
+        DesignResult design = assess(kind, warned);
 
         assertThat(design.state()).isEqualTo(VerdictState.MET);
         assertThat(design.checks(CheckOutcome.WARNING)).extracting(Check::rule).containsExactly(rule);
@@ -141,7 +142,7 @@ class CapacityVerdictTest {
     @ParameterizedTest
     @CsvSource({"no, 1", "yes, 0"})
     void twoEqualRoomsGetACampusClusterBeforeAndAfterTheyAreJoined(String joined, int changes) {
-        AssessedDesign design = ASSESSOR.assess(SoundScenario.of(
+        DesignResult design = ASSESSOR.assess(SoundScenario.of(
                         HOST_FAILURE + ", noExternalSan: yes, siteDisaster: { rpo: 0s, rto: 20m }",
                         POOL
                                 + ", resiliency: unknown, windows: 2025, secondSiteWindows: 2025, hosts: 2, secondSiteHosts: 2, betweenSites: 25Gbit/s, roundTrip: 0.3ms, stretched: "
@@ -156,7 +157,7 @@ class CapacityVerdictTest {
 
     @Test
     void aRejectedTechnologyNamesTheLatencyInTheVerdictAndInTheComparison() {
-        AssessedDesign design = ASSESSOR.assess(SoundScenario.of("siteDisaster: { rpo: 0s }", "roundTrip: 18ms"))
+        DesignResult design = ASSESSOR.assess(SoundScenario.of("siteDisaster: { rpo: 0s }", "roundTrip: 18ms"))
                 .recommended();
         Option storageReplica = design.advice().option(Technology.STORAGE_REPLICA);
 
@@ -205,7 +206,7 @@ class CapacityVerdictTest {
 
     @Test
     void twoSlowLinksAreSizedIndependently() {
-        AssessedDesign design = ASSESSOR.assess(
+        DesignResult design = ASSESSOR.assess(
                 SoundScenario.of(
                         "siteDisaster: yes, plannedSiteMove: yes",
                         "azure: yes, toAzure: 50Mbit/s, betweenSites: 50Mbit/s, replicasSeeded: yes"),
@@ -256,7 +257,7 @@ class CapacityVerdictTest {
     void theRpoOfBackupIncludesItsTransfer() {
         // 86,400 s x 10,485,760 B/s on 110 Mbit/s are 1,098.1 min, besides the interval of 1,440 min.
         String have = "backupInterval: 24h, restoreRate: 2TB/h, backupLink: 110Mbit/s";
-        AssessedDesign design = assess("siteDisaster: { rpo: 2539m }", have, Technology.BACKUP, false);
+        DesignResult design = assess("siteDisaster: { rpo: 2539m }", have, Technology.BACKUP, false);
 
         assertThat(design.state()).isEqualTo(VerdictState.MET);
         assertThat(design.design().values().find(ScenarioField.RESTORE_TIME)).isEmpty();
@@ -272,7 +273,7 @@ class CapacityVerdictTest {
         DCU-002 | secondSiteHostCores: 10, peakCpuCores: ? | 54   | 55
         """)
     void aTierWhoseShareDoesNotFitAtTheSecondSiteIsUnknown(String rule, String have, String enough, String tooLittle) {
-        Function<String, AssessedDesign> with = value -> ASSESSOR.assess(
+        Function<String, DesignResult> with = value -> ASSESSOR.assess(
                 SoundScenario.of(
                         "",
                         have.replace("?", value),
@@ -286,7 +287,7 @@ class CapacityVerdictTest {
 
     @Test
     void notMetStartsWithTheTechnologyThatComesNearest() {
-        AssessedDesign design = ASSESSOR.assess(SoundScenario.of(
+        DesignResult design = ASSESSOR.assess(SoundScenario.of(
                         "siteDisaster: { rpo: 0s }",
                         "roundTrip: 0.5ms, secondSiteStorage: 9TB, copiedDisks: yes, buy: nothing"))
                 .recommended();

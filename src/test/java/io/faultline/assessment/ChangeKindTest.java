@@ -6,12 +6,13 @@ import io.faultline.Sweep;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.proof.RandomScenarios;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -68,7 +69,7 @@ class ChangeKindTest {
     void aChangeThatIsSaidToBeOnTheBillHasALineThere() {
         List<String> unlisted = new ArrayList<>();
         for (int seed = 1; seed <= Sweep.of(15, 200); seed++) {
-            for (AssessedDesign design : Assessments.ASSESSOR
+            for (DesignResult design : Assessments.ASSESSOR
                     .assess(Scenario.of("test.yaml", RandomScenarios.small(seed)))
                     .designs()) {
                 List<PurchaseKind> billed = PurchaseList.of(design.design(), design.changes()).stream()

@@ -9,10 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.Origin;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.SimulatedResult;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.spaces.Resiliency;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,7 +38,7 @@ class ClusterDesignTest {
         "storageMoveWithoutDowntime, STORAGE_LIVE_MIGRATION"
     })
     void aRequirementAloneNamesItsTechnologyAndAsksForTheRest(String need, Technology technology) {
-        AssessedDesign design = assess(need + ": yes", "").recommended();
+        DesignResult design = assess(need + ": yes", "").recommended();
 
         assertThat(design.technologies()).containsExactly(technology);
         assertThat(design.state()).isEqualTo(VerdictState.UNKNOWN);
@@ -43,7 +47,7 @@ class ClusterDesignTest {
 
     @Test
     void aSoundAndFullyDescribedDesignIsMet() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "plannedHostMaintenance: yes, unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 10m, rto: 2h }",
                         """
                         windows: 2022, hosts: 5, hostMemory: 512GB, processors: ['Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz'],
@@ -63,8 +67,7 @@ class ClusterDesignTest {
 
     @Test
     void aShortRtoGetsAResiliencyPeriodThatTheRunsUse() {
-        AssessedDesign design =
-                assess("unplannedHostFailure: { rto: 2m }", SOUND).recommended();
+        DesignResult design = assess("unplannedHostFailure: { rto: 2m }", SOUND).recommended();
 
         assertThat(changes(design)).containsExactly("Set ResiliencyDefaultPeriod to 60 s");
         assertThat(design.design().values().origin(ScenarioField.RESILIENCY_PERIOD))
@@ -95,7 +98,7 @@ class ClusterDesignTest {
 
     @Test
     void manySmallVmsFitWhereAFewEqualOnesWouldNot() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "unplannedHostFailure: yes",
                         "hosts: 4, sharedStorage: yes, hostMemory: 512GB, vmMemory: 1400GB, largestVm: 32GB")
                 .recommended();
@@ -116,7 +119,7 @@ class ClusterDesignTest {
 
     @Test
     void aHostToAddHasANumberAndASize() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "unplannedHostFailure: yes",
                         "hosts: 4, sharedStorage: yes, hostMemory: 512GB, vmMemory: 1700GB, vmCount: 100, buy: [hosts]")
                 .recommended();
@@ -139,7 +142,7 @@ class ClusterDesignTest {
     @ParameterizedTest
     @CsvSource({"azure: yes, cloud", "azure: no, fileShare", "windows: 2012R2, fileShare"})
     void aProposedWitnessIsOneThatIsPermittedAndSupported(String have, String kind) {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "unplannedHostFailure: { rpo: 0s }", "hosts: 2, sharedStorage: yes, witness: no, " + have)
                 .recommended();
 
@@ -150,7 +153,7 @@ class ClusterDesignTest {
 
     @Test
     void addedMemoryAlsoAnswersAStatedLackOfSpareMemory() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "unplannedHostFailure: yes",
                         "hosts: 4, sharedStorage: yes, hostMemory: 512GB, vmMemory: 1700GB, spareMemoryForOneHost: no")
                 .recommended();
@@ -160,7 +163,7 @@ class ClusterDesignTest {
 
     @Test
     void parityIsProposedWhereAMirrorDoesNotFitAndNothingMayBeBought() {
-        AssessedDesign design = assess("noExternalSan: yes", """
+        DesignResult design = assess("noExternalSan: yes", """
                         windows: 2022, hosts: 4, datacenterEdition: yes, localDrives: yes, storageNetwork: 25Gbit/s, capacityDrives: 6,
                           capacityDriveSize: 4TB, usableCapacity: 34TB, buy: nothing""").recommended();
 
@@ -171,7 +174,7 @@ class ClusterDesignTest {
     @ParameterizedTest
     @CsvSource({"2022, 0", "2019, 1"})
     void aClusterOf2022MigratesOneVmAtATime(String windows, int changes) {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "plannedHostMaintenance: yes",
                         "windows: " + windows
                                 + ", hosts: 3, sharedStorage: yes, storageNetwork: 25Gbit/s, performanceOption: smb, memoryWrites: 2GB/s")
@@ -182,7 +185,7 @@ class ClusterDesignTest {
 
     @Test
     void standaloneHostsOf2025CannotMigrateWithCredSsp() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "plannedHostMaintenance: yes",
                         "windows: 2025, hosts: 2, sharedStorage: no, authentication: credssp")
                 .recommended();
@@ -192,7 +195,7 @@ class ClusterDesignTest {
 
     @Test
     void aVmOfTwoTerabytesNeedsAVersionAfter2012R2() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "unplannedHostFailure: yes",
                         "windows: 2012R2, hosts: 3, sharedStorage: yes, hostMemory: 4TB, largestVm: 2TB")
                 .recommended();
@@ -212,7 +215,7 @@ class ClusterDesignTest {
 
     @Test
     void oneChangeCanRequireAnother() {
-        AssessedDesign design = assess("unplannedHostFailure: { rpo: 0s }", "hosts: 1, witness: no")
+        DesignResult design = assess("unplannedHostFailure: { rpo: 0s }", "hosts: 1, witness: no")
                 .recommended();
 
         assertThat(design.changes()).extracting(Change::piece).containsExactly(Piece.HOSTS, Piece.WITNESS);
@@ -221,7 +224,7 @@ class ClusterDesignTest {
 
     @Test
     void anEmptyEnvironmentIsUnknownAndNotFree() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "plannedHostMaintenance: yes, unplannedHostFailure: yes, siteDisaster: yes, noExternalSan: yes",
                         "")
                 .recommended();

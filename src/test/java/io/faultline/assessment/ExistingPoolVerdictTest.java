@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +43,7 @@ class ExistingPoolVerdictTest {
 
     @Test
     void anOverfullPoolIsMetAfterAddingDrivesAndNotMetWithoutPurchases() {
-        AssessedDesign extended = assess(STORAGE_MOVE, "vmStorage: 27TB").recommended();
+        DesignResult extended = assess(STORAGE_MOVE, "vmStorage: 27TB").recommended();
 
         assertThat(extended.state()).isEqualTo(VerdictState.MET_IF);
         assertThat(Assessments.changes(extended)).singleElement().asString().contains("capacity drives");
@@ -55,9 +57,9 @@ class ExistingPoolVerdictTest {
     @ValueSource(strings = {STORAGE_MOVE, SITE_FAILURE})
     void aPoolWithoutDriveSizesIsUnknown(String need) {
         String pool = "sharedStorage: no, localDrives: yes, secondVolume: yes, capacityDrives: 6, capacityMedia: ssd";
-        AssessedDesign unsized =
+        DesignResult unsized =
                 Assessments.ASSESSOR.assess(SoundScenario.of(need, pool)).recommended();
-        AssessedDesign sized = Assessments.ASSESSOR
+        DesignResult sized = Assessments.ASSESSOR
                 .assess(SoundScenario.of(need, pool + ", capacityDriveSize: 4TB"))
                 .recommended();
 

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
@@ -20,6 +19,9 @@ import io.faultline.environment.TestInventories;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Threshold;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +34,7 @@ class InventoryDesignTest {
             List.of(host("big", "Prod", 768), host("HV04", "Prod", 256), host("small", "Prod", 128)),
             List.of(vm("SQL #1", "big", 200), vm("O'Brien", "big", 200), vm("web", "small", 16)));
 
-    private static AssessedDesign recommend(Inventory inventory, String needs, String have, String... workloads) {
+    private static DesignResult recommend(Inventory inventory, String needs, String have, String... workloads) {
         return ASSESSOR.assess(scenario(inventory, needs, have, workloads)).recommended();
     }
 
@@ -47,7 +49,7 @@ class InventoryDesignTest {
 
     @Test
     void anAddedHostIsLikeTheLargestAndVmsStayWhereTheyAre() {
-        AssessedDesign assessed = recommend(UNEQUAL, HOST_FAILURE, CLUSTER + ", buy: [hosts]");
+        DesignResult assessed = recommend(UNEQUAL, HOST_FAILURE, CLUSTER + ", buy: [hosts]");
         InfrastructureDesign design = assessed.design();
 
         assertThat(changes(assessed)).containsExactly("Add 1 host of 768 GB (4 in total)");
@@ -64,7 +66,7 @@ class InventoryDesignTest {
 
     @Test
     void aMemoryUpgradeRaisesOnlySmallerHosts() {
-        AssessedDesign assessed = recommend(UNEQUAL, HOST_FAILURE, CLUSTER + ", buy: [memory]");
+        DesignResult assessed = recommend(UNEQUAL, HOST_FAILURE, CLUSTER + ", buy: [memory]");
 
         assertThat(changes(assessed)).containsExactly("Upgrade the 1 host with less than 256 GB to 256 GB of memory");
         assertThat(assessed.design().hosts())
@@ -77,7 +79,7 @@ class InventoryDesignTest {
         Inventory scattered = TestInventories.of(
                 List.of(host("a", "Prod", 256), host("b", "Prod", 256), host("c", "Prod", 256)),
                 List.of(vm("SQL", "a", 200), vm("web", "b", 100), vm("files", "c", 100)));
-        AssessedDesign assessed = recommend(scattered, HOST_FAILURE, CLUSTER);
+        DesignResult assessed = recommend(scattered, HOST_FAILURE, CLUSTER);
 
         assertThat(changes(assessed))
                 .singleElement()
@@ -129,7 +131,7 @@ class InventoryDesignTest {
                 TestInventories.of(UNEQUAL.hosts(), List.of(vm("SQL", "big", 240), unsized)),
                 TestInventories.of(
                         List.of(host("big", "Prod", 768), InventoryHost.named("small", "Prod")), UNEQUAL.vms()))) {
-            AssessedDesign design =
+            DesignResult design =
                     simulate(recommend(inventory, HOST_FAILURE, CLUSTER)).design();
 
             assertThat(design.state()).isEqualTo(VerdictState.UNKNOWN);
@@ -139,7 +141,7 @@ class InventoryDesignTest {
 
     @Test
     void anAssumedWriteRateDoesNotOverloadTheLink() {
-        AssessedDesign design = recommend(
+        DesignResult design = recommend(
                 TestInventories.cluster(3, 30),
                 "siteDisaster: { rpo: 15m }",
                 CLUSTER + ", secondSite: yes, secondSiteCapacity: yes, azure: no, betweenSites: 2Mbit/s");
@@ -162,7 +164,7 @@ class InventoryDesignTest {
 
     @Test
     void aNewSecondSiteIsSizedForTheProtectedTier() {
-        AssessedDesign design = recommend(
+        DesignResult design = recommend(
                 TestInventories.cluster(8, 100),
                 HOST_FAILURE,
                 CLUSTER + ", secondSite: no, buy: [secondSite], azure: no, writes: 10MB/s",
@@ -195,7 +197,7 @@ class InventoryDesignTest {
 
     @Test
     void moreVmsThanOneClusterSupportsGiveAClearReason() {
-        AssessedDesign design = recommend(TestInventories.cluster(64, 8_001), HOST_FAILURE, CLUSTER);
+        DesignResult design = recommend(TestInventories.cluster(64, 8_001), HOST_FAILURE, CLUSTER);
 
         assertThat(reasons(design)).anyMatch(reason -> reason.contains("8001 VMs. Divide them"));
     }

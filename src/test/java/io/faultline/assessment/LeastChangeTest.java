@@ -5,6 +5,9 @@ import static io.faultline.assessment.Assessments.designFor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Technology;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
 import org.junit.jupiter.api.Test;
 
 /// Two standalone hosts on shared storage, which can form a cluster without a purchase.
@@ -16,7 +19,7 @@ class LeastChangeTest {
 
         assertThat(changes(designFor(assessment, DesignAim.LEAST_COST)))
                 .containsExactly("Create a failover cluster from the hosts");
-        AssessedDesign leastChange = designFor(assessment, DesignAim.LEAST_CHANGE);
+        DesignResult leastChange = designFor(assessment, DesignAim.LEAST_CHANGE);
         assertThat(leastChange.technologies()).containsExactly(Technology.BACKUP);
         assertThat(leastChange.changes()).isEmpty();
     }

@@ -20,14 +20,16 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.OrderableSizes;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseOrder;
 import io.faultline.assessment.purchase.Purchases;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -150,7 +152,7 @@ class LeastCostSearchTest {
 
     /// The grid must also reach the advisor's own purchases, so that a grid without solutions cannot pass.
     private static void compare(Scenario scenario, List<Architecture> architectures, List<List<Change>> dimensions) {
-        AssessedDesign advised = Assessments.designFor(Assessments.ASSESSOR.assess(scenario), DesignAim.LEAST_COST);
+        DesignResult advised = Assessments.designFor(Assessments.ASSESSOR.assess(scenario), DesignAim.LEAST_COST);
         List<Purchase> least = Purchases.of(advised.design(), advised.changes());
         String description = advised.title() + Assessments.changes(advised);
         assertThat(advised.state()).as(description).isIn(VerdictState.MET, VerdictState.MET_IF);

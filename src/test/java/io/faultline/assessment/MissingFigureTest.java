@@ -10,13 +10,15 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.ReportMarkdown;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -58,7 +60,7 @@ class MissingFigureTest {
                 have + ", buy: nothing");
         ScenarioField<?> field = ScenarioField.findByKey(key).orElseThrow();
 
-        AssessedDesign design = ASSESSOR.assess(
+        DesignResult design = ASSESSOR.assess(
                         scenario.withHoldings(scenario.have().without(field)))
                 .recommended();
 
@@ -69,7 +71,7 @@ class MissingFigureTest {
 
     @Test
     void aLimitIsInTheRecommendationTheDetailsAndTheJson() {
-        AssessedDesign design = assess(REPLICA, PAIR + "hosts: 2, vmCount: 6, storageNetwork: 1Gbit/s")
+        DesignResult design = assess(REPLICA, PAIR + "hosts: 2, vmCount: 6, storageNetwork: 1Gbit/s")
                 .recommended();
         String limit = "peak writes stay below 91 MB/s on the host network (1 Gbit/s).";
         var json = AssessmentJson.design(design, ProductLimits.shipped());
@@ -104,7 +106,7 @@ class MissingFigureTest {
 
     @Test
     void aSecondHostComesWithStorageAndANetworkCondition() {
-        AssessedDesign design = assess(REPLICA, PAIR + "hosts: 1, vmCount: 5").recommended();
+        DesignResult design = assess(REPLICA, PAIR + "hosts: 1, vmCount: 5").recommended();
 
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
         assertThat(design.limits()).extracting(Check::rule).containsExactly("DRP-002");
@@ -134,8 +136,8 @@ class MissingFigureTest {
     void onlyAStatedWindowFails() {
         String have =
                 "secondSite: no, azure: yes, toAzure: 100Mbit/s, writes: 2500000B/s, vmStorage: 10TB, buy: nothing";
-        AssessedDesign assumed = assess("siteDisaster: { rpo: 15m }", have).recommended();
-        AssessedDesign stated = assess("siteDisaster: { rpo: 15m }", have + ", initialReplicationWindow: 7d")
+        DesignResult assumed = assess("siteDisaster: { rpo: 15m }", have).recommended();
+        DesignResult stated = assess("siteDisaster: { rpo: 15m }", have + ", initialReplicationWindow: 7d")
                 .recommended();
 
         assertThat(assumed.state()).isEqualTo(VerdictState.MET);

@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.Sweep;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.VerdictState;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -72,7 +73,7 @@ class OmittedKeyPropertyTest {
                     if (!drawn || !scenario.have().has(field) || field.equals(BUY)) {
                         continue;
                     }
-                    AssessedDesign design = ASSESSOR.assess(
+                    DesignResult design = ASSESSOR.assess(
                                     scenario.withHoldings(scenario.have().without(field)))
                             .recommended();
                     if (design.state() == VerdictState.MET) {

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.AdviceSummary;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.ReportText;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +27,7 @@ class OperationBudgetTest {
     @CsvSource({"8000, MET_IF", "8001, NOT_MET"})
     void aWorkloadBeyondOneClusterIsNotMetWithoutASearch(int vms, VerdictState state) {
         List<Integer> trials = new ArrayList<>();
-        AssessedDesign design = ASSESSOR.assess(
+        DesignResult design = ASSESSOR.assess(
                         scenario(
                                 "unplannedHostFailure: yes",
                                 "vcpus: 9000, vmMemory: 16TB, sharedStorage: yes, vmCount: " + vms,

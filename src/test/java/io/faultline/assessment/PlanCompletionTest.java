@@ -3,11 +3,13 @@ package io.faultline.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.ChangeKind;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.fabric.Witness;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeKind;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.workshop.analysis.DesignKey;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -44,7 +46,7 @@ class PlanCompletionTest {
     void addedHostsAreCurrentAndNeedCompatibilityMode(String target) {
         String text = "format: faultline/scenario/1\nneeds: {" + NEEDS + "}\nhave: {" + CLUSTER
                 + "900GB, buy: [hosts]}\n" + target;
-        AssessedDesign design =
+        DesignResult design =
                 Assessments.ASSESSOR.assess(Scenario.of("test.yaml", text)).recommended();
 
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);

@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.fabric.Witness;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PolicyVerdictTest {
 
-    private static AssessedDesign recommend(String needs, String have, String... lines) {
+    private static DesignResult recommend(String needs, String have, String... lines) {
         return ASSESSOR.assess(SoundScenario.of(needs, have, lines)).recommended();
     }
 
@@ -45,7 +47,7 @@ class PolicyVerdictTest {
     void aPolicyChangesOnlyADesignThatViolatesIt(String policy, String compliant, String violating, String change) {
         String needs = HOST_FAILURE + (violating.contains("POOL") ? ", noExternalSan: yes" : "");
         String line = "policy: { " + policy + " }";
-        AssessedDesign changed = recommend(needs, violating.replace("POOL", POOL), line);
+        DesignResult changed = recommend(needs, violating.replace("POOL", POOL), line);
 
         assertThat(recommend(needs, compliant.replace("POOL", POOL), line).state())
                 .isEqualTo(VerdictState.MET);

@@ -10,11 +10,12 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
-import io.faultline.assessment.sizing.PoolBreakdown;
 import io.faultline.design.DesignValues;
 import io.faultline.design.Origin;
+import io.faultline.result.DesignResult;
+import io.faultline.result.hardware.PoolBreakdown;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.spaces.Resiliency;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ class PoolDesignTest {
     @ValueSource(strings = {"yes", "unknown"})
     void threeNodesDoNotSatisfyTwoSpareHosts(String cluster) {
         String have = SoundScenario.POOL + ", buy: nothing, secondSite: unknown, oneCluster: " + cluster;
-        AssessedDesign three = owned(have + ", hosts: 3", N_PLUS_2);
+        DesignResult three = owned(have + ", hosts: 3", N_PLUS_2);
 
         assertThat(three.state()).isEqualTo(VerdictState.NOT_MET);
         assertThat(three.technologies()).doesNotContain(Technology.HYPER_V_REPLICA);
@@ -49,7 +50,7 @@ class PoolDesignTest {
         vmStorage: 21TB                        | ''
         """)
     void aPoolThatBarelyFitsIsMetWithWarnings(String have, String rules) {
-        AssessedDesign design = owned(SoundScenario.POOL + ", " + have, "");
+        DesignResult design = owned(SoundScenario.POOL + ", " + have, "");
 
         assertThat(design.state()).isEqualTo(VerdictState.MET);
         assertThat(String.join(" ", warnings(design))).isEqualTo(rules);
@@ -67,7 +68,7 @@ class PoolDesignTest {
     @ParameterizedTest
     @ValueSource(strings = {NEEDS, ""})
     void statedDrivesGiveTheirCapacityWithoutADemand(String needs) {
-        AssessedDesign design = assess(needs, "target: { hosts: 4, capacityDrives: 10, capacityDriveSize: 4TB }");
+        DesignResult design = assess(needs, "target: { hosts: 4, capacityDrives: 10, capacityDriveSize: 4TB }");
 
         assertThat(rows(design))
                 .containsEntry("Raw capacity", "160.00 TB (145.52 TiB)")
@@ -86,7 +87,7 @@ class PoolDesignTest {
     @ParameterizedTest
     @CsvSource({"10, 39.1%", "20, 36.8%", "30, 34.7%"})
     void theMirrorShareGivesMicrosoftsEfficiency(int share, String efficiency) {
-        AssessedDesign design =
+        DesignResult design =
                 target("1TB", "capacityDrives: 6, resiliency: nestedMirrorAcceleratedParity, mirrorPercent: " + share);
 
         assertThat(rows(design).get("Efficiency")).startsWith(efficiency).endsWith("(" + share + "% mirror)");
@@ -95,7 +96,7 @@ class PoolDesignTest {
 
     @Test
     void aPoolThatFitsOnlyWithItsMirrorShareIsSimulated() {
-        AssessedDesign design = target(
+        DesignResult design = target(
                 "7200GB",
                 "capacityDrives: 6, capacityDriveSize: 2TB,"
                         + " resiliency: nestedMirrorAcceleratedParity, mirrorPercent: 10");
@@ -119,7 +120,7 @@ class PoolDesignTest {
         capacityDrives: 4, capacityDriveSize: 2TB | TWO_WAY_MIRROR
         """)
     void twoNewNodesGetNestedResiliencyOrAWarning(String hardware, Resiliency expected) {
-        AssessedDesign design = target("4TB", hardware);
+        DesignResult design = target("4TB", hardware);
 
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
         assertThat(design.design().get(RESILIENCY)).isEqualTo(expected);
@@ -136,28 +137,28 @@ class PoolDesignTest {
         assertThat(values.origin(PROCESSORS)).contains(Origin.PROPOSED);
     }
 
-    private static AssessedDesign owned(String have, String policy) {
+    private static DesignResult owned(String have, String policy) {
         return Assessments.ASSESSOR.assess(SoundScenario.of(BOTH, have, policy)).recommended();
     }
 
-    private static AssessedDesign target(String disks, String hardware) {
+    private static DesignResult target(String disks, String hardware) {
         return assess(
                 NEEDS,
                 "have: { vmCount: 4, vmMemory: 32GB, vmStorage: " + disks + " }",
                 "target: { hosts: 2, storage: s2d, " + hardware + " }");
     }
 
-    private static AssessedDesign assess(String... lines) {
+    private static DesignResult assess(String... lines) {
         return Assessments.ASSESSOR
                 .assess(Scenario.of("test.yaml", "format: faultline/scenario/1\n" + String.join("\n", lines)))
                 .recommended();
     }
 
-    private static Map<String, String> rows(AssessedDesign design) {
+    private static Map<String, String> rows(DesignResult design) {
         return PoolBreakdown.of(design.design()).orElseThrow().rows();
     }
 
-    private static List<String> warnings(AssessedDesign design) {
+    private static List<String> warnings(DesignResult design) {
         return design.checks(CheckOutcome.WARNING).stream().map(Check::rule).toList();
     }
 }

@@ -13,10 +13,12 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.library.RuleFile;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.Architecture;
 import io.faultline.proof.RandomScenarios;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,18 +28,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Design rules judge the prerequisites, contradictions and trade-offs that scenario rules also describe.
 class PrerequisiteVerdictTest {
 
-    private static AssessedDesign pool(String have, String... lines) {
+    private static DesignResult pool(String have, String... lines) {
         return ASSESSOR.assess(SoundScenario.of("noExternalSan: yes", POOL + ", " + have, lines))
                 .recommended();
     }
 
-    private static AssessedDesign site(Technology technology, String have, String... lines) {
+    private static DesignResult site(Technology technology, String have, String... lines) {
         return ASSESSOR.assess(
                 SoundScenario.of("siteDisaster: yes", have, lines),
                 new Architecture(Map.of(Need.SITE_DISASTER, technology), false));
     }
 
-    private static List<String> warnings(AssessedDesign design) {
+    private static List<String> warnings(DesignResult design) {
         return design.checks(CheckOutcome.WARNING).stream().map(Check::rule).toList();
     }
 
@@ -52,7 +54,7 @@ class PrerequisiteVerdictTest {
 
     @Test
     void nestedResiliencyCountsTheServersOfOneSite() {
-        AssessedDesign design = ASSESSOR.assess(
+        DesignResult design = ASSESSOR.assess(
                 SoundScenario.of(
                         "siteDisaster: yes",
                         POOL
@@ -67,7 +69,7 @@ class PrerequisiteVerdictTest {
     @Test
     void anExceptionForAnOldIdDisablesOnlyItsSuccessor() {
         String have = "datacenterEdition: no, storageNetwork: 1Gbit/s";
-        AssessedDesign excepted = pool(have, "off: [SS-011]");
+        DesignResult excepted = pool(have, "off: [SS-011]");
 
         assertThat(objections(pool(have))).containsExactly("DPR-001", "DPR-004");
         assertThat(objections(excepted)).containsExactly("DPR-004");
@@ -94,7 +96,7 @@ class PrerequisiteVerdictTest {
             DTR-001 | machinesApart: yes, hosts: 2 | machinesApart: yes, hosts: 3
             """)
     void aTradeOffOfAClusterOnlyWarns(String rule, String affected, String unaffected) {
-        AssessedDesign design =
+        DesignResult design =
                 ASSESSOR.assess(SoundScenario.of(HOST_FAILURE, affected)).recommended();
 
         assertThat(design.state()).isEqualTo(VerdictState.MET);

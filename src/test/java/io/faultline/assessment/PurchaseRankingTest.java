@@ -10,10 +10,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.Purchases;
 import io.faultline.environment.TestInventories;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -32,11 +35,11 @@ class PurchaseRankingTest {
             "windows: 2022, datacenterEdition: no, hosts: 2, hostMemory: 128GB, vmMemory: 80GB, vmCount: 6, "
                     + "vmStorage: 2TB, sharedStorage: no, secondSite: no, domain: yes, storageNetwork: 1GbE, writes: 2MB/s, processors: Ice Lake";
 
-    private static AssessedDesign cheapest(String needs, String have, String... lines) {
+    private static DesignResult cheapest(String needs, String have, String... lines) {
         return Assessments.designFor(ASSESSOR.assess(SoundScenario.of(needs, have, lines)), DesignAim.LEAST_COST);
     }
 
-    private static List<String> purchases(AssessedDesign design) {
+    private static List<String> purchases(DesignResult design) {
         return Purchases.of(design.design(), design.changes()).stream()
                 .map(line -> line.quantity() + " " + line.kind() + (line.disputed() ? " (disputed)" : ""))
                 .toList();
@@ -44,7 +47,7 @@ class PurchaseRankingTest {
 
     @Test
     void aSmallShortageBuysMemory() {
-        AssessedDesign design = cheapest(HOST_FAILURE, "hosts: 2, hostMemory: 64GB, vmMemory: 60GB, vmCount: 8");
+        DesignResult design = cheapest(HOST_FAILURE, "hosts: 2, hostMemory: 64GB, vmMemory: 60GB, vmCount: 8");
 
         assertThat(changes(design)).containsExactly("Upgrade each host to 96 GB of memory");
         assertThat(purchases(design)).containsExactly("64 MEMORY");
@@ -59,14 +62,14 @@ class PurchaseRankingTest {
 
     @Test
     void hostsAndMemoryAreCombined() {
-        AssessedDesign design = cheapest(HOST_FAILURE, "hosts: 2, hostMemory: 128GB, vmMemory: 480GB, vcpus: 200");
+        DesignResult design = cheapest(HOST_FAILURE, "hosts: 2, hostMemory: 128GB, vmMemory: 480GB, vcpus: 200");
 
         assertThat(purchases(design)).containsExactly("1 HOST", "256 MEMORY", "16 DATACENTER_LICENSE");
     }
 
     @Test
     void aHostThatALaterCheckAddsReplacesTheMemoryUpgrade() {
-        AssessedDesign design = cheapest(
+        DesignResult design = cheapest(
                 HOST_FAILURE, POOL + ", hosts: 3, vmMemory: 600GB, buy: [hosts,memory]", "policy: { spareHosts: 2 }");
 
         assertThat(purchases(design)).containsExactly("1 HOST", "6 CAPACITY_DRIVE", "16 DATACENTER_LICENSE");
@@ -74,14 +77,14 @@ class PurchaseRankingTest {
 
     @Test
     void aSmallHostIsLicensedForSixteenCores() {
-        AssessedDesign design = cheapest(HOST_FAILURE, "hosts: 1, hostCores: 6, vmCount: 4, datacenterEdition: no");
+        DesignResult design = cheapest(HOST_FAILURE, "hosts: 1, hostCores: 6, vmCount: 4, datacenterEdition: no");
 
         assertThat(purchases(design)).containsExactly("1 HOST", "16 STANDARD_LICENSE"); // twice, for four VMs
     }
 
     @Test
     void aNewEditionAndNetworkAreBoughtForEveryOwnedHost() {
-        AssessedDesign design =
+        DesignResult design =
                 cheapest("noExternalSan: yes", POOL + ", hosts: 3, datacenterEdition: no, storageNetwork: 1GbE");
 
         assertThat(purchases(design)).containsExactly("6 NETWORK_ADAPTER", "48 DATACENTER_LICENSE");
@@ -89,7 +92,7 @@ class PurchaseRankingTest {
 
     @Test
     void aNewSiteIsSizedForItsVms() {
-        AssessedDesign design = cheapest(
+        DesignResult design = cheapest(
                 "siteDisaster: { rpo: 1m, rto: 4h }",
                 "vmCount: 1, vmMemory: 64GB, vmStorage: 1TB, writes: 15MB/s, secondSite: no, secondSiteHosts: unknown, "
                         + "secondSiteHostMemory: unknown, betweenSites: unknown");
@@ -103,7 +106,7 @@ class PurchaseRankingTest {
     @Test
     void automaticRecoveryWinsOnlyIfItsEquipmentIsOwned() {
         String have = POOL + ", hosts: 2, resiliency: twoWayMirror, oneCluster: unknown, datacenterEdition: ";
-        AssessedDesign owned = cheapest("unplannedHostFailure: yes", have + "yes");
+        DesignResult owned = cheapest("unplannedHostFailure: yes", have + "yes");
 
         assertThat(owned.title()).isEqualTo("Failover Clustering on Storage Spaces Direct");
         assertThat(purchases(owned)).isEmpty();
@@ -115,7 +118,7 @@ class PurchaseRankingTest {
     @Test
     void backupCoversAHostFailureOnlyWithTimeAndHostsForTheRestore() {
         String needs = "siteDisaster: { rpo: 24h, rto: 72h }, unplannedHostFailure: { rpo: 24h, rto: ";
-        AssessedDesign design = assess(needs + "48h }", ONE_HOST + "yes").recommended();
+        DesignResult design = assess(needs + "48h }", ONE_HOST + "yes").recommended();
 
         assertThat(design.recommendation()).isEqualTo("Use off-site backup, which meets both requirements.");
         assertThat(purchases(assess(needs + "4h }", ONE_HOST + "yes").recommended()))
@@ -127,8 +130,8 @@ class PurchaseRankingTest {
     @Test
     void twoHostsArePatchedWithAPlannedFailoverIfItsOutageIsAccepted() {
         String needs = "unplannedHostFailure: { rpo: 15m, rto: 1h }, plannedHostMaintenance: ";
-        AssessedDesign open = Assessments.designFor(assess(needs + "yes", TWO_HOSTS), DesignAim.LEAST_COST);
-        AssessedDesign accepted = assess(needs + "{ rto: 10m }", TWO_HOSTS).recommended();
+        DesignResult open = Assessments.designFor(assess(needs + "yes", TWO_HOSTS), DesignAim.LEAST_COST);
+        DesignResult accepted = assess(needs + "{ rto: 10m }", TWO_HOSTS).recommended();
 
         assertThat(purchases(open)).isEmpty();
         assertThat(open.questions()).extracting(Check::rule).containsExactly("DLM-006");

@@ -15,12 +15,14 @@ import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.advisor.lint.RuleForm;
 import io.faultline.advisor.lint.RuleLint;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.ledger.Facts;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.ReportText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +70,7 @@ class RuleAuthorityTest {
         return new Assessor(Advisor.of(RuleLibrary.in(folder)));
     }
 
-    private static List<Need> needsNotMet(AssessedDesign design) {
+    private static List<Need> needsNotMet(DesignResult design) {
         return design.requirements().stream()
                 .filter(verdict -> verdict.state() != VerdictState.MET)
                 .map(RequirementVerdict::need)
@@ -83,10 +85,10 @@ class RuleAuthorityTest {
         "rto, PLANNED_SITE_MOVE"
     })
     void withoutItsRulesATopicIsUnknown(String topic, Need need, @TempDir Path folder) throws IOException {
-        AssessedDesign removed = library(folder, name -> !name.startsWith("checks/" + topic), rule -> rule)
+        DesignResult removed = library(folder, name -> !name.startsWith("checks/" + topic), rule -> rule)
                 .assess(SOUND)
                 .recommended();
-        AssessedDesign disabled = ASSESSOR.assess(SOUND.withOff(Advisor.shipped().library().rules().stream()
+        DesignResult disabled = ASSESSOR.assess(SOUND.withOff(Advisor.shipped().library().rules().stream()
                         .filter(rule -> rule.path().contains("checks/" + topic))
                         .map(RuleFile::id)
                         .toList()))
@@ -112,7 +114,7 @@ class RuleAuthorityTest {
         """)
     void anEditedThresholdChangesTheVerdict(String rule, Need need, String shipped, String edited, @TempDir Path folder)
             throws IOException {
-        AssessedDesign design = library(folder, _ -> true, text -> text.replace(shipped, edited))
+        DesignResult design = library(folder, _ -> true, text -> text.replace(shipped, edited))
                 .assess(SOUND)
                 .recommended();
 
@@ -178,7 +180,7 @@ class RuleAuthorityTest {
                 "drools.WantedRoom( wanted > 0 )",
                 "finds( Finding.About.CAPACITY, Finding.Weight.BAD");
         Assessor assessor = new Assessor(Advisor.of(RuleLibrary.in(folder)));
-        Function<String, AssessedDesign> with =
+        Function<String, DesignResult> with =
                 have -> assessor.assess(SoundScenario.of(HOST_FAILURE, have)).recommended();
 
         assertThat(Stream.of("hosts: 16", "hosts: 18").map(with))
@@ -194,7 +196,7 @@ class RuleAuthorityTest {
 
     @Test
     void aFindingAboutUnusedTechnologiesIsShownWithThatReason() {
-        AssessedDesign design = ASSESSOR.assess(SoundScenario.of("siteDisaster: { rpo: 0s }", "roundTrip: 2ms"))
+        DesignResult design = ASSESSOR.assess(SoundScenario.of("siteDisaster: { rpo: 0s }", "roundTrip: 2ms"))
                 .recommended();
 
         assertThat(design.state()).isEqualTo(VerdictState.MET);
@@ -217,7 +219,7 @@ class RuleAuthorityTest {
                 .hasMessageContaining("advice.check");
     }
 
-    static String recordOf(AssessedDesign design) {
+    static String recordOf(DesignResult design) {
         return ReportText.write(DecisionReport.write(
                         design.design().scenario(),
                         List.of(design),

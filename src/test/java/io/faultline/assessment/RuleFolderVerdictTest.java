@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.library.RuleLibrary;
-import io.faultline.assessment.check.VerdictState;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.testing.ReleasedFolders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +63,7 @@ class RuleFolderVerdictTest {
         List<String> off = List.of("DRP-001");
 
         assertThat(List.of(THIN_LINK, THIN_LINK.withOff(off), LARGE_CLUSTER)).allSatisfy(scenario -> {
-            AssessedDesign design = assessor.assess(scenario).recommended();
+            DesignResult design = assessor.assess(scenario).recommended();
             assertThat(design.state()).isEqualTo(VerdictState.NOT_MET);
             assertThat(objections(design)).contains("DRP-001");
             assertThat(design.advice().replacements()).isEmpty();

@@ -10,11 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.Architecture;
 import io.faultline.proof.DesignProof;
 import io.faultline.proof.Measured;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SiteDesignTest {
     @Test
     void unequalSitesAreSimulatedAsGivenAndGetEqualVotes() {
-        AssessedDesign stretched = designFor(
+        DesignResult stretched = designFor(
                 assess("siteDisaster: yes", "hosts: 4, secondSiteHosts: 2, secondSite: yes, sharedStorage: yes"),
                 DesignAim.BEST_RECOVERY);
 
@@ -142,7 +145,7 @@ class SiteDesignTest {
 
     @Test
     void siteRecoveryKeepsAtMost24RecoveryPoints() {
-        AssessedDesign design = assess("siteDisaster: yes", "secondSite: no, azure: yes, recoveryPoints: 72")
+        DesignResult design = assess("siteDisaster: yes", "secondSite: no, azure: yes, recoveryPoints: 72")
                 .recommended();
 
         assertThat(changes(design)).containsExactly("Keep 24 recovery points, and use backup for older ones");
@@ -150,7 +153,7 @@ class SiteDesignTest {
 
     @Test
     void backupMeetsLooseTargetsAndIsOnlyCalculated() {
-        AssessedDesign design = assess("siteDisaster: { rpo: 24h, rto: 48h }", "hosts: 2, secondSite: no, azure: no")
+        DesignResult design = assess("siteDisaster: { rpo: 24h, rto: 48h }", "hosts: 2, secondSite: no, azure: no")
                 .recommended();
 
         assertThat(design.technologies()).containsExactly(Technology.BACKUP);
@@ -170,7 +173,7 @@ class SiteDesignTest {
             secondSite: yes, betweenSites: 1Mbit/s, secondSiteHosts: 1, secondSiteHostMemory: 512GB | MET
             """)
     void aRestoreNeedsHosts(String have, VerdictState state) {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "siteDisaster: { rpo: 48h, rto: 24h }",
                         "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, backupLink: 55Mbit/s, buy: nothing, "
                                 + have)
@@ -186,7 +189,7 @@ class SiteDesignTest {
     @ParameterizedTest
     @CsvSource({"67, false", "69, true"})
     void restoreHostsMustHoldTheExpectedGrowth(int percent, boolean tooSmall) {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "siteDisaster: { rpo: 48h, rto: 24h }",
                         "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, backupLink: 1Gbit/s, buy: nothing, "
                                 + "secondSite: yes, betweenSites: 1Mbit/s, secondSiteHosts: 1, secondSiteHostMemory: 512GB, growthPercent: "
@@ -215,7 +218,7 @@ class SiteDesignTest {
     @ParameterizedTest
     @CsvSource({"yes, 40", "no, 940"})
     void exchangeChangesSitesAutomaticallyOnlyWithAWitnessInAThirdLocation(String apart, long seconds) {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "siteDisaster: yes",
                         "secondSite: yes, witnessApart: " + apart,
                         "{ name: Mail, kind: exchange, applicationReplication: yes }")
@@ -227,7 +230,7 @@ class SiteDesignTest {
 
     @Test
     void theInitialReplicationIsSized() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "siteDisaster: yes",
                         "secondSite: no, azure: yes, toAzure: 100Mbit/s, writes: 2500000B/s, vmStorage: 10TB, initialReplicationWindow: 13d")
                 .recommended();
@@ -240,7 +243,7 @@ class SiteDesignTest {
 
     @Test
     void eachWorkloadGetsTheTechnologyThatItsTargetsNeed() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "",
                         "secondSite: yes, azure: no, betweenSites: 50Mbit/s, backupLink: 440Mbit/s, buy: nothing",
                         "{ name: ERP, writes: 2MB/s, needs: { siteDisaster: { rpo: 15m, rto: 1h } } }",
@@ -254,7 +257,7 @@ class SiteDesignTest {
 
     @Test
     void storageReplicaServesTwoClustersOf2016WithoutAnUpgrade() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "noExternalSan: yes, siteDisaster: { rpo: 0s, rto: 1h }",
                         "windows: 2016, datacenterEdition: yes, localDrives: yes, hosts: 4, secondSite: yes, secondSiteHosts: 4, roundTrip: 2ms")
                 .recommended();
@@ -301,7 +304,7 @@ class SiteDesignTest {
 
     @Test
     void theRpoIsTheFrequencyPlusTheTransferAndTheRunsUseThatFrequency() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "siteDisaster: { rpo: 5m }",
                         "secondSite: yes, secondSiteCapacity: yes, azure: no, betweenSites: 100Mbit/s, writes: 8MB/s")
                 .recommended();
@@ -317,7 +320,7 @@ class SiteDesignTest {
 
     @Test
     void theLinkToBuyIsTheLinkThatIsSized() {
-        AssessedDesign design = assess("siteDisaster: yes", "secondSite: yes, betweenSites: 4Mbit/s, writes: 1MB/s")
+        DesignResult design = assess("siteDisaster: yes", "secondSite: yes, betweenSites: 4Mbit/s, writes: 1MB/s")
                 .recommended();
 
         assertThat(changes(design)).containsExactly("Provide a WAN link of 20 Mbit/s");

@@ -2,7 +2,8 @@ package io.faultline.assessment;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.check.Check;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ final class SoundScenario {
     }
 
     /// Returns the rules that asked for a change, failed or have a question.
-    static List<String> objections(AssessedDesign design) {
+    static List<String> objections(DesignResult design) {
         return Stream.of(
                         design.changes().stream()
                                 .flatMap(change -> change.causes().stream())

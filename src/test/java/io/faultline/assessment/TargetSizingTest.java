@@ -14,12 +14,15 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.Purchases;
-import io.faultline.assessment.sizing.HostConfiguration;
 import io.faultline.fabric.CpuVendor;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.hardware.HostConfiguration;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -48,7 +51,7 @@ class TargetSizingTest {
         assertThat(assessment.designs())
                 .extracting(design -> configuration(design).summary())
                 .containsExactly("3 hosts of 1536 GB", "4 hosts of 768 GB");
-        assertThat(assessment.designs()).extracting(AssessedDesign::state).containsOnly(VerdictState.MET_IF);
+        assertThat(assessment.designs()).extracting(DesignResult::state).containsOnly(VerdictState.MET_IF);
         assertThat(configuration(assessment.recommended()).rows())
                 .containsEntry("Storage", "Storage Spaces Direct, three-way mirror, 9 × 7.68 TB SSD drives per host")
                 .containsEntry("Limiting resource", "Pool capacity")
@@ -76,7 +79,7 @@ class TargetSizingTest {
         peakCpuCores: 160                             | headroomPercent: 20 | 8 | CPU load
         """)
     void aHostModelGetsACount(String have, String policy, int hosts, String limit) {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         NEEDS,
                         "vmMemory: 1800GB, " + have,
                         "policy: { " + policy + (policy.contains("headroom") ? "" : ", headroomPercent: 0")
@@ -89,7 +92,7 @@ class TargetSizingTest {
 
     @Test
     void aCountGetsAHostModelAndIgnoresTheOldHosts() {
-        AssessedDesign design = assess(NEEDS, OWNED, "target: { hosts: 4, processor: { maker: amd } }")
+        DesignResult design = assess(NEEDS, OWNED, "target: { hosts: 4, processor: { maker: amd } }")
                 .recommended();
 
         assertThat(changes(design))
@@ -121,8 +124,8 @@ class TargetSizingTest {
 
     @Test
     void keepingBuysNoHostAndExtendingUpgradesNone() {
-        AssessedDesign kept = assess(NEEDS, OWNED, "target: keep").recommended();
-        AssessedDesign extended = assess(NEEDS, OWNED, "target: { strategy: extend, hostMemory: 1TB }")
+        DesignResult kept = assess(NEEDS, OWNED, "target: keep").recommended();
+        DesignResult extended = assess(NEEDS, OWNED, "target: { strategy: extend, hostMemory: 1TB }")
                 .recommended();
 
         assertThat(List.of(kept.state(), extended.state())).containsOnly(VerdictState.MET_IF);
@@ -143,7 +146,7 @@ class TargetSizingTest {
 
     @Test
     void anRtoCanNeedMoreHostsThanTheCapacity() {
-        AssessedDesign design = assess(
+        DesignResult design = assess(
                         "unplannedHostFailure: { rto: 80s }",
                         "vmCount: 100, vmMemory: 200GB, concurrentVmStarts: 2, guestBoot: 20s",
                         "target: replace")
@@ -206,7 +209,7 @@ class TargetSizingTest {
         });
     }
 
-    private static VerdictState asOwned(AssessedDesign design, int fewerHosts) {
+    private static VerdictState asOwned(DesignResult design, int fewerHosts) {
         Scenario built = design.design().scenario().withTarget(TargetHardware.NONE);
         Holdings have = built.have()
                 .with(HOSTS, design.design().get(HOSTS) - fewerHosts)
@@ -215,14 +218,14 @@ class TargetSizingTest {
                 .state();
     }
 
-    private static long boughtHosts(AssessedDesign design) {
+    private static long boughtHosts(DesignResult design) {
         return Purchases.of(design.design(), design.changes()).stream()
                 .filter(purchase -> purchase.kind() == PurchaseKind.HOST)
                 .mapToLong(Purchase::quantity)
                 .sum();
     }
 
-    private static HostConfiguration configuration(AssessedDesign design) {
+    private static HostConfiguration configuration(DesignResult design) {
         return design.configuration().orElseThrow();
     }
 

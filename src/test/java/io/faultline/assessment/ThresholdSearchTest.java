@@ -9,8 +9,12 @@ import io.faultline.Sweep;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.proof.RandomScenarios;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Threshold;
+import io.faultline.result.verdict.VerdictState;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +25,7 @@ class ThresholdSearchTest {
             "siteDisaster: { rpo: 15m, rto: 1h }",
             "hosts: 2, secondSite: yes, secondSiteCapacity: yes, azure: no, betweenSites: 100Mbit/s, writes: 8MB/s, decision: 10m");
 
-    private static Map<String, String> limits(AssessedDesign design) {
+    private static Map<String, String> limits(DesignResult design) {
         return ASSESSOR.thresholds(design).finish().stream()
                 .collect(Collectors.toMap(Threshold::label, Threshold::limit));
     }
@@ -56,7 +60,7 @@ class ThresholdSearchTest {
     void theDesignHoldsAtEachThresholdAndNeedsAChangeOneStepBeyond() {
         int checked = 0;
         for (long seed = 1; seed <= Sweep.of(4, 12); seed++) {
-            AssessedDesign design = ASSESSOR.assess(Scenario.of("drawn.yaml", RandomScenarios.small(seed)))
+            DesignResult design = ASSESSOR.assess(Scenario.of("drawn.yaml", RandomScenarios.small(seed)))
                     .recommended();
             for (Threshold threshold : ASSESSOR.thresholds(design).finish()) {
                 String what = "seed " + seed + ": " + threshold.label() + " " + threshold.limit();
@@ -70,7 +74,7 @@ class ThresholdSearchTest {
         assertThat(checked).isGreaterThan(Sweep.of(13, 40));
     }
 
-    private static long unmet(AssessedDesign design, Scenario scenario) {
+    private static long unmet(DesignResult design, Scenario scenario) {
         return new DesignEvaluator(Advisor.shipped())
                 .evaluate(
                         design.design().values().given(),

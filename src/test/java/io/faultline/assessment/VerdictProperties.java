@@ -25,11 +25,14 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.RequirementResult;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -86,7 +89,7 @@ public final class VerdictProperties {
     public void check(long seed, String text) {
         Scenario scenario = Scenario.of("drawn.yaml", text);
         Assessment assessment = ASSESSOR.assess(scenario);
-        for (AssessedDesign design : assessment.designs()) {
+        for (DesignResult design : assessment.designs()) {
             String context = "seed " + seed + ", " + design.title() + ": ";
             checkCitations(context, design);
             checkMonotonicity(context, design.design());
@@ -96,7 +99,7 @@ public final class VerdictProperties {
         }
     }
 
-    private void checkCitations(String context, AssessedDesign design) {
+    private void checkCitations(String context, DesignResult design) {
         for (RequirementVerdict verdict : design.requirements()) {
             if (verdict.trace().isEmpty()
                     || verdict.trace().stream()
@@ -158,11 +161,11 @@ public final class VerdictProperties {
         return variants;
     }
 
-    private void checkStillOffered(String context, Scenario scenario, AssessedDesign design) {
+    private void checkStillOffered(String context, Scenario scenario, DesignResult design) {
         applied++;
         Assessment after = ASSESSOR.assess(
                 Scenario.of("changed.yaml", ScenarioText.of(Change.applyAll(scenario, design.changes()))));
-        List<AssessedDesign> ready = after.allDesigns().stream()
+        List<DesignResult> ready = after.allDesigns().stream()
                 .filter(other -> other.changes().isEmpty())
                 .toList();
         if (ready.stream().noneMatch(other -> other.title().equals(design.title()))) {

@@ -7,9 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.proof.RandomScenarios;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -69,9 +70,9 @@ class VerdictPropertiesTest {
                     running);
             String needs = HOST_FAILURE + ", plannedHostMaintenance: yes, siteDisaster: { rpo: 10m, rto: 1h }";
             String policy = "policy: { spareHosts: " + spare + " }";
-            AssessedDesign sound = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare), policy))
+            DesignResult sound = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare), policy))
                     .recommended();
-            AssessedDesign reduced = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare - 1), policy))
+            DesignResult reduced = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare - 1), policy))
                     .recommended();
 
             assertThat(sound.state()).as(have).isEqualTo(VerdictState.MET);

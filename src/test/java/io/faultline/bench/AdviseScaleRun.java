@@ -4,9 +4,9 @@ import com.sun.management.ThreadMXBean;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
 import io.faultline.proof.Proof;
+import io.faultline.result.DesignResult;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
@@ -29,11 +29,11 @@ final class AdviseScaleRun {
         for (int i = 0; i < 10; i++) {
             simulate(assessor.assess(scenario(8, 200, 20)).recommended());
         }
-        AssessedDesign design = assessor.assess(scenario).recommended();
+        DesignResult design = assessor.assess(scenario).recommended();
         System.out.println(measure(() -> assessor.assess(scenario)) + " " + measure(() -> simulate(design)));
     }
 
-    private static void simulate(AssessedDesign design) {
+    private static void simulate(DesignResult design) {
         new Proof(design, ProductLimits.shipped(), 1, Proof.SEED).run();
     }
 

@@ -7,12 +7,12 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware.Strategy;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventorySource;
 import io.faultline.proof.Proof;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +32,7 @@ class InventoryTargetTest {
                         TestInventories.cluster(2, 34),
                         "needs: { " + NEEDS + " }\nhave: { windows: 2025, sharedStorage: yes }\ntarget: " + target)
                 .scenario();
-        AssessedDesign design = ASSESSOR.assess(scenario).recommended();
+        DesignResult design = ASSESSOR.assess(scenario).recommended();
 
         assertThat(design.design().vms()).hasSize(34).anyMatch(vm -> vm.name().equals("SQL0"));
         assertThat(design.design().hosts().getFirst().name().startsWith("esx"))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
+import io.faultline.result.DesignResult;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
@@ -28,10 +28,10 @@ class ClaimsTest {
     }
 
     private static void holds(Scenario scenario) {
-        List<AssessedDesign> designs =
+        List<DesignResult> designs =
                 new Assessor(Advisor.shipped()).assess(scenario).designs();
         assertThat(designs).isNotEmpty();
-        for (AssessedDesign design : designs) {
+        for (DesignResult design : designs) {
             if (SimulationCoverage.whyTooLarge(design.design()).isPresent()) {
                 assertThat(design.design().topology().primaryHosts()).isGreaterThan(64);
                 continue;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Need;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.environment.Environment;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureSweep;
 import io.faultline.environment.analysis.SizingFigures;
-import io.faultline.environment.analysis.VmOutcome;
+import io.faultline.result.failure.VmOutcome;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.RequirementVerdict;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -80,7 +80,7 @@ class DesignBlueprintTest {
 
     @Test
     void aDesignBeyondTheSimulatorsLimitsStaysCalculated() {
-        AssessedDesign design = Scenarios.recommended(
+        DesignResult design = Scenarios.recommended(
                 Scenarios.of("needs: { siteDisaster: yes }\nhave: { hosts: 70, secondSite: yes }"));
 
         DesignProof proof = DesignProof.run(design, ProductLimits.shipped(), Proof.SEED);

@@ -10,19 +10,19 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.RecoveryEstimate;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.blueprint.Script;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.VmSpec;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.source.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class DesignProperties {
     }
 
     void check(long seed, Scenario scenario) {
-        for (AssessedDesign design : assessor.assess(scenario).allDesigns()) {
+        for (DesignResult design : assessor.assess(scenario).allDesigns()) {
             context = "seed " + seed + ", " + design.title() + ": ";
             design.requirements().forEach(verdict -> verdicts.merge(verdict.state(), 1, Integer::sum));
             checkEvidence(design);
@@ -105,7 +105,7 @@ public final class DesignProperties {
         return verdict.state() == VerdictState.MET || verdict.state() == VerdictState.MET_IF;
     }
 
-    private void checkEvidence(AssessedDesign design) {
+    private void checkEvidence(DesignResult design) {
         for (RequirementVerdict verdict : design.requirements()) {
             boolean supported = switch (verdict.state()) {
                 case MET ->
@@ -133,8 +133,8 @@ public final class DesignProperties {
     }
 
     /// The changed scenario goes through its text, as it would if the user edited the file.
-    private void checkConditions(Scenario scenario, AssessedDesign design) {
-        Map<List<Change>, AssessedDesign> applied = new HashMap<>();
+    private void checkConditions(Scenario scenario, DesignResult design) {
+        Map<List<Change>, DesignResult> applied = new HashMap<>();
         for (int i = 0; i < design.requirements().size(); i++) {
             RequirementVerdict verdict = design.requirements().get(i);
             if (verdict.state() == VerdictState.MET_IF) {
@@ -166,7 +166,7 @@ public final class DesignProperties {
                 : changed;
     }
 
-    private void checkInventory(ActualEnvironment actual, AssessedDesign design, Fabric fabric) {
+    private void checkInventory(ActualEnvironment actual, DesignResult design, Fabric fabric) {
         FabricState state = fabric.blueprint().state();
         Map<String, Long> vms = IntStream.range(0, design.design().vms().size())
                 .mapToObj(state::vm)
@@ -233,7 +233,7 @@ public final class DesignProperties {
                         + " B/s in the blueprint");
     }
 
-    private void checkRuns(AssessedDesign design, Proof proof) {
+    private void checkRuns(DesignResult design, Proof proof) {
         List<RequirementVerdict> simulated = proof.simulatedDesign().requirements();
         for (Evidence evidence : proof.evidence()) {
             List<RequirementVerdict> met = IntStream.range(0, simulated.size())

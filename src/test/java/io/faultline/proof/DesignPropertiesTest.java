@@ -8,7 +8,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.check.VerdictState;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

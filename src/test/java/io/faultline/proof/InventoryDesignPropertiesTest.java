@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.VerdictState;
+import io.faultline.result.verdict.VerdictState;
 import org.junit.jupiter.api.Test;
 
 /// `-Dinventories=2000` checks more of them.

@@ -4,8 +4,8 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioReader;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
+import io.faultline.result.DesignResult;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class Scenarios {
         return new Proof(recommended(scenario), ProductLimits.shipped(), runs, seed);
     }
 
-    static AssessedDesign recommended(Scenario scenario) {
+    static DesignResult recommended(Scenario scenario) {
         return new Assessor(Advisor.shipped()).assess(scenario).recommended();
     }
 

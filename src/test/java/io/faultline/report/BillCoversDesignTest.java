@@ -3,14 +3,14 @@ package io.faultline.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.precondition.VolumeSpace;
 import io.faultline.proof.DesignBlueprint;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
@@ -80,7 +80,7 @@ class BillCoversDesignTest {
     @ParameterizedTest
     @MethodSource("customers")
     void theBillProvidesTheSimulatedHostsDisksAndLinks(Customer customer) {
-        AssessedDesign assessed = OrderableBillTest.assess(customer.scenario());
+        DesignResult assessed = OrderableBillTest.assess(customer.scenario());
         InfrastructureDesign design = assessed.design();
         BillOfMaterials bill = BillOfMaterials.of(assessed);
         FabricState state = DesignBlueprint.fabric(design).blueprint().state();

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.Threshold;
 import io.faultline.environment.TestInventories;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.result.verdict.Threshold;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

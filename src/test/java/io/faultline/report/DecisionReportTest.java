@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
 import io.faultline.report.ReportBlock.Bullet;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.DesignResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -121,7 +121,7 @@ class DecisionReportTest {
                 needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 0s, rto: 10m}}
                 have: {hosts: 2, secondSiteHosts: 2, secondSite: yes, sharedStorage: yes, witness: no, copiedDisks: no}
                 """);
-        List<AssessedDesign> stretched = new Assessor(Advisor.shipped())
+        List<DesignResult> stretched = new Assessor(Advisor.shipped())
                 .assess(scenario).designs().stream()
                         .filter(design -> design.design().topology().stretched())
                         .toList();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
 import io.faultline.design.DesignVolume;
 import io.faultline.design.InfrastructureDesign;
@@ -13,6 +12,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.precondition.VolumeSpace;
 import io.faultline.proof.DesignBlueprint;
+import io.faultline.result.DesignResult;
 import io.faultline.spaces.Resiliency;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class OrderableBillTest {
 
     @Test
     void volumesIncludeGrowthAndHeadroom() {
-        AssessedDesign design = assess(CLUSTER + """
+        DesignResult design = assess(CLUSTER + """
                 have: { vmCount: 12, vcpus: 40, vmMemory: 180GB, vmStorage: 6TB, growthPercent: 30 }
                 policy: { headroomPercent: 20 }
                 target: { storage: s2d, hosts: 3 }""");
@@ -59,7 +59,7 @@ class OrderableBillTest {
     })
     void anOwnedPoolLimitsTheVolumesAndANewOneIsNestedIfThatFits(
             String exists, String disks, Resiliency resiliency, long gigabytes) {
-        AssessedDesign design = assess(CLUSTER + """
+        DesignResult design = assess(CLUSTER + """
                 have: { windows: 2022, datacenterEdition: yes, oneCluster: %s, hosts: 2, hostMemory: 256GB, vmCount: 6,
                         vmMemory: 96GB, vmStorage: %s, sharedStorage: no, localDrives: yes, capacityDrives: 4,
                         capacityDriveSize: 3.84TB, decimalDriveSizes: yes }""".formatted(exists, disks));
@@ -171,7 +171,7 @@ class OrderableBillTest {
                 .containsExactly(1_024 * GB);
     }
 
-    static AssessedDesign assess(String yaml) {
+    static DesignResult assess(String yaml) {
         return new Assessor(Advisor.shipped())
                 .assess(TestReports.scenario(yaml))
                 .recommended();

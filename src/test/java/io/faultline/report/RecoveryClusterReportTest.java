@@ -3,12 +3,12 @@ package io.faultline.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.environment.InventoryClusters;
 import io.faultline.environment.TestInventories;
+import io.faultline.result.DesignResult;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class RecoveryClusterReportTest {
                         target: {strategy: replace, storage: s2d, hosts: 3, hostMemory: 512GB}
                         """.formatted(have)));
         var assessor = new Assessor(Advisor.shipped());
-        AssessedDesign design = assessor.assess(environment.scenario()).recommended();
+        DesignResult design = assessor.assess(environment.scenario()).recommended();
         var findings = new EnvironmentFindings(environment, List.of(), List.of(), List.of(), List.of(), List.of());
         return DecisionReport.write(
                 environment.scenario(),

@@ -3,11 +3,11 @@ package io.faultline.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.ReportBlock.Bullet;
 import io.faultline.report.ReportBlock.DiagramLayer;
 import io.faultline.report.ReportBlock.DiagramSite;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.verdict.VerdictState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

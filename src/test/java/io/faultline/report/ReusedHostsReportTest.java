@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureSweep;
-import io.faultline.environment.analysis.SingleFailure;
 import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventoryVm;
@@ -20,6 +18,8 @@ import io.faultline.proof.runbook.RunbookStep;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.summary.DesignCondition;
 import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.SingleFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -39,7 +39,7 @@ class ReusedHostsReportTest {
     void onlyTheHostsThatTheVmsNeedAreRebuiltAndLicensed() {
         Environment environment = cluster(30, LOCAL);
         var designs = ASSESSOR.assess(environment.scenario()).allDesigns();
-        AssessedDesign fewer = designs.getFirst();
+        DesignResult fewer = designs.getFirst();
 
         assertThat(report(environment))
                 .contains(

@@ -6,12 +6,12 @@ import io.faultline.Sweep;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
 import io.faultline.proof.RandomScenarios;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +39,9 @@ class SignedPartPropertiesTest {
     @MethodSource("seeds")
     void everyPurchaseAndConditionIsPrinted(long seed) {
         Scenario scenario = Scenario.of("seeded.yaml", RandomScenarios.small(seed));
-        List<AssessedDesign> designs = ASSESSOR.assess(scenario).allDesigns();
+        List<DesignResult> designs = ASSESSOR.assess(scenario).allDesigns();
         for (int index = 0; index < designs.size(); index++) {
-            AssessedDesign design = designs.get(index);
+            DesignResult design = designs.get(index);
             UnitPrices prices = prices(design, seed);
             Report full = DecisionReport.write(
                     scenario.withPrices(prices),
@@ -65,7 +65,7 @@ class SignedPartPropertiesTest {
     }
 
     /// Odd seeds leave some items without a price.
-    private static UnitPrices prices(AssessedDesign design, long seed) {
+    private static UnitPrices prices(DesignResult design, long seed) {
         var random = new Random(seed);
         Map<String, BigDecimal> prices = new TreeMap<>();
         for (BillOfMaterials.Item item : BillOfMaterials.of(design).items()) {
@@ -100,7 +100,7 @@ class SignedPartPropertiesTest {
                 total -> assertThat(signed.summary().getFirst().toString()).contains(": " + total));
     }
 
-    private static void assertConditions(Report signed, AssessedDesign design, BillOfMaterials bill) {
+    private static void assertConditions(Report signed, DesignResult design, BillOfMaterials bill) {
         List<String> conditions = DecisionReportTest.bullets(signed, "Conditions");
         for (Change change : design.changes()) {
             boolean billed =

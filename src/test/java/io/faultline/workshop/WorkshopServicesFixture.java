@@ -3,13 +3,13 @@ package io.faultline.workshop;
 import io.faultline.account.AccountRoom;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.Report;
+import io.faultline.result.DesignResult;
 import io.faultline.workbench.BenchRoom;
 import io.faultline.workbench.Workbench;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class WorkshopServicesFixture {
     private static final class Sample {
         static final Scenario SCENARIO =
                 Scenario.of("sample", "format: faultline/scenario/1\nneeds: { unplannedHostFailure: yes }");
-        static final List<AssessedDesign> DESIGNS =
+        static final List<DesignResult> DESIGNS =
                 new Assessor(Advisor.shipped()).assess(SCENARIO).allDesigns();
     }
 }

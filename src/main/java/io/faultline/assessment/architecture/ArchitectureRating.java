@@ -1,7 +1,7 @@
 package io.faultline.assessment.architecture;
 
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.check.Check;
+import io.faultline.result.verdict.Check;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

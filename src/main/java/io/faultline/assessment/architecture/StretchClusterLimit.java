@@ -4,11 +4,11 @@ import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.design.DesignHost;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.VmGroup;
+import io.faultline.result.verdict.Check;
 import java.util.Optional;
 
 /// Explains why more hosts cannot give a stretch cluster the cores that it lacks.

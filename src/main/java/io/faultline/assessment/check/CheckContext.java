@@ -19,6 +19,7 @@ import io.faultline.design.StorageDemand;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.design.VmGroup;
+import io.faultline.result.verdict.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

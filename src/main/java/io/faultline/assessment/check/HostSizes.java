@@ -8,6 +8,8 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.design.DesignHost;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import java.util.LongSummaryStatistics;
 

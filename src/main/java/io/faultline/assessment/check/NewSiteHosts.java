@@ -18,6 +18,8 @@ import io.faultline.design.DesignVm;
 import io.faultline.design.HostMemoryReserve;
 import io.faultline.design.InputBounds;
 import io.faultline.design.VmGroup;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Plural;
 
 /// The hosts that a design provides for a second site that has none. One change states their number and size.

@@ -4,6 +4,8 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.facts.RuleResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

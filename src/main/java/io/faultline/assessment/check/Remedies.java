@@ -29,6 +29,8 @@ import io.faultline.advisor.Times;
 import io.faultline.design.Topology;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -19,6 +19,7 @@ import io.faultline.design.ReplicaTarget;
 import io.faultline.design.Topology;
 import io.faultline.design.VendorUnits;
 import io.faultline.design.VmGroup;
+import io.faultline.result.verdict.Change;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

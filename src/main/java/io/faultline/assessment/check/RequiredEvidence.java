@@ -8,6 +8,7 @@ import io.faultline.advisor.facts.DesignLimits;
 import io.faultline.advisor.facts.DesignPolicy;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.facts.RuleResult;
+import io.faultline.result.verdict.Check;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;

@@ -36,6 +36,10 @@ import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
 import io.faultline.fabric.Witness;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignFinding;
+import io.faultline.result.verdict.Phrases;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -320,7 +324,7 @@ public final class RuleChecks {
     }
 
     private boolean blocks(Finding finding, Requirement requirement) {
-        return finding.weight() == Finding.Weight.BAD && DesignFinding.concerns(finding, requirement, context);
+        return finding.weight() == Finding.Weight.BAD && concerns(finding, requirement, context);
     }
 
     /// Returns whether a finding is about a need that the design leaves uncovered for some workload.
@@ -344,11 +348,37 @@ public final class RuleChecks {
                 .map(finding -> {
                     boolean applies = finding.weight() == Finding.Weight.BAD
                             ? blocking.contains(finding.rule())
-                            : context.any(requirement -> DesignFinding.concerns(finding, requirement, context));
+                            : context.any(requirement -> concerns(finding, requirement, context));
                     return applies || isAboutUncoveredNeed(finding)
                             ? new DesignFinding(finding, "")
-                            : DesignFinding.aboutUnusedTechnology(finding);
+                            : aboutUnusedTechnology(finding);
                 })
                 .toList();
+    }
+
+    /// Returns whether a finding is about a requirement: about its need, and not only about other technologies.
+    private static boolean concerns(Finding finding, Requirement requirement, CheckContext context) {
+        boolean onPool = context.isPooled() && requirement.usesCluster(context.topology);
+        boolean aboutNeed = finding.needs().isEmpty()
+                || finding.needs().contains(requirement.need())
+                || (onPool && finding.needs().contains(Need.NO_EXTERNAL_SAN));
+        boolean aboutTechnology = finding.technologies().isEmpty()
+                || finding.technologies().contains(requirement.technology())
+                || (context.isPooled() && finding.technologies().contains(Technology.STORAGE_SPACES_DIRECT))
+                || (requirement.uses(Technology.STRETCHED_CLUSTER)
+                        && finding.technologies().equals(List.of(Technology.FAILOVER_CLUSTERING)));
+        return aboutNeed
+                && aboutTechnology
+                && (finding.about() != Finding.About.QUORUM || context.topology.clustered());
+    }
+
+    private static DesignFinding aboutUnusedTechnology(Finding finding) {
+        String subject = finding.technologies().isEmpty()
+                ? "a failover cluster"
+                : Phrases.list(finding.technologies().stream()
+                        .map(Technology::displayName)
+                        .toList());
+        return new DesignFinding(
+                finding, "It concerns only " + subject + ", which the design does not use for this purpose.");
     }
 }

@@ -11,6 +11,7 @@ import io.faultline.advisor.Workload;
 import io.faultline.design.StorageLayout;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
+import io.faultline.result.verdict.Change;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

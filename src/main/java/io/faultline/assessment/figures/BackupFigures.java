@@ -18,10 +18,10 @@ import io.faultline.advisor.facts.BackupRestore;
 import io.faultline.advisor.facts.RestoreHosts;
 import io.faultline.assessment.check.BackupLoad;
 import io.faultline.assessment.check.CheckContext;
-import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.design.GroupFigure;
 import io.faultline.design.VmGroup;
+import io.faultline.result.verdict.RecoveryEstimate;
 import java.util.function.Predicate;
 
 /// Calculates what off-site backup needs: a link, hosts to restore to and a restore rate.

@@ -5,9 +5,9 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
 import io.faultline.assessment.check.CheckContext;
-import io.faultline.assessment.check.RecoveryEstimate.Phase;
 import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.verdict.RecoveryEstimate.Phase;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 

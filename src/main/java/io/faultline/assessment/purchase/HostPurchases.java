@@ -17,12 +17,12 @@ import static io.faultline.advisor.ScenarioField.STRETCHED;
 
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.Change;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
 import io.faultline.design.InputBounds;
 import io.faultline.design.PlanningValues;
 import io.faultline.design.StorageLayout;
+import io.faultline.result.verdict.Change;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.faultline.assessment.purchase;
 
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.design.DesignValues;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.InputBounds;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

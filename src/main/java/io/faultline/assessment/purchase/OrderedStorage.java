@@ -1,10 +1,10 @@
 package io.faultline.assessment.purchase;
 
-import io.faultline.assessment.check.Change;
 import io.faultline.design.DesignVolume;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.VendorUnits;
+import io.faultline.result.verdict.Change;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -16,8 +16,6 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.ChangeSite;
 import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.design.DesignLink;
 import io.faultline.design.DesignValues;
@@ -28,6 +26,8 @@ import io.faultline.design.StorageDemand;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VendorUnits;
 import io.faultline.design.VmGroup;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeSite;
 import java.util.ArrayList;
 import java.util.List;
 

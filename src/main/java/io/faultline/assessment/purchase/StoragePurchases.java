@@ -1,12 +1,12 @@
 package io.faultline.assessment.purchase;
 
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageDemand;
 import io.faultline.design.VendorUnits;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -46,11 +46,11 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.ReplicaTarget;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -91,11 +91,11 @@ public final class OpenQuestions {
     /// skipped checks need.
     ///
     /// @param designs the recommended one first
-    public static List<ScenarioField<?>> ranked(List<AssessedDesign> designs, Scenario assessed) {
+    public static List<ScenarioField<?>> ranked(List<DesignResult> designs, Scenario assessed) {
         if (designs.isEmpty()) {
             return List.of();
         }
-        AssessedDesign first = designs.getFirst();
+        DesignResult first = designs.getFirst();
         // A design on new hosts buys a site or an array without asking whether there is one.
         Stream<ScenarioField<?>> bought = Stream.of(SECOND_SITE, SHARED_STORAGE)
                 .filter(field -> !assessed.have().has(field)
@@ -119,7 +119,7 @@ public final class OpenQuestions {
 
     /// Returns the missing values that answer a check. For a question about values that contradict each other, it
     /// returns those values. The list may be empty.
-    public static List<ScenarioField<?>> fieldsOf(Check check, AssessedDesign design, Scenario assessed) {
+    public static List<ScenarioField<?>> fieldsOf(Check check, DesignResult design, Scenario assessed) {
         List<ScenarioField<?>> missing =
                 missing(List.of(check), design, assessed).toList();
         return check.result() == CheckOutcome.OPEN && OPTIONAL.containsAll(missing)
@@ -135,7 +135,7 @@ public final class OpenQuestions {
         return AT_SECOND_SITE.contains(field) && scenario.have().secondSite() == Told.NO;
     }
 
-    private static Stream<ScenarioField<?>> missing(List<Check> checks, AssessedDesign design, Scenario assessed) {
+    private static Stream<ScenarioField<?>> missing(List<Check> checks, DesignResult design, Scenario assessed) {
         Holdings known = assessed.together().have();
         return checks.stream()
                 .sorted(Comparator.comparing(Check::topic))
@@ -144,7 +144,7 @@ public final class OpenQuestions {
                 .filter(field -> !known.has(field) || TargetBaseline.replaces(assessed, field));
     }
 
-    private static Stream<ScenarioField<?>> related(Check check, AssessedDesign design, Scenario assessed) {
+    private static Stream<ScenarioField<?>> related(Check check, DesignResult design, Scenario assessed) {
         return (check.fields().isEmpty() ? about(check.piece()) : check.fields())
                 .stream()
                         .filter(field -> !isRuledOut(field, assessed))

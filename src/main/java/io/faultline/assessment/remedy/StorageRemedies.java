@@ -11,13 +11,13 @@ import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.Piece;
-import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.OrderableSizes;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.Remedies;
 import io.faultline.design.InputBounds;
 import io.faultline.pool.VolumeLimits;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.spaces.Resiliency;
 import io.faultline.units.Plural;
 import java.util.ArrayList;

@@ -15,12 +15,13 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.PoolSize;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
-import io.faultline.assessment.check.Change;
 import io.faultline.assessment.check.OrderableSizes;
 import io.faultline.design.DesignValues;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.result.hardware.HardwareText;
+import io.faultline.result.verdict.Change;
 import io.faultline.spaces.Resiliency;
 import java.util.Optional;
 

@@ -8,7 +8,6 @@ import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import io.faultline.advisor.ActualLayout.HostRole;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Holdings;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.CurrentAssessment;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignVm;
@@ -19,6 +18,8 @@ import io.faultline.fabric.VmId;
 import io.faultline.proof.DesignBlueprint;
 import io.faultline.proof.Fabric;
 import io.faultline.proof.FailureSimulator;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.SingleFailure;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,14 +34,14 @@ import org.jspecify.annotations.Nullable;
 public final class AnalysisSubject {
 
     private final Environment environment;
-    private final AssessedDesign assessed;
+    private final DesignResult assessed;
     private final InfrastructureDesign design;
     private final List<Tier> tiers;
     private final Map<String, DesignVm> vms = new HashMap<>();
     private final Optional<String> standInStorage;
     private final int hash;
 
-    private AnalysisSubject(Environment environment, AssessedDesign assessed) {
+    private AnalysisSubject(Environment environment, DesignResult assessed) {
         this.environment = environment;
         this.assessed = assessed;
         design = assessed.design();
@@ -59,7 +60,7 @@ public final class AnalysisSubject {
         return new AnalysisSubject(environment, CurrentAssessment.of(advisor, environment.current()));
     }
 
-    public static AnalysisSubject proposed(Environment environment, AssessedDesign design) {
+    public static AnalysisSubject proposed(Environment environment, DesignResult design) {
         return new AnalysisSubject(environment, design);
     }
 
@@ -67,7 +68,7 @@ public final class AnalysisSubject {
         return environment;
     }
 
-    public AssessedDesign assessed() {
+    public DesignResult assessed() {
         return assessed;
     }
 

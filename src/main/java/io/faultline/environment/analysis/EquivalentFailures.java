@@ -1,6 +1,7 @@
 package io.faultline.environment.analysis;
 
-import io.faultline.environment.analysis.SingleFailure.Kind;
+import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.failure.SingleFailure.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package io.faultline.environment.analysis;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.environment.analysis.SingleFailure.Kind;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.host.Host;
@@ -13,6 +12,9 @@ import io.faultline.fabric.storage.Volume;
 import io.faultline.proof.Fabric;
 import io.faultline.proof.FailureSimulator;
 import io.faultline.proof.FailureSimulator.FailureRun;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.failure.SingleFailure.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -9,6 +9,7 @@ import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.RolePolicy;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmSpec;
+import io.faultline.result.failure.SingleFailure;
 import io.faultline.units.Units;
 import java.util.List;
 

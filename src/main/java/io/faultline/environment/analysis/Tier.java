@@ -9,12 +9,13 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.RecoveryEstimate;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.VmGroup;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.RequirementVerdict;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -43,7 +44,7 @@ record Tier(
     /// A way to recover VMs that the simulator does not have, with its calculated figures as far as they are known.
     record UnsimulatedRecovery(Technology technology, Optional<Duration> rto, Optional<Duration> rpo) {}
 
-    static Tier of(AssessedDesign assessed, VmGroup group) {
+    static Tier of(DesignResult assessed, VmGroup group) {
         InfrastructureDesign design = assessed.design();
         Map<Need, UnsimulatedRecovery> unsimulated = new EnumMap<>(Need.class);
         if (design.isCurrent()) {

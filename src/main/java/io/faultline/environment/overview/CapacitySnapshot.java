@@ -1,8 +1,8 @@
 package io.faultline.environment.overview;
 
 import io.faultline.design.DesignHost;
-import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.VmOutcome;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.VmOutcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
 
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
-import io.faultline.environment.analysis.FailureResult;
+import io.faultline.result.failure.FailureResult;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.Collection;

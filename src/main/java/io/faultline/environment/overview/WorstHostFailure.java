@@ -1,9 +1,9 @@
 package io.faultline.environment.overview;
 
 import io.faultline.advisor.Told;
-import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.SingleFailure;
-import io.faultline.environment.analysis.VmOutcome;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.failure.VmOutcome;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.faultline.proof.runbook;
 
-import io.faultline.assessment.check.Phrases;
 import io.faultline.design.StorageLayout;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.NodeState;
@@ -8,6 +7,7 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.precondition.Validation;
+import io.faultline.result.verdict.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

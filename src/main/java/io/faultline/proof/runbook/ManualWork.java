@@ -1,11 +1,11 @@
 package io.faultline.proof.runbook;
 
-import io.faultline.assessment.check.Change;
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.result.verdict.Change;
 import java.util.List;
 
 /// What a manual setup step changes, as data. The simulator cannot do this work while it runs.

@@ -2,8 +2,8 @@ package io.faultline.proof.runbook;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.RequirementVerdict;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.result.verdict.RequirementVerdict;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

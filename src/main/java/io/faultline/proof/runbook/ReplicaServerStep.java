@@ -1,11 +1,11 @@
 package io.faultline.proof.runbook;
 
-import io.faultline.assessment.check.Phrases;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.host.Directory;
 import io.faultline.fabric.replica.ReplicaBroker;
 import io.faultline.fabric.replica.ReplicaServer;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.result.verdict.Phrases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

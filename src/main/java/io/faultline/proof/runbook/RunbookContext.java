@@ -10,7 +10,6 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.console.ScriptArguments;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignVm;
@@ -25,6 +24,7 @@ import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.replica.ReplicaReceiver;
+import io.faultline.result.DesignResult;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 /// The design of a runbook, with its hosts and VMs as the simulator has them once all changes are made.
 ///
 /// @param given the scenario before the required changes
-public record RunbookContext(Scenario given, AssessedDesign assessed, FabricState target) {
+public record RunbookContext(Scenario given, DesignResult assessed, FabricState target) {
 
     /// Keeps a step within the 40,000 characters of the console, even with names of 64 quotes.
     private static final int VMS_PER_STEP = 200;

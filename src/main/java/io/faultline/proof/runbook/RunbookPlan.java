@@ -2,15 +2,15 @@ package io.faultline.proof.runbook;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.UntypedVms;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.proof.DesignBlueprint;
 import io.faultline.proof.Fabric;
 import io.faultline.proof.runbook.ProcedurePlan.Kind;
 import io.faultline.proof.runbook.setup.InitialReplicationSteps;
 import io.faultline.proof.runbook.setup.SetupProcedures;
+import io.faultline.result.DesignResult;
+import io.faultline.result.UntypedVms;
+import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /// @param procedures in the order of the simulation, which starts with the setup
 record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> procedures) {
 
-    static RunbookPlan of(Scenario given, AssessedDesign assessed) {
+    static RunbookPlan of(Scenario given, DesignResult assessed) {
         Fabric fabric = DesignBlueprint.fabric(assessed.design());
         BlueprintTree start = BlueprintTree.parse(fabric.text());
         new StartingPoint(given, assessed).arrange(start);

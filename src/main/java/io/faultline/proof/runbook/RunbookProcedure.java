@@ -1,8 +1,8 @@
 package io.faultline.proof.runbook;
 
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.proof.rehearse.ProcedureRecording;
 import io.faultline.proof.rehearse.ProcedureRecording.ScriptId;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -4,9 +4,6 @@ import io.faultline.advisor.Demand;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Times;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.SimulatedResult;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.console.Variables;
 import io.faultline.kernel.SimTime;
@@ -16,6 +13,9 @@ import io.faultline.proof.rehearse.ProcedureRecording.ScriptId;
 import io.faultline.proof.runbook.RunbookProcedure.MeasuredTarget;
 import io.faultline.proof.runbook.RunbookStep.Status;
 import io.faultline.rehearsal.Stage;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.SimulatedResult;
 import io.faultline.simulation.FabricSimulation;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// Not thread-safe.
 public final class RunbookRun implements AutoCloseable {
 
-    private final AssessedDesign design;
+    private final DesignResult design;
     private final ProductLimits limits;
     private final RunbookPlan plan;
     private final Stage stage;
@@ -52,7 +52,7 @@ public final class RunbookRun implements AutoCloseable {
     ///
     /// @param given the scenario that was assessed, without the required changes
     /// @throws io.faultline.source.ProblemException if the design cannot be simulated
-    public RunbookRun(Scenario given, AssessedDesign design, ProductLimits limits) {
+    public RunbookRun(Scenario given, DesignResult design, ProductLimits limits) {
         this.design = design;
         this.limits = limits;
         plan = RunbookPlan.of(given, design);
@@ -67,7 +67,7 @@ public final class RunbookRun implements AutoCloseable {
     }
 
     /// Generates a runbook and runs all of it.
-    public static Runbook complete(Scenario given, AssessedDesign design, ProductLimits limits) {
+    public static Runbook complete(Scenario given, DesignResult design, ProductLimits limits) {
         try (RunbookRun run = new RunbookRun(given, design, limits)) {
             boolean more = true;
             while (more) {

@@ -5,12 +5,12 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Told;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.design.DesignHost;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeKind;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// Says which hosts and clusters of a design exist before its runbook starts.
 ///
 /// @param given the scenario before the required changes
-public record StartingPoint(Scenario given, AssessedDesign assessed) {
+public record StartingPoint(Scenario given, DesignResult assessed) {
 
     private static final Pattern COMPUTER_NAME = Pattern.compile("(?!\\d+$)[A-Za-z0-9][A-Za-z0-9-]{0,14}");
 

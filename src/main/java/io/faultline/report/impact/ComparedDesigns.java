@@ -1,7 +1,7 @@
 package io.faultline.report.impact;
 
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.DesignResult;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -42,7 +42,7 @@ public record ComparedDesigns(List<Integer> cards, List<Integer> lines, List<Int
 
     /// A size with another verdict is a different answer, and so is the design without purchases.
     private static List<?> outline(DesignSummary summary) {
-        AssessedDesign assessed = summary.assessed();
+        DesignResult assessed = summary.assessed();
         return List.of(
                 assessed.design().technologies(),
                 assessed.design().storage().kind(),

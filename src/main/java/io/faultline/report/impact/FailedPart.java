@@ -1,10 +1,10 @@
 package io.faultline.report.impact;
 
 import io.faultline.advisor.Need;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.RequirementVerdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,7 +49,7 @@ public enum FailedPart {
     }
 
     /// Returns the most severe failure for which a design has a requirement.
-    public static FailedPart mostSevereRequired(AssessedDesign design) {
+    public static FailedPart mostSevereRequired(DesignResult design) {
         List<Need> needs =
                 design.requirements().stream().map(RequirementVerdict::need).toList();
         return Stream.of(SITE, HOST)

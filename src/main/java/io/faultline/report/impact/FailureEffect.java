@@ -2,14 +2,14 @@ package io.faultline.report.impact;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.Topology;
 import io.faultline.report.summary.DesignDrawbacks;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.faultline.report.summary;
 
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.architecture.ArchitectureChoice;
-import io.faultline.environment.analysis.FailureResult;
+import io.faultline.result.ArchitectureChoice;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,18 +15,18 @@ import java.util.function.IntFunction;
 /// @param designs the recommendation first; empty while there are no requirements
 public record AssessmentSummary(List<DesignSummary> designs) {
 
-    public static AssessmentSummary of(List<AssessedDesign> designs) {
+    public static AssessmentSummary of(List<DesignResult> designs) {
         return of(designs, _ -> List.of());
     }
 
     /// Summarizes the designs for an inventory.
     ///
     /// @param sweeps returns the simulated single failures of the design at an index
-    public static AssessmentSummary of(List<AssessedDesign> designs, IntFunction<List<FailureResult>> sweeps) {
+    public static AssessmentSummary of(List<DesignResult> designs, IntFunction<List<FailureResult>> sweeps) {
         List<DesignSummary> summaries = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (int index = 0; index < designs.size(); index++) {
-            AssessedDesign design = designs.get(index);
+            DesignResult design = designs.get(index);
             String label = label(design);
             String name = names.add(label) ? label : label + ", option " + (index + 1);
             summaries.add(DesignSummary.of(design, name, sweeps.apply(index)));
@@ -66,7 +66,7 @@ public record AssessmentSummary(List<DesignSummary> designs) {
     }
 
     /// Moving storage works on any hosts, so it would mislead to name that design after them.
-    private static String label(AssessedDesign design) {
+    private static String label(DesignResult design) {
         boolean onlyMovesStorage = design.label().equals(design.architecture().text())
                 && design.design().technologies().equals(Set.of(Technology.STORAGE_LIVE_MIGRATION));
         return onlyMovesStorage ? Technology.STORAGE_LIVE_MIGRATION.displayName() : design.label();

@@ -6,15 +6,15 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Times;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.ChangeKind;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.assessment.purchase.HostPurchaseNotes;
 import io.faultline.assessment.purchase.PurchaseNotes;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeKind;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.RequirementVerdict;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public record DesignCondition(String text, String detail, List<ScenarioField<?>> fields) {
 
     /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
-    static List<DesignCondition> allOf(AssessedDesign design) {
+    static List<DesignCondition> allOf(DesignResult design) {
         return Stream.of(
                         HostPurchaseNotes.of(design.design(), design.changes()).stream()
                                 .map(note -> new DesignCondition(note.summary(), note.text(), List.of())),

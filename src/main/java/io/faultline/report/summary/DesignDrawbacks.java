@@ -4,15 +4,15 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.architecture.ArchitectureChoice;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.RecoveryEstimate;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
+import io.faultline.result.ArchitectureChoice;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Names the main weakness of a design and the failures that it does not protect against. It decides no verdict.
-public record DesignDrawbacks(AssessedDesign assessed) {
+public record DesignDrawbacks(DesignResult assessed) {
 
     /// Returns whether all hosts depend on one SAN or file server.
     public boolean hasOneArray() {

@@ -6,13 +6,13 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.StorageLayout;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.BillOfMaterials;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.units.Plural;
 import java.util.Comparator;
 import java.util.List;
@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 /// @param name short, and different from the names of the other designs
 /// @param byWorkload one result for each need of each workload
 public record DesignSummary(
-        AssessedDesign assessed, String name, List<RequirementSummary> byWorkload, List<DesignCondition> conditions) {
+        DesignResult assessed, String name, List<RequirementSummary> byWorkload, List<DesignCondition> conditions) {
 
     /// Summarizes a design.
     ///
     /// @param sweep its simulated single failures; empty without an inventory
-    public static DesignSummary of(AssessedDesign design, String name, List<FailureResult> sweep) {
+    public static DesignSummary of(DesignResult design, String name, List<FailureResult> sweep) {
         return new DesignSummary(
                 design,
                 name,

@@ -1,10 +1,10 @@
 package io.faultline.report.summary;
 
 import io.faultline.advisor.LinkSizing;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
+import io.faultline.result.DesignResult;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ final class PurchaseSummary {
 
     private PurchaseSummary() {}
 
-    static String of(AssessedDesign design, boolean withSizes) {
+    static String of(DesignResult design, boolean withSizes) {
         List<Purchase> purchases = PurchaseList.of(design.design(), design.changes()).stream()
                 .filter(purchase -> !purchase.disputed())
                 .sorted(Comparator.comparing(Purchase::kind))

@@ -1,10 +1,10 @@
 package io.faultline.report.summary;
 
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.architecture.ArchitectureChoice;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.ArchitectureChoice;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -2,13 +2,13 @@ package io.faultline.report.summary;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
-import io.faultline.assessment.sizing.PoolBreakdown;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.hardware.PoolBreakdown;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ public record RequirementSummary(
             .thenComparing(summary -> summary.rto.map(RecoveryFigure::value).orElse(Duration.ZERO))
             .reversed();
 
-    static RequirementSummary of(AssessedDesign design, WorstCaseResult worst) {
+    static RequirementSummary of(DesignResult design, WorstCaseResult worst) {
         RequirementVerdict verdict = worst.verdict();
         VerdictState state = worst.stateIn(design);
         String problem = switch (state) {
@@ -100,7 +100,7 @@ public record RequirementSummary(
                 .orElse(0);
     }
 
-    private static String describe(AssessedDesign design, WorstCaseResult worst) {
+    private static String describe(DesignResult design, WorstCaseResult worst) {
         Need need = worst.verdict().need();
         if (worst.rto().isPresent()) {
             boolean lossless = need != Need.SITE_DISASTER && millis(worst.rpo()) == 0;

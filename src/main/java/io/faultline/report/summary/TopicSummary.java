@@ -7,9 +7,9 @@ import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.advisor.facts.QuorumVotes;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import java.util.Optional;
 
 /// CPU compatibility or quorum in a few words.
@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param state `MET` also if the topic does not apply to the design
 public record TopicSummary(VerdictState state, String text) {
 
-    static TopicSummary ofCpu(AssessedDesign design) {
+    static TopicSummary ofCpu(DesignResult design) {
         VerdictState state = design.cpuCompatibility().state().orElse(VerdictState.MET);
         boolean migrates = design.design().topology().clustered()
                 || design.design().technologies().contains(Technology.LIVE_MIGRATION)
@@ -42,7 +42,7 @@ public record TopicSummary(VerdictState state, String text) {
                 });
     }
 
-    public static TopicSummary ofQuorum(AssessedDesign design) {
+    public static TopicSummary ofQuorum(DesignResult design) {
         VerdictState state = design.quorum().state().orElse(VerdictState.MET);
         String votes = findFact(design, QuorumVotes.class)
                 .map(quorum -> quorum.requiredVotes() + " of " + quorum.totalVotes()
@@ -57,13 +57,13 @@ public record TopicSummary(VerdictState state, String text) {
     }
 
     /// Returns the verdict on quorum as the screens give it, or `Not applicable`.
-    public static String quorumVerdict(AssessedDesign design) {
+    public static String quorumVerdict(DesignResult design) {
         return design.quorum().state().isPresent()
                 ? ofQuorum(design).state().title()
                 : VerdictText.topic(design.quorum());
     }
 
-    private static <T extends DesignFact> Optional<T> findFact(AssessedDesign design, Class<T> type) {
+    private static <T extends DesignFact> Optional<T> findFact(DesignResult design, Class<T> type) {
         return design.facts().stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 }

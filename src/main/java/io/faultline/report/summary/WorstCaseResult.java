@@ -1,14 +1,14 @@
 package io.faultline.report.summary;
 
 import io.faultline.advisor.Need;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.SimulatedResult;
-import io.faultline.assessment.check.RecoveryEstimate;
-import io.faultline.assessment.check.VerdictState;
-import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.VmOutcome;
+import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.SimulatedResult;
+import io.faultline.result.verdict.VerdictState;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +48,7 @@ public record WorstCaseResult(RequirementVerdict verdict, List<VmOutcome> swept)
     }
 
     /// Returns the verdict that screens and records show. A change that the user asked for is not a condition.
-    public VerdictState stateIn(AssessedDesign design) {
+    public VerdictState stateIn(DesignResult design) {
         boolean requested = verdict.limits().isEmpty()
                 && verdict.conditions().stream()
                         .allMatch(change -> DesignCondition.isRequested(

@@ -11,8 +11,8 @@ import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Silenced;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Threshold;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Threshold;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -75,7 +75,7 @@ public final class AdviceText {
     }
 
     /// The rules count one vote per host, so their findings apply only to a cluster in which every node votes.
-    public static List<Finding> quorumFindings(AssessedDesign design) {
+    public static List<Finding> quorumFindings(DesignResult design) {
         int nodes = design.design().topology().nodes();
         return design.design().quorum().filter(votes -> votes.nodes() == nodes).isPresent()
                 ? design.advice().findings(Finding.About.QUORUM)
@@ -83,12 +83,12 @@ public final class AdviceText {
     }
 
     /// The rules size one pool at one site; a design across two sites has its capacity under Sizing.
-    public static boolean hasOnePool(AssessedDesign design) {
+    public static boolean hasOnePool(DesignResult design) {
         return design.design().storage().pool().isPresent()
                 && !design.design().topology().stretched();
     }
 
-    public static List<Finding> poolFindings(AssessedDesign design) {
+    public static List<Finding> poolFindings(DesignResult design) {
         return hasOnePool(design) ? design.advice().findings(Finding.About.CAPACITY) : List.of();
     }
 

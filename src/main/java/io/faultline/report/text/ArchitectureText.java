@@ -1,8 +1,8 @@
 package io.faultline.report.text;
 
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.Check;
 import io.faultline.design.StorageLayout;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +21,12 @@ public final class ArchitectureText {
     }
 
     /// Returns a short name that tells the designs of one assessment apart, such as `Cluster with Replica`.
-    public static String label(AssessedDesign design) {
+    public static String label(DesignResult design) {
         return design.label();
     }
 
     /// Returns the label and why the design is or is not recommended; empty if that does not apply.
-    public static Optional<String> reason(AssessedDesign design) {
+    public static Optional<String> reason(DesignResult design) {
         return design.choice()
                 .filter(_ -> !design.design().technologies().isEmpty())
                 .map(choice -> choice.label() + ": " + EvidenceText.cite(choice.reason()));
@@ -36,7 +36,7 @@ public final class ArchitectureText {
     /// entry.
     ///
     /// @param designs the recommendation first
-    public static List<Alternative> alternatives(List<AssessedDesign> designs) {
+    public static List<Alternative> alternatives(List<DesignResult> designs) {
         Map<String, Alternative> byReason = new LinkedHashMap<>();
         Stream.concat(
                         designs.stream()

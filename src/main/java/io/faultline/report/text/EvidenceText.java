@@ -5,10 +5,10 @@ import io.faultline.advisor.Finding;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.DesignFinding;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignFinding;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +33,7 @@ public final class EvidenceText {
     }
 
     /// Returns one sentence for each exception and for each shipped rule that a custom rule replaces.
-    public static List<String> exceptions(AssessedDesign design) {
+    public static List<String> exceptions(DesignResult design) {
         return Stream.concat(
                         exceptions(design.design().scenario()).stream(),
                         design.advice().replacements().stream().map(Advice.Replacement::text))
@@ -67,7 +67,7 @@ public final class EvidenceText {
     }
 
     /// Returns `Cores per host (hostCores)` for each value that a check depends on and the scenario leaves out.
-    public static List<String> missingValues(AssessedDesign design) {
+    public static List<String> missingValues(DesignResult design) {
         return design.requirements().stream()
                 .flatMap(verdict -> verdict.missingFields(design.design().values()).stream())
                 .map(field -> field.label() + " (" + field.key() + ")")
@@ -87,7 +87,7 @@ public final class EvidenceText {
     }
 
     /// Returns the findings that the sections on processors, votes, pool capacity and contradictions do not show.
-    public static List<DesignFinding> otherFindings(AssessedDesign design) {
+    public static List<DesignFinding> otherFindings(DesignResult design) {
         List<Finding> shown = Stream.of(
                         design.advice().findings(Finding.About.PROCESSORS),
                         design.advice().findings(Finding.About.CONTRADICTION),

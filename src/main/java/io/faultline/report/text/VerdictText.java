@@ -5,13 +5,13 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.DesignAim;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.SimulatedResult;
-import io.faultline.assessment.TopicVerdict;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.Origin;
+import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.SimulatedResult;
+import io.faultline.result.verdict.TopicVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +27,7 @@ public final class VerdictText {
     private VerdictText() {}
 
     /// Returns `Least cost, least change`.
-    public static String aims(AssessedDesign design) {
+    public static String aims(DesignResult design) {
         String aims = design.aims().stream().map(DesignAim::title).collect(Collectors.joining(", "));
         return aims.isEmpty()
                 ? (design.choice().isEmpty() ? design.label() : "–")
@@ -35,7 +35,7 @@ public final class VerdictText {
     }
 
     /// Explains "Least cost" where a design that covers less may be cheaper.
-    public static String leastCostNote(AssessedDesign design) {
+    public static String leastCostNote(DesignResult design) {
         boolean qualified =
                 design.aims().contains(DesignAim.LEAST_COST) && design.cost().grade() > 1;
         return qualified ? " (among designs that cover the most requirements)" : "";

@@ -1,6 +1,6 @@
 /// The advisor's screen: a founding scenario or a short form, and the answer to it. Route `advisor`.
 ///
-/// No judgement is made here: all of it comes from [io.faultline.assessment.Assessment] and its simulation, which
+/// No judgement is made here: all of it comes from [io.faultline.result.Assessment] and its simulation, which
 /// pages share through [io.faultline.workshop.analysis.AnalysisQueue]. Start at [AdvisorView].
 @NullMarked
 package io.faultline.ui.advisor;

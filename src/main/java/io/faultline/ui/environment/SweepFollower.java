@@ -3,7 +3,7 @@ package io.faultline.ui.environment;
 import com.vaadin.flow.component.UI;
 import io.faultline.coordination.gate.WorkKind;
 import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.environment.analysis.SingleFailure;
+import io.faultline.result.failure.SingleFailure;
 import io.faultline.ui.work.BusyRetry;
 import io.faultline.ui.work.PageWork;
 import io.faultline.workshop.analysis.FailureSweeps;

@@ -2,8 +2,8 @@ package io.faultline.ui.workshop;
 
 import com.vaadin.flow.component.UI;
 import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.kernel.SimTime;
+import io.faultline.result.failure.FailureResult;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.ui.work.PageTask;

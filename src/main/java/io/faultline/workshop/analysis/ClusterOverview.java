@@ -2,11 +2,11 @@ package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.environment.Environment;
 import io.faultline.report.ReportBlock;
 import io.faultline.report.summary.AssessmentSummary;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Units;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.ArrayList;

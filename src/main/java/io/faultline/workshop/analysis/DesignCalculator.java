@@ -1,10 +1,10 @@
 package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.PlanningProgress;
-import io.faultline.assessment.check.Change;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
 import io.faultline.workshop.InventoryReplacement;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
         designs.current().ifPresent(current -> addVerdicts(verdicts, "Current state", current));
         verdicts.put(
                 "Recommended design",
-                designs.recommended().map(AssessedDesign::title).orElse(designs.problem()));
+                designs.recommended().map(DesignResult::title).orElse(designs.problem()));
         designs.recommended().ifPresent(design -> {
             addVerdicts(verdicts, "Recommended design", design);
             verdicts.put(
@@ -83,7 +83,7 @@ public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
         return verdicts;
     }
 
-    private static void addVerdicts(Map<String, String> verdicts, String subject, AssessedDesign design) {
+    private static void addVerdicts(Map<String, String> verdicts, String subject, DesignResult design) {
         design.requirements()
                 .forEach(verdict -> verdicts.put(
                         subject + ": " + VerdictText.requirement(verdict),

@@ -2,12 +2,12 @@ package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.format.AdviceJson;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Assessment;
 import io.faultline.assessment.check.HostSizes;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.report.text.ArchitectureText;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
 import io.faultline.units.Plural;
 import io.faultline.workshop.Workshop;
 import java.util.ArrayList;
@@ -40,13 +40,13 @@ public final class DesignChoices {
     /// The end of a title that gives the hosts, such as `(4 hosts of 768 GB)`.
     private static final Pattern HARDWARE = Pattern.compile(" \\(\\d[^()]*\\)$");
 
-    private final List<AssessedDesign> designs;
+    private final List<DesignResult> designs;
     private final int proposals;
-    private final Predicate<AssessedDesign> withoutPurchases;
+    private final Predicate<DesignResult> withoutPurchases;
     private final List<String> labels = new ArrayList<>();
 
     /// @param proposals how many of the first designs are [Assessment#designs()]
-    DesignChoices(List<AssessedDesign> designs, int proposals, Predicate<AssessedDesign> withoutPurchases) {
+    DesignChoices(List<DesignResult> designs, int proposals, Predicate<DesignResult> withoutPurchases) {
         this.designs = designs;
         this.proposals = proposals;
         this.withoutPurchases = withoutPurchases;
@@ -92,7 +92,7 @@ public final class DesignChoices {
 
     /// Returns the aims by which a link can name a design; there may be none.
     public List<String> aims(int index) {
-        AssessedDesign design = designs.get(index);
+        DesignResult design = designs.get(index);
         List<String> words = new ArrayList<>();
         design.aims().forEach(aim -> words.add(AdviceJson.word(aim)));
         if (withoutPurchases.test(design)) {
@@ -164,7 +164,7 @@ public final class DesignChoices {
     }
 
     /// A proposal often has the same title as the design without purchases, so neither stands in for the other.
-    private Optional<Integer> findEarlier(Predicate<AssessedDesign> fits, Optional<String> aim) {
+    private Optional<Integer> findEarlier(Predicate<DesignResult> fits, Optional<String> aim) {
         Predicate<Integer> hasAim = index -> aims(index).contains(aim.orElse(NO_PURCHASES));
         Predicate<Integer> sameKind = aim.equals(Optional.of(NO_PURCHASES))
                 ? hasAim

@@ -2,11 +2,11 @@ package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.Topology;
+import io.faultline.result.DesignResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -39,7 +39,7 @@ public record DesignKey(SortedSet<String> technologies, String configuration, St
             Map.entry("Application-level availability", Technology.APPLICATION_AVAILABILITY),
             Map.entry("Backup", Technology.BACKUP));
 
-    public static DesignKey of(AssessedDesign assessed) {
+    public static DesignKey of(DesignResult assessed) {
         InfrastructureDesign design = assessed.design();
         return new DesignKey(names(design.technologies().stream()), configuration(design), variant(assessed), false);
     }
@@ -76,7 +76,7 @@ public record DesignKey(SortedSet<String> technologies, String configuration, St
         return (counted ? memory.getCount() + "h" : "h") + (counted && sized ? (memory.getSum() >> 30) + "g" : "");
     }
 
-    private static String variant(AssessedDesign assessed) {
+    private static String variant(DesignResult assessed) {
         InfrastructureDesign design = assessed.design();
         Stream<String> coverage = design.groups().stream()
                 .flatMap(group -> group.technologies().entrySet().stream()
@@ -115,7 +115,7 @@ public record DesignKey(SortedSet<String> technologies, String configuration, St
         return new DesignKey(names(named.stream()), "", "", true);
     }
 
-    public boolean matches(AssessedDesign design) {
+    public boolean matches(DesignResult design) {
         Stream<Technology> used = design.design().technologies().stream()
                 .map(one -> coarse && one == Technology.STRETCHED_CLUSTER ? Technology.FAILOVER_CLUSTERING : one);
         return names(used).equals(technologies)

@@ -2,13 +2,13 @@ package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.coordination.gate.SteppedWork;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkRequest;
 import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.proof.runbook.Runbook;
 import io.faultline.proof.runbook.RunbookRun;
+import io.faultline.result.DesignResult;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +42,7 @@ public final class RunbookSimulations {
     public record Waiting() implements State {}
 
     private final WorkGate gate;
-    private final IdentityHashMap<AssessedDesign, Job> jobs = new IdentityHashMap<>();
+    private final IdentityHashMap<DesignResult, Job> jobs = new IdentityHashMap<>();
 
     RunbookSimulations(WorkGate gate) {
         this.gate = gate;
@@ -54,7 +54,7 @@ public final class RunbookSimulations {
     /// @param changed is called from another thread when the state has changed
     /// @throws io.faultline.coordination.gate.ServerBusyException if the gate refuses a new run
     public synchronized Subscription subscribe(
-            WorkRequest request, Scenario scenario, AssessedDesign design, ProductLimits limits, Runnable changed) {
+            WorkRequest request, Scenario scenario, DesignResult design, ProductLimits limits, Runnable changed) {
         Job job = jobs.get(design);
         if (job == null || job.state instanceof Refused) {
             job = new Job(design, () -> new RunbookRun(scenario, design, limits));
@@ -92,14 +92,14 @@ public final class RunbookSimulations {
     }
 
     private static final class Job implements WorkSteps {
-        private final AssessedDesign design;
+        private final DesignResult design;
         private final Supplier<RunbookRun> start;
         private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
         private volatile State state = new Running(0, 0);
         private @Nullable SteppedWork work;
         private @Nullable RunbookRun run;
 
-        Job(AssessedDesign design, Supplier<RunbookRun> start) {
+        Job(DesignResult design, Supplier<RunbookRun> start) {
             this.design = design;
             this.start = start;
         }

@@ -2,11 +2,8 @@ package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Assessment;
 import io.faultline.assessment.Assessor;
 import io.faultline.assessment.PlanningProgress;
-import io.faultline.assessment.Threshold;
 import io.faultline.assessment.ThresholdSearch;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.environment.Environment;
@@ -15,6 +12,9 @@ import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.environment.analysis.SizingFigures;
 import io.faultline.proof.DesignProof;
 import io.faultline.proof.Proof;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Threshold;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +78,8 @@ public final class ScenarioAnalysis {
     }
 
     /// Returns the designs to show, each with its simulation if that has finished.
-    public List<AssessedDesign> designs() {
-        List<AssessedDesign> designs = new ArrayList<>(assessment().allDesigns());
+    public List<DesignResult> designs() {
+        List<DesignResult> designs = new ArrayList<>(assessment().allDesigns());
         List<DesignProof> proofs = progress.proofs();
         for (int i = 0; i < proofs.size(); i++) {
             designs.set(i, proofs.get(i).design());
@@ -94,7 +94,7 @@ public final class ScenarioAnalysis {
     /// Searches one threshold or simulates one run.
     public void step() {
         Progress now = progress;
-        AssessedDesign design = assessment().allDesigns().get(now.proofs().size());
+        DesignResult design = assessment().allDesigns().get(now.proofs().size());
         try {
             if (now.thresholds().size() == now.proofs().size()) {
                 searchThreshold(design, now);
@@ -111,7 +111,7 @@ public final class ScenarioAnalysis {
         }
     }
 
-    private void searchThreshold(AssessedDesign design, Progress now) {
+    private void searchThreshold(DesignResult design, Progress now) {
         ThresholdSearch running = search == null ? new Assessor(advisor).thresholds(design) : search;
         search = running;
         if (!running.next()) {
@@ -119,7 +119,7 @@ public final class ScenarioAnalysis {
         }
     }
 
-    private void simulateRun(AssessedDesign design, Progress now) {
+    private void simulateRun(DesignResult design, Progress now) {
         Proof running = proof == null
                 ? new Proof(design, advisor.library().limits(), Proof.runsFor(design.design()), Proof.SEED)
                 : proof;

@@ -1,6 +1,6 @@
 package io.faultline.workshop.analysis;
 
-import io.faultline.assessment.check.Phrases;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.workshop.Workshop;
 import java.util.ArrayList;
 import java.util.Comparator;

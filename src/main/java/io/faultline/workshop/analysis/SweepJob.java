@@ -1,9 +1,9 @@
 package io.faultline.workshop.analysis;
 
 import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.environment.analysis.FailureSweep;
-import io.faultline.environment.analysis.SingleFailure;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.SingleFailure;
 import io.faultline.source.ProblemException;
 import java.util.HashMap;
 import java.util.Map;

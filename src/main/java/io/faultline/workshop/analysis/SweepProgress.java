@@ -1,7 +1,7 @@
 package io.faultline.workshop.analysis;
 
-import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.SingleFailure;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.SingleFailure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

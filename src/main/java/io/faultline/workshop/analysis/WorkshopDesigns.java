@@ -6,10 +6,10 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.library.RuleLibrary;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.PlanningProgress;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.SizingFigure;
+import io.faultline.result.DesignResult;
 import io.faultline.source.ProblemException;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ public record WorkshopDesigns(
     }
 
     /// Returns the calculated verdicts of the imported environment as it is.
-    public Optional<AssessedDesign> current() {
+    public Optional<DesignResult> current() {
         return subjects.stream().findFirst().map(AnalysisSubject::assessed);
     }
 
@@ -88,7 +88,7 @@ public record WorkshopDesigns(
     }
 
     /// Returns the designs with the simulation results that exist so far.
-    public List<AssessedDesign> all() {
+    public List<DesignResult> all() {
         return job.map(one -> one.analysis().designs()).orElse(List.of());
     }
 
@@ -102,7 +102,7 @@ public record WorkshopDesigns(
     }
 
     /// Returns the recommended design with its calculated verdicts, however far the simulation is.
-    Optional<AssessedDesign> recommended() {
+    Optional<DesignResult> recommended() {
         return job.map(one -> one.analysis().assessment().recommended());
     }
 }

@@ -1,10 +1,10 @@
 package io.faultline.workshop.link;
 
 import io.faultline.advisor.Need;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.proof.Evidence;
 import io.faultline.report.DecisionNotes;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.units.Units;
 import io.faultline.workshop.analysis.DesignKey;
 import java.time.Duration;
@@ -80,11 +80,11 @@ public record Decision(
     }
 
     /// One that is made today, to be looked at again in a year.
-    public static Decision of(AssessedDesign design, LocalDate today) {
+    public static Decision of(DesignResult design, LocalDate today) {
         return NONE.said("", "", "", Optional.of(today.plusYears(1))).on(design, today);
     }
 
-    public Decision on(AssessedDesign chosen, LocalDate day) {
+    public Decision on(DesignResult chosen, LocalDate day) {
         return new Decision(
                 chosen.title(),
                 Optional.of(DesignKey.of(chosen)),
@@ -97,7 +97,7 @@ public record Decision(
                 measured);
     }
 
-    public static Map<Need, VerdictState> verdictsOf(AssessedDesign design) {
+    public static Map<Need, VerdictState> verdictsOf(DesignResult design) {
         Map<Need, VerdictState> worst = new EnumMap<>(Need.class);
         design.requirements()
                 .forEach(verdict ->

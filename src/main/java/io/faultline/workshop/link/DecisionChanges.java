@@ -1,8 +1,8 @@
 package io.faultline.workshop.link;
 
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param measured the record as it would be written now; empty until the simulation has finished
 public record DecisionChanges(Decision then, Optional<Decision> measured) {
 
-    public List<String> verdicts(AssessedDesign design) {
+    public List<String> verdicts(DesignResult design) {
         List<String> changes = new ArrayList<>();
         measured.ifPresent(now -> then.verdicts().forEach((need, was) -> {
             var state = now.verdicts().getOrDefault(need, was);

@@ -2,12 +2,12 @@ package io.faultline.workshop.link;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Threshold;
 import io.faultline.proof.DesignProof;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.Report;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Threshold;
 import io.faultline.workshop.analysis.DesignChoices;
 import io.faultline.workshop.analysis.ScenarioAnalysis;
 import java.time.LocalDate;
@@ -69,7 +69,7 @@ public record DesignSelection(ScenarioAnalysis analysis, int index, Optional<Loc
     }
 
     /// Returns the selected design, with its simulation if that has finished.
-    public AssessedDesign design() {
+    public DesignResult design() {
         return analysis.designs().get(index);
     }
 

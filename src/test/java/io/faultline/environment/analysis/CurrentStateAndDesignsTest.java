@@ -7,23 +7,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.Assessment;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.Threshold;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.design.DesignVm;
 import io.faultline.design.StorageLayout;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
-import io.faultline.environment.analysis.SingleFailure.Kind;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryCluster;
 import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.inventory.InventoryVm.Settings;
+import io.faultline.result.Assessment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.failure.SingleFailure.Kind;
+import io.faultline.result.failure.VmOutcome;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.Threshold;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -116,7 +119,7 @@ class CurrentStateAndDesignsTest {
                 List.of());
         Environment environment =
                 environment(inventory, "needs: { plannedHostMaintenance: yes }\nhave: { sharedStorage: no }");
-        AssessedDesign design = ASSESSOR.assess(environment.scenario()).recommended();
+        DesignResult design = ASSESSOR.assess(environment.scenario()).recommended();
 
         assertThat(design.design().topology().storage()).isEqualTo(StorageLayout.Kind.POOL);
         assertThat(run(AnalysisSubject.proposed(environment, design), Kind.HOST, "a")
@@ -208,7 +211,7 @@ class CurrentStateAndDesignsTest {
         return new FailureSweep(subject).run(new SingleFailure(kind, component));
     }
 
-    private static List<String> changes(AssessedDesign design) {
+    private static List<String> changes(DesignResult design) {
         return design.changes().stream().map(Change::text).toList();
     }
 

@@ -7,7 +7,6 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Holdings;
-import io.faultline.assessment.check.Change;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.blueprint.BlueprintTree;
@@ -15,6 +14,7 @@ import io.faultline.design.DesignVm;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.result.verdict.Change;
 import io.faultline.source.Quantity;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,11 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.check.ChangeKind;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
@@ -20,6 +16,10 @@ import io.faultline.fabric.storage.Volume;
 import io.faultline.precondition.VolumeSpace;
 import io.faultline.proof.Proof;
 import io.faultline.rehearsal.Stage;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.ChangeKind;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.simulation.FabricSimulation;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +27,11 @@ import org.jspecify.annotations.NullMarked;
 
 /// Carries out the bill and the setup procedures of a recommended design, and compares the result with its record.
 @NullMarked
-record CustomerProject(Scenario given, AssessedDesign design, List<Purchase> bill, List<StepPlan> steps) {
+record CustomerProject(Scenario given, DesignResult design, List<Purchase> bill, List<StepPlan> steps) {
     private static final int RUNS = 4;
 
     static CustomerProject of(Scenario given) {
-        AssessedDesign design = new Assessor(Advisor.shipped()).assess(given).recommended();
+        DesignResult design = new Assessor(Advisor.shipped()).assess(given).recommended();
         return new CustomerProject(
                 given,
                 design,

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.Assessment;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.TestInventories;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.ReportMarkdown;
+import io.faultline.result.Assessment;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -8,10 +8,8 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.VerdictState;
+import io.faultline.assessment.DesignResults;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.console.Variables;
 import io.faultline.design.InfrastructureDesign;
@@ -21,6 +19,9 @@ import io.faultline.proof.RandomInventories;
 import io.faultline.proof.RandomScenarios;
 import io.faultline.proof.runbook.RunbookStep.Status;
 import io.faultline.rehearsal.Stage;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.simulation.FabricSimulation;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +77,7 @@ class RunbookRunTest {
                     Scenario.of("test.yaml", RandomScenarios.small(seed)),
                     RandomInventories.scenario(seed),
                     TwoSiteScenarios.random(seed))) {
-                for (AssessedDesign design : assessor.assess(scenario).designs()) {
+                for (DesignResult design : assessor.assess(scenario).designs()) {
                     if (design.state().compareTo(VerdictState.UNKNOWN) < 0) {
                         Runbook runbook = RunbookRun.complete(scenario, design, ProductLimits.shipped());
                         assertPassed(runbook, "seed " + seed);
@@ -168,7 +169,7 @@ class RunbookRunTest {
 
     /// Runs the design that was recommended for one scenario with the figures of another.
     private static Runbook runBuiltFor(Scenario assessed, Scenario actual) {
-        AssessedDesign design = recommended(assessed);
+        DesignResult design = recommended(assessed);
         var built = InfrastructureDesign.build(
                 design.design().values().given(),
                 Change.applyAll(actual, design.changes()),
@@ -176,7 +177,7 @@ class RunbookRunTest {
                 ProductLimits.shipped());
         return RunbookRun.complete(
                 actual,
-                new AssessedDesign(
+                DesignResults.of(
                         design.aims(),
                         built,
                         design.changes(),
@@ -191,7 +192,7 @@ class RunbookRunTest {
                 ProductLimits.shipped());
     }
 
-    private static AssessedDesign recommended(Scenario scenario) {
+    private static DesignResult recommended(Scenario scenario) {
         return new Assessor(Advisor.shipped()).assess(scenario).recommended();
     }
 

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.check.VerdictState;
-import io.faultline.environment.analysis.FailureResult;
-import io.faultline.environment.analysis.SingleFailure;
-import io.faultline.environment.analysis.VmOutcome;
 import io.faultline.report.BillOfMaterials;
 import io.faultline.report.price.PriceRow;
 import io.faultline.report.text.ArchitectureText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureResult;
+import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.failure.VmOutcome;
+import io.faultline.result.verdict.VerdictState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +123,7 @@ class AssessmentSummaryTest {
 
     @Test
     void theWorseOfCalculationAndSweepIsTheFigure() {
-        List<AssessedDesign> designs = assess(HOST_FAILURE + CLUSTER);
+        List<DesignResult> designs = assess(HOST_FAILURE + CLUSTER);
         AssessmentSummary missed = afterSweep(designs, 11, VmOutcome.Target.MISSED);
 
         assertThat(firstResult(afterSweep(designs, 1, VmOutcome.Target.MET)).figure())
@@ -150,7 +150,7 @@ class AssessmentSummaryTest {
         return summary.designs().getFirst().requirements().getFirst();
     }
 
-    private static AssessmentSummary afterSweep(List<AssessedDesign> designs, int minutes, VmOutcome.Target target) {
+    private static AssessmentSummary afterSweep(List<DesignResult> designs, int minutes, VmOutcome.Target target) {
         var outcome =
                 new VmOutcome("SQL01", "", Optional.of(Duration.ofMinutes(minutes)), Duration.ZERO, "HV02", target, "");
         var result =
@@ -162,7 +162,7 @@ class AssessmentSummaryTest {
         return AssessmentSummary.of(assess(yaml));
     }
 
-    private static List<AssessedDesign> assess(String yaml) {
+    private static List<DesignResult> assess(String yaml) {
         return new Assessor(Advisor.shipped()).assess(scenario(yaml)).allDesigns();
     }
 

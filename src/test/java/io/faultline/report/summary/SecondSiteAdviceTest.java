@@ -7,15 +7,15 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Workload;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.check.Check;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.environment.TestInventories;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -74,7 +74,7 @@ class SecondSiteAdviceTest {
 
     @Test
     void headroomAndBandwidthAreExplained() {
-        AssessedDesign design = assess(MAIL).getFirst();
+        DesignResult design = assess(MAIL).getFirst();
         assertThat(design.checks(CheckOutcome.WARNING))
                 .extracting(Check::text)
                 .anyMatch(text -> text.contains(" 13% of the memory"))
@@ -86,7 +86,7 @@ class SecondSiteAdviceTest {
     @Test
     void aStretchClusterDoesNotAskForImportedMemory() {
         assertThat(assess("needs: {unplannedHostFailure: yes, siteDisaster: yes}\nhave: {sharedStorage: yes}"))
-                .flatExtracting(AssessedDesign::questions)
+                .flatExtracting(DesignResult::questions)
                 .extracting(Check::text)
                 .anyMatch(text -> text.startsWith("How many nodes of the stretch cluster"))
                 .noneMatch(text -> text.startsWith("How much memory does each host have?"));
@@ -102,7 +102,7 @@ class SecondSiteAdviceTest {
     }
 
     private static List<String> bill(String yaml) {
-        AssessedDesign design = assess(yaml).getFirst();
+        DesignResult design = assess(yaml).getFirst();
         return PurchaseList.of(design.design(), design.changes()).stream()
                 .map(Purchase::specification)
                 .toList();
@@ -112,7 +112,7 @@ class SecondSiteAdviceTest {
         return DesignCondition.allOf(assess(yaml).getFirst()).toString();
     }
 
-    private static List<AssessedDesign> assess(String yaml) {
+    private static List<DesignResult> assess(String yaml) {
         long[] memory = {96, 64, 48, 48, 48, 64, 16, 8, 8};
         long[] disks = {2000, 1000, 300, 200, 200, 1500, 4000, 80, 80};
         int[] vcpus = {12, 8, 8, 8, 8, 8, 4, 2, 2};

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.advisor.Advisor;
-import io.faultline.assessment.Assessment;
 import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.LoadSignal;
 import io.faultline.coordination.gate.ServerBusyException;
@@ -17,6 +16,7 @@ import io.faultline.coordination.gate.WorkOwner;
 import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.environment.TestInventories;
 import io.faultline.environment.analysis.AnalysisSubject;
+import io.faultline.result.Assessment;
 import io.faultline.workshop.BrowserToken;
 import io.faultline.workshop.WorkshopId;
 import io.faultline.workshop.WorkshopInputs;

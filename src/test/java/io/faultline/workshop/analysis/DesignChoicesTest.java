@@ -7,10 +7,10 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.CurrentAssessment;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.workshop.Workshop;
 import java.util.List;
@@ -21,16 +21,16 @@ import org.junit.jupiter.api.Test;
 class DesignChoicesTest {
 
     private static final String OLD_LABEL = "Least cost, least change: Failover Clustering";
-    private static final AssessedDesign BASE = cluster(3, 256, "yes", false);
-    private static final AssessedDesign MORE_HOSTS = cluster(4, 256, "yes", false);
-    private static final AssessedDesign POOLED = cluster(3, 256, "yes", true);
-    private static final List<AssessedDesign> VARIANTS =
+    private static final DesignResult BASE = cluster(3, 256, "yes", false);
+    private static final DesignResult MORE_HOSTS = cluster(4, 256, "yes", false);
+    private static final DesignResult POOLED = cluster(3, 256, "yes", true);
+    private static final List<DesignResult> VARIANTS =
             List.of(MORE_HOSTS, POOLED, cluster(3, 512, "yes", false), cluster(3, 256, "no", false));
 
     @Test
     void aStoredKeyFindsItsDesignInAnyOrderAndNoSimilarOne() {
         var stored = DesignKey.parse("FAILOVER_CLUSTERING.SAN-cluster-3h768g-none-datacenter.0");
-        for (AssessedDesign other : VARIANTS) {
+        for (DesignResult other : VARIANTS) {
             assertThat(choices(BASE, other).findByKey(stored)).contains(0);
             assertThat(choices(other, BASE).findByKey(stored)).contains(1);
             assertThat(choices(other).findByKey(stored)).isEmpty();
@@ -39,7 +39,7 @@ class DesignChoicesTest {
 
     @Test
     void designsWithOneTitleHaveTheirOwnLabelsAndKeys() {
-        DesignChoices choices = choices(VARIANTS.toArray(AssessedDesign[]::new));
+        DesignChoices choices = choices(VARIANTS.toArray(DesignResult[]::new));
 
         assertThat(choices.labels())
                 .doesNotHaveDuplicates()
@@ -80,11 +80,11 @@ class DesignChoicesTest {
     }
 
     /// The first design is also the one without purchases.
-    private static DesignChoices choices(AssessedDesign... designs) {
+    private static DesignChoices choices(DesignResult... designs) {
         return new DesignChoices(List.of(designs), designs.length, designs[0]::equals);
     }
 
-    private static AssessedDesign cluster(int hosts, int gigabytes, String datacenter, boolean pooled) {
+    private static DesignResult cluster(int hosts, int gigabytes, String datacenter, boolean pooled) {
         Scenario scenario = AnswerFixture.scenario("needs: { unplannedHostFailure: yes }\nhave: { hosts: " + hosts
                 + ", hostMemory: " + gigabytes + "GB, datacenterEdition: " + datacenter + " }");
         var architecture =

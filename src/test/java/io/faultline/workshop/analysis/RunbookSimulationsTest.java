@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
 import io.faultline.coordination.gate.TestGates;
 import io.faultline.coordination.gate.WorkKind;
@@ -13,6 +12,7 @@ import io.faultline.coordination.gate.WorkOwner;
 import io.faultline.coordination.gate.WorkRequest;
 import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.proof.runbook.RunbookRun;
+import io.faultline.result.DesignResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,7 +26,7 @@ class RunbookSimulationsTest {
                 needs: { plannedHostMaintenance: yes }
                 have: { hosts: 2, oneCluster: yes, sharedStorage: yes, hostMemory: 128GB, vmMemory: 16GB, vmCount: 2 }
                 """);
-    private static final AssessedDesign DESIGN = assess();
+    private static final DesignResult DESIGN = assess();
 
     private final List<WorkSteps> started = new ArrayList<>();
     private final RunbookSimulations simulations = new RunbookSimulations(TestGates.stepping(started::add));
@@ -78,7 +78,7 @@ class RunbookSimulationsTest {
         assertThat(subscribe(DESIGN).state()).isInstanceOf(RunbookSimulations.Running.class);
     }
 
-    private RunbookSimulations.Subscription subscribe(AssessedDesign design) {
+    private RunbookSimulations.Subscription subscribe(DesignResult design) {
         return simulations.subscribe(
                 WorkRequest.of(WorkKind.RUNBOOK, WorkOwner.SERVER),
                 SCENARIO,
@@ -87,7 +87,7 @@ class RunbookSimulationsTest {
                 () -> {});
     }
 
-    private static AssessedDesign assess() {
+    private static DesignResult assess() {
         return new Assessor(Advisor.shipped()).assess(SCENARIO).recommended();
     }
 }

@@ -1,7 +1,6 @@
 package io.faultline.proof.runbook.setup;
 
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.ClusterSettings;
@@ -12,6 +11,7 @@ import io.faultline.proof.runbook.ManualWork;
 import io.faultline.proof.runbook.PowerShellText;
 import io.faultline.proof.runbook.RunbookContext;
 import io.faultline.proof.runbook.StepPlan;
+import io.faultline.result.verdict.ChangeKind;
 import io.faultline.source.Quantity;
 import io.faultline.spaces.MediaType;
 import io.faultline.spaces.Resiliency;

@@ -1,7 +1,6 @@
 package io.faultline.proof.runbook.setup;
 
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.HostId;
@@ -15,6 +14,7 @@ import io.faultline.proof.runbook.RunbookContext;
 import io.faultline.proof.runbook.RunbookNames;
 import io.faultline.proof.runbook.StartingPoint;
 import io.faultline.proof.runbook.StepPlan;
+import io.faultline.result.verdict.ChangeKind;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

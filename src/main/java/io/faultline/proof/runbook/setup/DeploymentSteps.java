@@ -1,7 +1,6 @@
 package io.faultline.proof.runbook.setup;
 
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
@@ -11,6 +10,7 @@ import io.faultline.proof.runbook.RunbookContext;
 import io.faultline.proof.runbook.StartingPoint;
 import io.faultline.proof.runbook.StepPlan;
 import io.faultline.proof.runbook.VmLoop;
+import io.faultline.result.verdict.ChangeKind;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.faultline.proof.runbook.setup;
 
-import io.faultline.assessment.check.ChangeKind;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
@@ -11,6 +9,8 @@ import io.faultline.proof.runbook.ClusterSteps;
 import io.faultline.proof.runbook.ManualWork;
 import io.faultline.proof.runbook.RunbookContext;
 import io.faultline.proof.runbook.StepPlan;
+import io.faultline.result.verdict.ChangeKind;
+import io.faultline.result.verdict.Phrases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -3,8 +3,6 @@ package io.faultline.proof.runbook.setup;
 import io.faultline.advisor.ActualEnvironment.FailoverRestriction;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.MigrationAuthentication;
@@ -20,6 +18,8 @@ import io.faultline.proof.runbook.RunbookContext.VmBatch;
 import io.faultline.proof.runbook.StartingPoint;
 import io.faultline.proof.runbook.StepPlan;
 import io.faultline.proof.runbook.VmLoop;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeKind;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,6 @@
 package io.faultline.proof.runbook.setup;
 
 import io.faultline.advisor.Piece;
-import io.faultline.assessment.check.Change;
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
@@ -15,6 +13,8 @@ import io.faultline.proof.runbook.ReplicaSetupSteps;
 import io.faultline.proof.runbook.RunbookContext;
 import io.faultline.proof.runbook.RunbookNames;
 import io.faultline.proof.runbook.StepPlan;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeKind;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.faultline.proof.runbook.setup;
 
-import io.faultline.assessment.check.ChangeKind;
 import io.faultline.proof.runbook.StepPlan;
+import io.faultline.result.verdict.ChangeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,6 @@
 package io.faultline.proof.runbook.setup;
 
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.ChangeKind;
-import io.faultline.assessment.check.ChangeSite;
-import io.faultline.assessment.check.Phrases;
 import io.faultline.design.DesignVolume;
 import io.faultline.design.StorageDemand;
 import io.faultline.fabric.cluster.Cluster;
@@ -14,6 +11,9 @@ import io.faultline.proof.runbook.ManualWork;
 import io.faultline.proof.runbook.PowerShellText;
 import io.faultline.proof.runbook.RunbookContext;
 import io.faultline.proof.runbook.StepPlan;
+import io.faultline.result.verdict.ChangeKind;
+import io.faultline.result.verdict.ChangeSite;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.source.Quantity;
 import java.util.List;
 import java.util.function.Function;

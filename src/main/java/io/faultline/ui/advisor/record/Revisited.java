@@ -5,8 +5,8 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.report.DecisionReport;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.workshop.link.Decision;
 import io.faultline.workshop.link.DecisionChanges;
@@ -30,7 +30,7 @@ public final class Revisited extends Section {
     }
 
     /// Says that the recorded design is no longer proposed, and what an update would record.
-    void showEarlierDesign(Decision then, AssessedDesign recommended) {
+    void showEarlierDesign(Decision then, DesignResult recommended) {
         changes.removeAll();
         say("“" + then.design() + "” was selected but is no longer proposed. The record keeps that choice.");
         say("Updating the record replaces it with the design that is recommended now: “" + recommended.title() + "”.");
@@ -40,7 +40,7 @@ public final class Revisited extends Section {
     /// Compares the recorded results with those that the same design has now.
     ///
     /// @param measured the record as it would be written now; empty until the simulation has finished
-    public void show(Decision then, AssessedDesign design, List<String> ruleChanges, Optional<Decision> measured) {
+    public void show(Decision then, DesignResult design, List<String> ruleChanges, Optional<Decision> measured) {
         changes.removeAll();
 
         var differences = new DecisionChanges(then, measured);

@@ -7,11 +7,11 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.coordination.gate.WorkKind;
 import io.faultline.proof.runbook.Runbook;
 import io.faultline.proof.runbook.RunbookProcedure;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.runbook.ProcedureControls;
 import io.faultline.ui.runbook.RunbookArticle;
@@ -72,7 +72,7 @@ final class RunbookCard extends Div {
         });
     }
 
-    private void subscribe(Scenario scenario, AssessedDesign design) {
+    private void subscribe(Scenario scenario, DesignResult design) {
         try {
             subscription = state.services()
                     .runbooks()

@@ -2,8 +2,8 @@ package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.Component;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.workshop.Workshop;
@@ -60,7 +60,7 @@ public interface FlowState {
     /// Returns the index of the selected design in [WorkshopDesigns#all()].
     int selectedIndex();
 
-    default Optional<AssessedDesign> selectedDesign() {
+    default Optional<DesignResult> selectedDesign() {
         return selection().map(DesignSelection::design);
     }
 

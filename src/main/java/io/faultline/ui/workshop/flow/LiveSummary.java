@@ -1,8 +1,8 @@
 package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.UI;
-import io.faultline.environment.analysis.FailureResult;
 import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.result.failure.FailureResult;
 import io.faultline.ui.environment.SweepFollower;
 import io.faultline.workshop.analysis.AnalysisQueue;
 import io.faultline.workshop.analysis.FailureSweeps;

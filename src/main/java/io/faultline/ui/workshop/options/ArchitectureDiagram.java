@@ -6,13 +6,13 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.report.impact.FailedPart;
 import io.faultline.report.text.ArchitectureText;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
@@ -29,14 +29,14 @@ public final class ArchitectureDiagram extends Div {
     private final Div picture = Pieces.div("diagram-picture");
     private final List<String> description = new ArrayList<>();
 
-    public ArchitectureDiagram(AssessedDesign design) {
+    public ArchitectureDiagram(DesignResult design) {
         this(design, FailedPart.NONE, false);
     }
 
     /// Draws the design after a failure.
     ///
     /// @param failedOver whether VMs run at the second site or in Azure afterwards
-    ArchitectureDiagram(AssessedDesign assessed, FailedPart part, boolean failedOver) {
+    ArchitectureDiagram(DesignResult assessed, FailedPart part, boolean failedOver) {
         design = assessed.design();
         failed = part.existsIn(design) ? part : FailedPart.NONE;
         Topology topology = design.topology();
@@ -71,7 +71,7 @@ public final class ArchitectureDiagram extends Div {
     }
 
     /// Names the replication to the second site. That of volumes is synchronous if it is expected to lose nothing.
-    private static String transport(AssessedDesign assessed) {
+    private static String transport(DesignResult assessed) {
         Set<Technology> volumes =
                 Set.of(Technology.STRETCHED_CLUSTER, Technology.CAMPUS_CLUSTER, Technology.STORAGE_REPLICA);
         return assessed.requirements().stream()

@@ -16,8 +16,8 @@ import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.TargetHardware.Storage;
 import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.architecture.StandardArchitecture;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.sizing.HostConfiguration;
+import io.faultline.result.DesignResult;
+import io.faultline.result.hardware.HostConfiguration;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
@@ -53,7 +53,7 @@ public final class HardwareDialog {
                 () -> state.edit(latest -> latest.withTarget(latest.target().withValues(Holdings.NEW)))
                         .ifPresent(status::fail));
         Supplier<Optional<HostConfiguration>> selected = () ->
-                state.selectedDesign().flatMap(AssessedDesign::configuration).filter(_ -> !state.isOutdated());
+                state.selectedDesign().flatMap(DesignResult::configuration).filter(_ -> !state.isOutdated());
         NativeButton copy = Controls.link(
                 "Fill in from the selected design",
                 () -> selected.get()
@@ -63,7 +63,7 @@ public final class HardwareDialog {
             // Stays in place during a calculation, so that it keeps the focus.
             copy.setVisible(state.canEdit()
                     && state.selectedDesign()
-                            .flatMap(AssessedDesign::configuration)
+                            .flatMap(DesignResult::configuration)
                             .isPresent());
             copy.getElement().setAttribute("aria-disabled", String.valueOf(state.isOutdated()));
             Scenario scenario = state.inputs().scenario();

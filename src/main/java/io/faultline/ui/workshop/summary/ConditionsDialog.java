@@ -2,9 +2,9 @@ package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.ListItem;
-import io.faultline.assessment.check.Check;
 import io.faultline.report.summary.DesignCondition;
 import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.verdict.Check;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;

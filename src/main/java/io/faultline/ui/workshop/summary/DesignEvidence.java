@@ -8,10 +8,6 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.TopicVerdict;
-import io.faultline.assessment.sizing.HostConfiguration;
-import io.faultline.assessment.sizing.PoolBreakdown;
 import io.faultline.design.Origin;
 import io.faultline.design.StorageLayout;
 import io.faultline.report.summary.TopicSummary;
@@ -19,6 +15,10 @@ import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.DesignValueRow;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.hardware.HostConfiguration;
+import io.faultline.result.hardware.PoolBreakdown;
+import io.faultline.result.verdict.TopicVerdict;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Crossings;
 import io.faultline.ui.advisor.answer.Explained;
@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Builds the topics of [WhyDialog] that only list findings and values.
-record DesignEvidence(AssessedDesign design, Explained rules) {
+record DesignEvidence(DesignResult design, Explained rules) {
 
     Component risks(List<Finding> contradictions) {
         var findings = new CitedList(rules);

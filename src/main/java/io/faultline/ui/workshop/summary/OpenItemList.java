@@ -5,11 +5,11 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.Check;
 import io.faultline.assessment.question.OpenQuestions;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.EvidenceText;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
@@ -21,7 +21,7 @@ import java.util.List;
 final class OpenItemList extends UnorderedList {
 
     private final FlowState state;
-    private final AssessedDesign design;
+    private final DesignResult design;
 
     OpenItemList(FlowState state, DesignSummary summary, StatusIcon icon, List<Check> checks) {
         this.state = state;

@@ -5,17 +5,17 @@ import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.RequirementVerdict;
-import io.faultline.assessment.architecture.ArchitectureChoice;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.Phrases;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.summary.RequirementSummary;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.ScenarioTerms;
 import io.faultline.report.text.VerdictText;
+import io.faultline.result.ArchitectureChoice;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.TraceButton;
@@ -35,7 +35,7 @@ final class RequirementResults extends Div {
 
     private static final int MAX_ROWS = 200;
 
-    RequirementResults(DesignSummary design, List<AssessedDesign> all, Explained rules) {
+    RequirementResults(DesignSummary design, List<DesignResult> all, Explained rules) {
         var alternatives = new CitedList(rules);
         ArchitectureText.alternatives(all).stream()
                 .filter(other -> !other.name().equals(design.name()))

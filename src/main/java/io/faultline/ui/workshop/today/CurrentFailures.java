@@ -4,7 +4,7 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.environment.analysis.FailureResult;
+import io.faultline.result.failure.FailureResult;
 import io.faultline.ui.environment.SweepFollower;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.workshop.analysis.SweepProgress;

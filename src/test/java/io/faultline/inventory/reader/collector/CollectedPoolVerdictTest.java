@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.AssessedDesign;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.check.Check;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.environment.TestInventories;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.VerdictState;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,7 +18,7 @@ class CollectedPoolVerdictTest {
 
     @Test
     void aPoolThatHoldsTheVmsIsMet() {
-        AssessedDesign design = recommend(CollectorFiles.recorded("s2d-cluster"));
+        DesignResult design = recommend(CollectorFiles.recorded("s2d-cluster"));
 
         assertThat(design.state()).isEqualTo(VerdictState.MET);
         assertThat(design.checks(CheckOutcome.PASSED)).extracting(Check::rule).contains("DST-006");
@@ -30,13 +30,13 @@ class CollectedPoolVerdictTest {
         for (JsonNode host : root.withArray("hosts")) {
             ((ObjectNode) host).remove("drives");
         }
-        AssessedDesign design = recommend(root);
+        DesignResult design = recommend(root);
 
         assertThat(design.state()).isEqualTo(VerdictState.UNKNOWN);
         assertThat(design.questions()).extracting(Check::rule).contains("DST-006");
     }
 
-    private static AssessedDesign recommend(JsonNode root) {
+    private static DesignResult recommend(JsonNode root) {
         String scenario = "needs: { storageMoveWithoutDowntime: yes }\nhave: { secondVolume: yes }\n";
         return new Assessor(Advisor.shipped())
                 .assess(TestInventories.environment(CollectorReader.read("c.json", root), scenario)

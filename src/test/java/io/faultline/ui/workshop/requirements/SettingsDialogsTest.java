@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.AssessedDesign;
-import io.faultline.assessment.check.VerdictState;
 import io.faultline.environment.Tiers;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.workshop.edit.GroupProperties;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,7 @@ class SettingsDialogsTest extends RequirementsFixture {
                 have: { vmCount: 12, vcpus: 48, vmMemory: 600GB, vmStorage: 4TB }""").press("Edit hardware").press("Fill in from the selected design");
         assertThat(shown(field(browser, "target-hostMemory"))).isEqualTo("768 GB");
         type(browser, "target-hostMemory", "512");
-        AssessedDesign design = state(awaitDesigns(browser)).selectedDesign().orElseThrow();
+        DesignResult design = state(awaitDesigns(browser)).selectedDesign().orElseThrow();
         assertThat(design.title()).contains("2 hosts of 512 GB");
         assertThat(design.state()).isEqualTo(VerdictState.NOT_MET);
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.UI;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.Threshold;
 import io.faultline.report.text.AdviceText;
+import io.faultline.result.verdict.Threshold;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.SimulatedBrowser;

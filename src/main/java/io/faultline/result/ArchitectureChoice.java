@@ -1,0 +1,33 @@
+package io.faultline.result;
+
+import io.faultline.advisor.Cost;
+import io.faultline.result.hardware.ArchitectureName;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import java.util.List;
+import java.util.Optional;
+
+/// Why a design is recommended or only an alternative.
+///
+/// @param label the architecture, and what tells the design from others of that architecture
+/// @param reason cites the deciding rule, if one decided
+/// @param trace what the architecture rules report about the design
+/// @param others for the recommendation, the architectures that have no design in the assessment; otherwise empty
+public record ArchitectureChoice(String label, Check reason, List<Check> trace, List<OtherArchitecture> others) {
+    /// How the reason begins if the user chose the architecture.
+    public static final String NAMED = "The scenario names this architecture.";
+
+    /// Returns whether the user chose the architecture. The scenario of a sized design no longer says so.
+    public boolean isNamed() {
+        return reason.text().startsWith(NAMED);
+    }
+
+    /// An architecture that lost.
+    ///
+    /// @param best its best design; empty if it does not fit the scenario
+    public record OtherArchitecture(
+            ArchitectureName name, Check reason, List<Check> trace, Optional<BestDesign> best) {}
+
+    /// The outline of a design that is not assessed in full. Naming its architecture in the scenario does that.
+    public record BestDesign(String title, Cost cost, List<Change> changes) {}
+}

@@ -1,0 +1,78 @@
+package io.faultline.result.hardware;
+
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.architecture.StandardArchitecture;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.StorageLayout;
+import io.faultline.design.Topology;
+import java.util.Set;
+
+/// The standard architecture of a design, with a short name such as `Cluster with Replica`.
+public record ArchitectureName(StandardArchitecture type, String text) {
+    public static ArchitectureName of(InfrastructureDesign design) {
+        StandardArchitecture type = classify(design);
+        Topology topology = design.topology();
+        boolean single = topology.primaryHosts() == 1;
+        String backup = design.technologies().contains(Technology.BACKUP) ? " with backup" : "";
+        String hosts = single
+                ? "Standalone host"
+                : design.values().isNo(ONE_CLUSTER) || design.values().isNo(SHARED_STORAGE)
+                        ? "Standalone hosts"
+                        : "Hosts";
+        return new ArchitectureName(
+                type,
+                switch (type) {
+                    case STANDALONE -> (single ? hosts : "Standalone hosts") + backup;
+                    case REPLICA_PAIR ->
+                        (design.values().isStated(HOSTS) && design.hosts().size() == 2
+                                ? type.title() + backup
+                                : hosts + " with Replica");
+                    case SHARED_STORAGE_CLUSTER, S2D_CLUSTER -> type.title() + backup;
+                    case SITE_RECOVERY, STORAGE_REPLICA ->
+                        (topology.clustered() ? "Cluster" : hosts) + " with " + type.title();
+                    case CLUSTER_WITH_REPLICA, APPLICATION_REPLICATION, CAMPUS_CLUSTER, STRETCH_CLUSTER -> type.title();
+                });
+    }
+
+    /// The most complex technology decides, also in a design whose sites are still to be joined or split.
+    private static StandardArchitecture classify(InfrastructureDesign design) {
+        Set<Technology> used = design.technologies();
+        Topology topology = design.topology();
+        if (used.contains(Technology.CAMPUS_CLUSTER)) {
+            return StandardArchitecture.CAMPUS_CLUSTER;
+        }
+        if (used.contains(Technology.STRETCHED_CLUSTER)) {
+            return StandardArchitecture.STRETCH_CLUSTER;
+        }
+        if (used.contains(Technology.STORAGE_REPLICA)) {
+            return StandardArchitecture.STORAGE_REPLICA;
+        }
+        if (used.contains(Technology.HYPER_V_REPLICA)) {
+            return topology.clustered()
+                            && design.architecture().technologies().get(Need.UNPLANNED_HOST_FAILURE)
+                                    != Technology.HYPER_V_REPLICA
+                    ? StandardArchitecture.CLUSTER_WITH_REPLICA
+                    : StandardArchitecture.REPLICA_PAIR;
+        }
+        if (used.contains(Technology.AZURE_SITE_RECOVERY)) {
+            return StandardArchitecture.SITE_RECOVERY;
+        }
+        if (topology.stretched()) {
+            return StandardArchitecture.STRETCH_CLUSTER;
+        }
+        if (used.contains(Technology.APPLICATION_AVAILABILITY)) {
+            return StandardArchitecture.APPLICATION_REPLICATION;
+        }
+        if (!topology.clustered()) {
+            return StandardArchitecture.STANDALONE;
+        }
+        return topology.storage() == StorageLayout.Kind.POOL
+                ? StandardArchitecture.S2D_CLUSTER
+                : StandardArchitecture.SHARED_STORAGE_CLUSTER;
+    }
+}
