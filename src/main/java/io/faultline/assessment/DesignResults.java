@@ -2,13 +2,16 @@ package io.faultline.assessment;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
+import io.faultline.assessment.sizing.AssumedHeadroom;
 import io.faultline.assessment.sizing.HostConfigurationBuilder;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignFinding;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.TopicVerdict;
@@ -35,6 +38,7 @@ public final class DesignResults {
             Advice advice,
             Optional<ArchitectureChoice> choice) {
         return new DesignResult(
+                DesignResult.label(design, choice),
                 aims,
                 design,
                 changes,
@@ -46,6 +50,15 @@ public final class DesignResults {
                 cost,
                 VerdictAdvice.about(advice, requirements),
                 choice,
-                choice.flatMap(_ -> HostConfigurationBuilder.of(design, changes, facts)));
+                choice.flatMap(_ -> HostConfigurationBuilder.of(design, changes, facts)),
+                AssumedHeadroom.percentOf(design),
+                DesignConditions.of(
+                        design,
+                        changes,
+                        facts,
+                        Check.select(
+                                requirements.stream().flatMap(verdict -> verdict.limits().stream()),
+                                CheckOutcome.PASSED)),
+                List.of());
     }
 }

@@ -60,18 +60,8 @@ final class OperationBudget {
                 "The scenario is too large to assess. Can it be divided into one scenario for each cluster?"));
         List<RequirementVerdict> verdicts = unplanned.groups().stream()
                 .flatMap(group -> group.demands().stream()
-                        .map(demand -> new RequirementVerdict(
-                                group.index(),
-                                group.name(),
-                                demand,
-                                Optional.empty(),
-                                VerdictState.UNKNOWN,
-                                Optional.empty(),
-                                List.of(),
-                                question,
-                                List.of(),
-                                question,
-                                Optional.empty())))
+                        .map(demand ->
+                                RequirementVerdict.uncovered(group, demand, VerdictState.UNKNOWN, question, question)))
                 .sorted(Comparator.comparing(RequirementVerdict::need))
                 .toList();
         var topic = new TopicVerdict(Optional.of(VerdictState.UNKNOWN), "Not assessed.", question);

@@ -159,6 +159,10 @@ final class VerdictBuilder {
                             state == VerdictState.UNKNOWN ? result.checks(CheckOutcome.OPEN) : List.of(),
                             result.checks(CheckOutcome.FAILED),
                             trace,
+                            Optional.empty(),
+                            needed.stream()
+                                    .allMatch(change ->
+                                            change.isRequested(plan.design().scenario())),
                             Optional.empty()));
         }
         return verdicts;
@@ -221,18 +225,8 @@ final class VerdictBuilder {
                             ? "Neither the inventory nor the answers show anything in place for this requirement."
                             : "No rule recommends a technology for this requirement."));
         }
-        return new RequirementVerdict(
-                group.index(),
-                group.name(),
-                demand,
-                Optional.empty(),
-                VerdictState.NOT_MET,
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                reasons,
-                trace.isEmpty() ? reasons : trace,
-                Optional.empty());
+        return RequirementVerdict.uncovered(
+                group, demand, VerdictState.NOT_MET, reasons, trace.isEmpty() ? reasons : trace);
     }
 
     /// Backups with hosts to restore to are what the customer relies on today, so their failure is the first reason.

@@ -271,4 +271,11 @@ public record InfrastructureDesign(
         return new InfrastructureDesign(
                 scenario, architecture, marked, topology, hosts, groups, vms, storage, conflicts);
     }
+
+    /// Returns whether the design counts on a SAN or file server that the scenario does not state.
+    public boolean assumesArray() {
+        StorageLayout.Kind kind = storage.kind();
+        return (kind == StorageLayout.Kind.SAN || kind == StorageLayout.Kind.FILE_SHARE)
+                && !values.isStated(ScenarioField.SHARED_STORAGE);
+    }
 }

@@ -1,44 +1,34 @@
 package io.faultline.report;
 
-import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
-import io.faultline.advisor.Piece;
-import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
-import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.advisor.facts.QuorumVotes;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
-import io.faultline.assessment.sizing.AssumedHeadroom;
-import io.faultline.report.summary.TopicSummary;
-import io.faultline.report.summary.WorstCaseResult;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.ArchitectureText.Alternative;
 import io.faultline.report.text.EvidenceText;
-import io.faultline.report.text.ScenarioTerms;
-import io.faultline.report.text.VerdictText;
 import io.faultline.result.Assessment;
+import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
+import io.faultline.result.TopicSummary;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.Phrases;
-import io.faultline.result.verdict.RecoveryEstimate;
 import io.faultline.result.verdict.RequirementVerdict;
-import io.faultline.result.verdict.TopicVerdict;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
+import io.faultline.result.verdict.VerdictText;
 import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,7 +56,7 @@ public final class AdviceSummary {
     public static String write(Assessment assessment) {
         // The reasons for Not met already say why each architecture fails.
         List<Alternative> alternatives =
-                assessment.designs().size() == 1 && assessment.recommended().state() == VerdictState.NOT_MET
+                assessment.designs().size() == 1 && assessment.recommended().finalState() == VerdictState.NOT_MET
                         ? List.of()
                         : ArchitectureText.alternatives(assessment.designs());
         int warnings = assessment.recommended().checks(CheckOutcome.WARNING).size();
@@ -84,7 +74,7 @@ public final class AdviceSummary {
     }
 
     private List<String> write(List<Alternative> alternatives, int explained, int shownWarnings) {
-        boolean built = !design.design().technologies().isEmpty();
+        boolean built = design.isBuilt();
         paragraph(
                 built
                         ? (named ? "Named architecture: " : "Recommendation: ") + ArchitectureText.label(design)
@@ -103,8 +93,8 @@ public final class AdviceSummary {
                 .values()
                 .forEach(this::requirement);
         if (built) {
-            paragraph("CPU compatibility: " + cpuCompatibility());
-            paragraph("Quorum: " + TopicSummary.quorumVerdict(design) + ". " + quorum());
+            paragraph("CPU compatibility: " + TopicSummary.describeCpu(design));
+            paragraph("Quorum: " + TopicSummary.quorumVerdict(design) + ". " + TopicSummary.describeQuorum(design));
         }
         list(
                 "Not met because",
@@ -123,7 +113,10 @@ public final class AdviceSummary {
             paragraph("Also buy: " + further + ".");
         }
         list("Questions", design.questions().stream().map(Check::text));
-        list("Conditions", Stream.concat(design.limits().stream().map(Check::text), assumptions()));
+        list(
+                "Conditions",
+                Stream.concat(
+                        design.limits().stream().map(Check::text), new DesignAssumptions(design).sentence().stream()));
         list("Exceptions", EvidenceText.exceptions(design).stream());
         List<Check> warnings = design.checks(CheckOutcome.WARNING);
         list("Warnings", warnings.stream().limit(shownWarnings).map(Check::text));
@@ -152,44 +145,6 @@ public final class AdviceSummary {
                 + (unchecked > 0 ? Plural.of(unchecked, "item") + " not checked. " : "")
                 + "For details, use --format text.");
         return lines;
-    }
-
-    private String cpuCompatibility() {
-        TopicVerdict verdict = design.cpuCompatibility();
-        boolean unused = !design.design().topology().clustered()
-                && !design.technologies().contains(Technology.LIVE_MIGRATION);
-        return VerdictText.topic(verdict) + ". "
-                + (unused && verdict.state().equals(Optional.of(VerdictState.MET))
-                        ? "The design does not use live migration."
-                        : verdict.text());
-    }
-
-    /// A quorum that holds needs only its votes, because its changes and warnings have their own lists.
-    private String quorum() {
-        TopicVerdict verdict = design.quorum();
-        boolean holds = verdict.state()
-                .filter(state -> state == VerdictState.MET
-                        || (state == VerdictState.MET_IF
-                                && design.changes().stream().anyMatch(change -> change.piece() == Piece.WITNESS)))
-                .isPresent();
-        for (DesignFact fact : design.facts()) {
-            if (holds && fact instanceof QuorumVotes votes) {
-                return votes.requiredVotes() + " of " + votes.totalVotes() + " votes required, "
-                        + (votes.witness().isEmpty() ? "without the recommended witness" : "with a " + votes.witness())
-                        + (votes.totalVotes()
-                                        < votes.voters() + (votes.witness().isEmpty() ? 0 : 1)
-                                ? " (dynamic quorum removes one vote)"
-                                : "")
-                        + ". Kept if "
-                        + (votes.protectsSite() ? "a site fails" : votes.tolerance()) + "."
-                        + (design.design().storage().pool().isPresent()
-                                        && votes.simultaneousFailures() > 1
-                                        && !votes.protectsSite()
-                                ? " A pool tolerates two at most."
-                                : "");
-            }
-        }
-        return verdict.text();
     }
 
     /// Describes a purchase that no change names.
@@ -227,7 +182,7 @@ public final class AdviceSummary {
     /// Workloads with the same result share a line.
     private void requirement(List<RequirementVerdict> alike) {
         RequirementVerdict first = alike.getFirst();
-        String workloads = alike.size() == design.design().groups().size()
+        String workloads = alike.size() == design.groupCount()
                 ? ""
                 : " ("
                         + Phrases.shortList(
@@ -237,7 +192,7 @@ public final class AdviceSummary {
 
     private String result(RequirementVerdict verdict) {
         Demand demand = verdict.demand();
-        VerdictState state = WorstCaseResult.of(verdict, List.of()).stateIn(design);
+        VerdictState state = verdict.finalState();
         return state.title() + (state == VerdictState.MET_IF ? " " + VerdictText.proviso(verdict) : "") + ". "
                 + verdict.expected()
                         .map(expected -> expected.phases().isEmpty()
@@ -257,46 +212,6 @@ public final class AdviceSummary {
                 + target.optional()
                         .map(time -> " (target " + Times.words(time) + ")")
                         .orElse("");
-    }
-
-    private Stream<String> assumptions() {
-        List<String> assumed = Stream.concat(
-                        Stream.concat(
-                                AssumedHeadroom.percentOf(design.design())
-                                        .map(percent -> percent + "% headroom on new hardware")
-                                        .stream(),
-                                design
-                                        .design()
-                                        .values()
-                                        .assumed()
-                                        .get(REPLICATION_FREQUENCY)
-                                        .map(time -> "replication every " + Times.words(time))
-                                        .stream()),
-                        design.requirements().stream()
-                                .flatMap(verdict -> verdict.expected().stream())
-                                .flatMap(expected -> expected.phases().stream())
-                                .filter(part -> part.assumed() && part.phase() != RecoveryEstimate.Phase.VM_START_QUEUE)
-                                .map(part -> part.phase().title() + " " + Times.words(part.length())))
-                .distinct()
-                .toList();
-        return assumed.isEmpty()
-                ? Stream.empty()
-                : Stream.of("Assumes " + String.join(", ", assumed) + "."
-                        + (design.requirements().stream().anyMatch(AdviceSummary::hasLittleMargin)
-                                ? " The RTO has almost no margin."
-                                : ""));
-    }
-
-    /// Returns whether the target is missed if the assumed times are a quarter longer.
-    private static boolean hasLittleMargin(RequirementVerdict verdict) {
-        return verdict.state() != VerdictState.NOT_MET
-                && verdict.expected()
-                        .map(expected -> expected.phases().stream()
-                                .filter(RecoveryEstimate.Part::assumed)
-                                .map(part -> part.length().dividedBy(4))
-                                .reduce(expected.rto(), Duration::plus))
-                        .filter(longer -> verdict.demand().rto().holds(rto -> rto.compareTo(longer) < 0) == Told.YES)
-                        .isPresent();
     }
 
     private void list(String heading, Stream<String> entries) {

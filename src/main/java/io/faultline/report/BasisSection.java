@@ -15,13 +15,13 @@ record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings)
 
     void write(SectionWriter out) {
         out.section("Basis");
-        out.prose((EvidenceText.basis(design.design().scenario())
+        out.prose((EvidenceText.basis(design.scenario())
                         + findings.map(BasisSection::source).orElse(""))
                 .strip());
         out.bullets(exceptions());
         findings.map(EnvironmentFindings::clusterWarnings).ifPresent(out::prose);
         String unchecked = EvidenceText.subjects(design.checks(CheckOutcome.NOT_CHECKED).stream()
-                .filter(check -> !design.design().scenario().off().contains(check.rule()))
+                .filter(check -> !design.scenario().off().contains(check.rule()))
                 .toList());
         out.prose((unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". " + total())
                 + "Nothing was tested on real hosts.");
@@ -39,7 +39,7 @@ record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings)
     /// Names the rules by their titles. The appendix has their IDs.
     private List<String> exceptions() {
         return Stream.concat(
-                        design.design().scenario().exemptions().stream().map(this::exception),
+                        design.scenario().exemptions().stream().map(this::exception),
                         design.advice().replacements().stream()
                                 .map(rule -> "The custom rule “" + rule.customTitle() + "” replaces a standard rule."))
                 .toList();
@@ -47,7 +47,7 @@ record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings)
 
     private String exception(RuleExemption exemption) {
         String reason = exemption.reason().isEmpty() ? ". No reason is recorded." : ". Reason: " + exemption.reason();
-        if (!design.design().scenario().off().contains(exemption.rule())) {
+        if (!design.scenario().off().contains(exemption.rule())) {
             return "A rule applies again; its exception expired on "
                     + exemption.expires().orElseThrow() + reason;
         }

@@ -2,9 +2,9 @@ package io.faultline.report;
 
 import io.faultline.advisor.ScenarioField;
 import io.faultline.design.Origin;
+import io.faultline.proof.DesignValueRow;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.text.ArchitectureText;
-import io.faultline.report.text.DesignValueRow;
 import io.faultline.result.DesignResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ final class ConfigurationTable {
     static boolean shows(DesignResult design, DesignValueRow row) {
         return design.configuration().isPresent()
                 && row.origin() == Origin.PROPOSED
-                && HARDWARE.stream().anyMatch(field -> field.label().equals(row.label()));
+                && HARDWARE.stream().anyMatch(field -> field.key().equals(row.key()));
     }
 
     static void write(SectionWriter out, List<DesignResult> designs, DesignResult selected) {
@@ -42,8 +42,7 @@ final class ConfigurationTable {
         List<Map<String, String>> configurations = new ArrayList<>();
         for (DesignResult design : designs) {
             design.configuration().ifPresent(configuration -> {
-                columns.add(ArchitectureText.label(design)
-                        + (design.design().equals(selected.design()) ? " (selected)" : ""));
+                columns.add(ArchitectureText.label(design) + (design.isSameDesign(selected) ? " (selected)" : ""));
                 configurations.add(configuration.rows());
             });
         }

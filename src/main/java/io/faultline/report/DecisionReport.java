@@ -9,24 +9,25 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.design.Origin;
-import io.faultline.design.StorageDemand;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.proof.DesignProof;
+import io.faultline.proof.DesignValueRow;
 import io.faultline.proof.Proof;
 import io.faultline.report.ReportBlock.TableRow;
-import io.faultline.report.summary.AssessmentSummary;
-import io.faultline.report.summary.TopicSummary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ArchitectureText;
-import io.faultline.report.text.DesignValueRow;
 import io.faultline.report.text.EvidenceText;
-import io.faultline.report.text.ScenarioTerms;
-import io.faultline.report.text.VerdictText;
+import io.faultline.result.AssessmentSummary;
+import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
+import io.faultline.result.TopicSummary;
+import io.faultline.result.WeakPoints;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.verdict.DesignFinding;
 import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.Threshold;
+import io.faultline.result.verdict.VerdictText;
 import io.faultline.units.Units;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
@@ -37,7 +38,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,7 +63,7 @@ public final class DecisionReport {
         this.scenario = scenario;
         this.design = design;
         this.advice = design.advice();
-        this.values = DesignValueRow.of(design.design());
+        this.values = DesignValueRow.of(design);
     }
 
     /// Writes the record for a simulation with the default seed.
@@ -96,8 +96,14 @@ public final class DecisionReport {
             long seed) {
         List<DesignResult> options = new ArrayList<>(designs);
         proof.ifPresent(finished -> options.set(selected, finished.design()));
-        DesignResult design = options.get(selected);
-        WeakPoints weakPoints = new WeakPoints(design, thresholds, findings);
+        AssessmentSummary screens = AssessmentSummary.of(
+                options,
+                index -> findings.map(found -> index == selected
+                                ? found.designFailures()
+                                : found.optionFailures().get(index))
+                        .orElse(List.of()));
+        DesignResult design = screens.designs().get(selected);
+        WeakPoints weakPoints = new WeakPoints(design, thresholds);
         DecisionReport report = new DecisionReport(scenario, design);
         AppendixSections appendix = new AppendixSections(report.out);
         BillOfMaterials bill = BillOfMaterials.of(design, scenario.prices());
@@ -105,9 +111,8 @@ public final class DecisionReport {
         appendix.participation(notes);
         report.design();
         new PurchaseSections(bill, report.out).notes();
-        List<FailureResult> sweep =
-                findings.map(EnvironmentFindings::designFailures).orElse(List.of());
-        report.requirements(proof, sweep, seed);
+
+        report.requirements(proof, seed);
         findings.ifPresent(found -> {
             EnvironmentSections.write(found, design, report.out);
             FailureSections.write(found, report.out);
@@ -120,17 +125,10 @@ public final class DecisionReport {
         });
         report.sizing(designs);
         report.assumptions();
-        report.weakestPoints(weakPoints);
+        report.weakestPoints(
+                weakPoints, findings.map(EnvironmentFindings::currentFailures).orElse(List.of()));
 
-        IntFunction<List<FailureResult>> sweeps = index -> index == selected
-                ? sweep
-                : findings.map(found -> found.optionFailures().get(index)).orElse(List.of());
-        AssessmentSummary screens = AssessmentSummary.of(options, sweeps);
-        new OptionSections(report.out, report.advice, report::cite)
-                .write(
-                        screens.designs(),
-                        selected,
-                        index -> !sweep.isEmpty() && sweeps.apply(index).isEmpty());
+        new OptionSections(report.out, report.advice, report::cite).write(screens.designs(), selected);
         new RuleTrace(design, report.out, report::cite).write();
         report.appendix();
         String subject = (name.isBlank() ? "" : name.strip() + " · ") + "Decision record, "
@@ -141,7 +139,7 @@ public final class DecisionReport {
                 subject,
                 "",
                 new SummaryPages(design, weakPoints, bill, findings, migration, notes)
-                        .write(subject + " · " + screens.designs().get(selected).name()),
+                        .write(subject + " · " + design.name()),
                 appendix.finish(),
                 findings.map(VmTableBuilder::build),
                 Optional.of(bill));
@@ -178,7 +176,7 @@ public final class DecisionReport {
         out.subsection("Workloads");
         out.table(
                 List.of("Workload", "Type", "VMs", "Memory", "Peak writes"),
-                design.design().scenario().workloads().stream()
+                design.scenario().workloads().stream()
                         .map(workload -> TableRow.of(
                                 workload.name(),
                                 ScenarioTerms.kind(workload.kind()),
@@ -191,13 +189,13 @@ public final class DecisionReport {
                         .toList());
     }
 
-    private void requirements(Optional<DesignProof> proof, List<FailureResult> sweep, long seed) {
+    private void requirements(Optional<DesignProof> proof, long seed) {
         out.section("Requirements and results");
         out.prose(proof.map(finished -> finished.problem().isEmpty()
                         ? "The simulation is repeatable: the failures were drawn with the random seed " + seed + "."
                         : "Not simulated: " + finished.problem())
                 .orElse("The verdicts are calculated; this record has no simulated runs for them."));
-        RequirementRows.write(design, sweep, proof.isPresent(), DecisionReport::recoveryPhases, out);
+        RequirementRows.write(design, proof.isPresent(), DecisionReport::recoveryPhases, out);
     }
 
     private static List<String> recoveryPhases(RequirementVerdict verdict) {
@@ -226,7 +224,7 @@ public final class DecisionReport {
                 List.of("Value", "In this design", "Origin"),
                 values.stream()
                         .filter(row -> row.origin() != Origin.ASSUMED && !ConfigurationTable.shows(design, row))
-                        .map(row -> TableRow.of(row.label(), row.value(), VerdictText.origin(row.origin())))
+                        .map(row -> TableRow.of(row.label(), row.value(), DesignValueRow.title(row.origin())))
                         .toList());
         ruleFindings("Processors", advice.findings(Finding.About.PROCESSORS));
         out.bullets(advice.crossings().stream()
@@ -262,7 +260,7 @@ public final class DecisionReport {
                 .map(row -> row.label() + ": " + row.value())
                 .toList());
 
-        if (new StorageDemand(design.design()).hasUnevenAssumedVolumes()) {
+        if (new DesignAssumptions(design).hasUnevenVolumes()) {
             out.prose(
                     "The volumes differ in size because of assumed VM disks. Divide their total to suit the real VMs.");
         }
@@ -290,13 +288,21 @@ public final class DecisionReport {
         out.bullets(EvidenceText.exceptions(design));
     }
 
-    private void weakestPoints(WeakPoints weakPoints) {
+    private void weakestPoints(WeakPoints weakPoints, List<FailureResult> today) {
         out.section("Weakest points");
 
         out.subsection("Current state");
-        out.bullets(weakPoints.ofCurrentState());
+        out.bullets(WeakPoints.failures(today).toList());
         out.subsection("Limits of this design");
-        out.table(List.of("Value", "Limit", "Otherwise not met"), weakPoints.limits());
+        out.table(
+                List.of("Value", "Limit", "Otherwise not met"),
+                weakPoints
+                        .inputs()
+                        .map(threshold -> new TableRow(
+                                List.of(threshold.qualifiedLabel(), threshold.limit(), threshold.lostRequirements()),
+                                Optional.empty(),
+                                weakPoints.cause(threshold)))
+                        .toList());
         lines("Does not protect against", advice.design().doesNotProtect());
     }
 

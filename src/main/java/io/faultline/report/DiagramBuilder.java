@@ -136,7 +136,7 @@ final class DiagramBuilder {
     private DiagramLayer storage() {
         StorageLayout.Kind kind = design.storage().kind();
         return new DiagramLayer(
-                kind.title() + (assumesArray(design) ? ASSUMED : ""),
+                kind.title() + (design.assumesArray() ? ASSUMED : ""),
                 topology.campus()
                         ? "One pool across both sites"
                         : kind == StorageLayout.Kind.LOCAL_DISKS ? hostStorage(true) : volumes(),
@@ -161,13 +161,6 @@ final class DiagramBuilder {
                         .max()
                         .orElse(0);
         return most == 0 ? "" : "Up to " + HostStorage.formatRequired(most) + " of data per host";
-    }
-
-    /// Returns whether the design relies on a SAN or file server that nobody has confirmed.
-    static boolean assumesArray(InfrastructureDesign design) {
-        StorageLayout.Kind kind = design.storage().kind();
-        return (kind == StorageLayout.Kind.SAN || kind == StorageLayout.Kind.FILE_SHARE)
-                && !design.values().isStated(ScenarioField.SHARED_STORAGE);
     }
 
     private String link(Predicate<VmGroup> selected, ScenarioField<Long> bandwidth) {

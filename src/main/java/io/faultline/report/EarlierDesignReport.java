@@ -3,7 +3,7 @@ package io.faultline.report;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.faultline.environment.EnvironmentHost;
 import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.reader.RoutineNotes;
 import io.faultline.report.ReportBlock.TableRow;
-import io.faultline.report.text.VerdictText;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.result.DesignResult;
 import io.faultline.units.Units;
 import java.util.List;
@@ -45,7 +45,7 @@ final class EnvironmentSections {
                         .toList());
         findings.current().ifPresent(today -> {
             out.subsection("Verdicts on the current state");
-            RequirementRows.write(today, List.of(), false, VerdictText::details, out);
+            RequirementRows.write(today, false, EvidenceText::details, out);
             out.bullets(DecisionReport.topics(today, " today"));
         });
         out.subsection("Import warnings");

@@ -5,10 +5,8 @@ import io.faultline.advisor.Option;
 import io.faultline.advisor.Sentence;
 import io.faultline.report.ReportBlock.Bullet;
 import io.faultline.report.ReportBlock.TableRow;
-import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.ArchitectureText;
-import io.faultline.report.text.VerdictText;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Change;
 import io.faultline.units.Plural;
@@ -16,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,18 +22,12 @@ import java.util.stream.Stream;
 ///
 /// @param cite returns a sentence with its rule, and records its source
 record OptionSections(SectionWriter out, Advice advice, Function<Sentence, String> cite) {
-    /// Writes the sections.
-    ///
-    /// @param unswept whether a design lacks the failure sweep that the selected one has
-    void write(List<DesignSummary> summaries, int selected, IntPredicate unswept) {
-        List<DesignResult> designs =
-                summaries.stream().map(DesignSummary::assessed).toList();
+    void write(List<DesignResult> designs, int selected) {
         out.section("Options");
         out.table(
                 List.of("Design", "Best for", "Requirements"),
                 IntStream.range(0, designs.size())
-                        .mapToObj(index -> option(
-                                summaries.get(index), designs.get(selected), index == selected, unswept.test(index)))
+                        .mapToObj(index -> option(designs.get(index), designs.get(selected), index == selected))
                         .toList());
         out.subsection("Alternatives to the recommendation");
         out.bullets(ArchitectureText.alternatives(designs).stream()
@@ -64,8 +55,8 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
                         .toList());
     }
 
-    private static TableRow option(DesignSummary summary, DesignResult chosen, boolean selected, boolean unswept) {
-        DesignResult option = summary.assessed();
+    private static TableRow option(DesignResult option, DesignResult chosen, boolean selected) {
+        boolean unswept = !chosen.failures().isEmpty() && option.failures().isEmpty();
         boolean calculated = option.requirements().stream()
                 .anyMatch(verdict -> verdict.simulated().isEmpty());
         String none = option.questions().isEmpty() ? "none" : "none so far";
@@ -82,10 +73,10 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
         String changes = own.isEmpty() ? none : String.join("; ", own);
         return new TableRow(
                 List.of(
-                        summary.name() + (selected ? " (selected)" : ""),
-                        VerdictText.aims(option) + VerdictText.leastCostNote(option),
-                        summary.status() + (calculated ? " (calculated)" : "")),
-                Optional.of(summary.state()),
+                        option.name() + (selected ? " (selected)" : ""),
+                        ArchitectureText.aims(option) + ArchitectureText.leastCostNote(option),
+                        option.status() + (calculated ? " (calculated)" : "")),
+                Optional.of(option.finalState()),
                 option.title() + "." + (selected ? "" : " Required changes: " + changes + ".")
                         + (unswept ? " The failure of each host was not simulated for this design." : ""));
     }

@@ -2,14 +2,12 @@ package io.faultline.report;
 
 import io.faultline.advisor.Need;
 import io.faultline.report.ReportBlock.TableRow;
-import io.faultline.report.summary.WorstCaseResult;
-import io.faultline.report.text.ScenarioTerms;
-import io.faultline.report.text.VerdictText;
 import io.faultline.result.DesignResult;
-import io.faultline.result.failure.FailureResult;
 import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.SimulatedResult;
 import io.faultline.result.verdict.VerdictState;
+import io.faultline.result.verdict.VerdictText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +34,6 @@ final class RequirementRows {
     /// @param details the sentences below the row of a verdict
     static void write(
             DesignResult design,
-            List<FailureResult> sweep,
             boolean simulated,
             Function<RequirementVerdict, List<String>> details,
             SectionWriter out) {
@@ -47,11 +44,7 @@ final class RequirementRows {
                             new Outcome(
                                     verdict.need(),
                                     VerdictText.technology(verdict),
-                                    results(
-                                            design,
-                                            WorstCaseResult.of(verdict, sweep),
-                                            simulated,
-                                            details.apply(verdict))),
+                                    results(verdict, simulated, details.apply(verdict))),
                             _ -> new ArrayList<>())
                     .add(verdict.workload());
         }
@@ -59,8 +52,7 @@ final class RequirementRows {
         String previousNote = "";
         for (Map.Entry<Outcome, List<String>> entry : workloads.entrySet()) {
             TableRow results = entry.getKey().results();
-            String title = title(
-                    entry.getKey(), entry.getValue(), design.design().groups().size());
+            String title = title(entry.getKey(), entry.getValue(), design.groupCount());
             boolean repeated =
                     results.note().length() > SHORT_NOTE && results.note().equals(previousNote);
             rows.add(new TableRow(
@@ -82,21 +74,19 @@ final class RequirementRows {
                 + ")";
     }
 
-    private static TableRow results(
-            DesignResult design, WorstCaseResult worst, boolean simulated, List<String> details) {
-        RequirementVerdict verdict = worst.verdict();
-        VerdictState state = worst.stateIn(design);
+    private static TableRow results(RequirementVerdict verdict, boolean simulated, List<String> details) {
+        VerdictState state = verdict.finalState();
         List<String> cells = new ArrayList<>(List.of(VerdictText.target(verdict), VerdictText.expected(verdict)));
         if (simulated) {
             String runs = VerdictText.runs(verdict);
             cells.add(VerdictText.simulated(verdict) + (runs.isEmpty() ? "" : ". " + runs));
         }
-        cells.add(state.title() + (verdict.isSimulated() || worst.isMissedInSweep() ? "" : " (calculated)"));
+        cells.add(state.title() + (verdict.isSimulated() || verdict.isMissedInSweep() ? "" : " (calculated)"));
         String note = Stream.concat(details.stream(), verdict.simulated().map(SimulatedResult::note).stream())
                 .collect(Collectors.joining(" "));
         return new TableRow(
                 cells,
                 Optional.of(state),
-                (note.strip() + (worst.isMissedInSweep() ? " " + MISSED_IN_SWEEP : "")).strip());
+                (note.strip() + (verdict.isMissedInSweep() ? " " + MISSED_IN_SWEEP : "")).strip());
     }
 }

@@ -1,19 +1,15 @@
 package io.faultline.report;
 
-import io.faultline.advisor.Holdings;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.assessment.purchase.PurchaseNotes;
-import io.faultline.assessment.sizing.AssumedHeadroom;
 import io.faultline.environment.Environment;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
-import io.faultline.report.summary.DesignCondition;
-import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.WorstCaseResult;
+import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
-import io.faultline.result.failure.FailureResult;
+import io.faultline.result.WeakPoints;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignCondition;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.VerdictState;
@@ -45,7 +41,7 @@ record SummaryPages(
         out.bullets(design.questions().stream().map(Check::text).toList());
         out.section("Conditions");
         out.bullets(conditions());
-        if (DesignSummary.of(design, design.title(), sweep()).state() == VerdictState.MET_IF
+        if (design.finalState() == VerdictState.MET_IF
                 && conditions().isEmpty()
                 && !bill.items().isEmpty()) {
             out.prose("The only condition of “Met if” is that the purchases below are made.");
@@ -64,13 +60,13 @@ record SummaryPages(
 
     /// The total precedes the user's reason, so that a long reason cannot push it off page 1.
     private void decision(SectionWriter out) {
-        boolean built = !design.design().technologies().isEmpty();
+        boolean built = design.isBuilt();
         out.section("Decision");
         out.prose((built ? outcome() : design.recommendation())
                 + findings.map(SummaryPages::scope).orElse(""));
         if (built || !bill.items().isEmpty()) {
             new PurchaseSections(bill, out).total();
-            out.prose(allowances());
+            out.prose(new DesignAssumptions(design).allowances());
         }
         out.quote(notes.reason());
         if (!notes.decidedBy().isBlank()) {
@@ -94,8 +90,8 @@ record SummaryPages(
                 .filter(term -> !term.isEmpty())
                 .toList();
 
-        long failed = needs(verdict -> WorstCaseResult.of(verdict, sweep()).state() == VerdictState.NOT_MET);
-        return switch (failed > 0 ? VerdictState.NOT_MET : design.state()) {
+        long failed = needs(verdict -> verdict.finalState() == VerdictState.NOT_MET);
+        return switch (design.finalState()) {
             case MET, MET_IF ->
                 "This design meets " + every
                         + (terms.isEmpty() ? "." : ", with the " + Phrases.list(terms) + " below.");
@@ -114,26 +110,6 @@ record SummaryPages(
                 .map(RequirementVerdict::need)
                 .distinct()
                 .count();
-    }
-
-    private String allowances() {
-        Holdings stated = design.design().values().stated();
-        String growth = stated.get(ScenarioField.GROWTH_PERCENT)
-                .filter(percent -> percent > 0)
-                .map(percent -> percent + "%"
-                        + stated.get(ScenarioField.GROWTH_YEARS)
-                                .map(years -> " a year for " + Plural.of(years, "year"))
-                                .orElse(""))
-                .orElse("none");
-        return "Growth included: " + growth + "."
-                + design.design()
-                        .scenario()
-                        .policy()
-                        .headroomPercent()
-                        .map(percent -> " Headroom: " + percent + "% required by policy.")
-                        .or(() -> AssumedHeadroom.percentOf(design.design())
-                                .map(percent -> " Headroom: " + percent + "% on the parts that were sized (assumed)."))
-                        .orElse(" No headroom was added.");
     }
 
     /// Returns the work that is not on the bill, in the order of the setup, and then what must be confirmed.
@@ -175,9 +151,5 @@ record SummaryPages(
                 ? Optional.empty()
                 : Optional.of("Unsupported guests: Microsoft does not list " + Plural.grouped(count, "guest")
                         + " for this Hyper-V version. Upgrade, reconfigure or retire each before the conversion.");
-    }
-
-    private List<FailureResult> sweep() {
-        return findings.map(EnvironmentFindings::designFailures).orElse(List.of());
     }
 }

@@ -1,16 +1,14 @@
 package io.faultline.report;
 
 import io.faultline.advisor.Need;
-import io.faultline.advisor.Times;
 import io.faultline.report.ReportBlock.TableRow;
-import io.faultline.report.summary.DesignCondition;
-import io.faultline.report.summary.WorstCaseResult;
-import io.faultline.report.text.ScenarioTerms;
-import io.faultline.report.text.VerdictText;
+import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
-import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.DesignCondition;
 import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
+import io.faultline.result.verdict.VerdictText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -55,10 +53,10 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
     private String provisos() {
         Map<String, List<String>> needs = new LinkedHashMap<>();
         design.requirements().stream()
-                .filter(verdict -> worstCase(verdict).stateIn(design) == VerdictState.MET_IF)
+                .filter(verdict -> verdict.finalState() == VerdictState.MET_IF)
                 .collect(Collectors.groupingBy(RequirementVerdict::need, LinkedHashMap::new, Collectors.toList()))
                 .forEach((need, verdicts) -> needs.computeIfAbsent(
-                                DesignCondition.clause(verdicts, design.design().scenario()), _ -> new ArrayList<>())
+                                DesignCondition.clause(verdicts, design.scenario()), _ -> new ArrayList<>())
                         .add(ScenarioTerms.title(need)));
         return needs.entrySet().stream()
                 .map(entry -> String.join(", ", entry.getValue()) + ": Met if " + entry.getKey())
@@ -70,8 +68,7 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
                 .filter(verdict -> verdict.expected().isPresent())
                 .toList();
         List<RequirementVerdict> calculated = estimated.stream()
-                .filter(verdict ->
-                        !verdict.isSimulated() && worstCase(verdict).swept().isEmpty())
+                .filter(verdict -> !verdict.isSimulated() && verdict.swept().isEmpty())
                 .toList();
         if (calculated.size() == estimated.size()) {
             return estimated.isEmpty() ? "" : "The figures are calculated, not simulated.";
@@ -85,13 +82,7 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
     }
 
     private String assumedTimes() {
-        String assumed = design.requirements().stream()
-                .flatMap(verdict -> verdict.expected().stream())
-                .flatMap(expected -> expected.phases().stream())
-                .filter(part -> part.assumed() && part.phase() != RecoveryEstimate.Phase.VM_START_QUEUE)
-                .map(part -> part.phase().title() + " " + Times.words(part.length()))
-                .distinct()
-                .collect(Collectors.joining(", "));
+        String assumed = String.join(", ", new DesignAssumptions(design).recoveryTimes());
         return assumed.isEmpty() ? "" : " The RTO includes assumed times: " + assumed + ".";
     }
 
@@ -103,7 +94,7 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
         String need = ScenarioTerms.title(group.getFirst().need());
         String title = group.size() == 1
                 ? VerdictText.requirement(group.getFirst())
-                : group.size() == design.design().groups().size()
+                : group.size() == design.groupCount()
                         ? need + " (" + group.size() + " workloads)"
                         : group.stream()
                                 .map(RequirementVerdict::workload)
@@ -113,28 +104,22 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
     }
 
     private TableRow results(RequirementVerdict verdict) {
-        WorstCaseResult worst = worstCase(verdict);
+
         List<String> cells = new ArrayList<>(List.of(VerdictText.target(verdict)));
         current()
                 .ifPresent(today -> cells.add(today.requirements().stream()
                         .filter(same ->
                                 same.need() == verdict.need() && same.workload().equals(verdict.workload()))
-                        .map(same -> same.state().title())
+                        .map(same -> same.finalState().title())
                         .findFirst()
                         .orElse("Not assessed")));
-        boolean open =
-                verdict.state() == VerdictState.UNKNOWN && verdict.expected().isPresent();
-        cells.add(worst.text() + (open ? " (provisional)" : ""));
-        cells.add(worst.stateIn(design).title());
+        boolean open = verdict.finalState() == VerdictState.UNKNOWN
+                && verdict.expected().isPresent();
+        cells.add(VerdictText.worstCase(verdict) + (open ? " (provisional)" : ""));
+        cells.add(verdict.finalState().title());
         return new TableRow(
                 cells,
-                Optional.of(worst.stateIn(design)),
-                worst.isMissedInSweep() ? RequirementRows.MISSED_IN_SWEEP : "");
-    }
-
-    /// Returns the result that the screens show too.
-    private WorstCaseResult worstCase(RequirementVerdict verdict) {
-        return WorstCaseResult.of(
-                verdict, findings.map(EnvironmentFindings::designFailures).orElse(List.of()));
+                Optional.of(verdict.finalState()),
+                verdict.isMissedInSweep() ? RequirementRows.MISSED_IN_SWEEP : "");
     }
 }

@@ -14,7 +14,7 @@ import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.ReportMarkdown;
-import io.faultline.report.text.VerdictText;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.result.Assessment;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
@@ -78,7 +78,7 @@ class MissingFigureTest {
 
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
         assertThat(design.recommendation()).endsWith("meets the requirement as long as " + limit);
-        assertThat(VerdictText.details(design.requirements().getFirst()))
+        assertThat(EvidenceText.details(design.requirements().getFirst()))
                 .containsExactly("Holds while " + limit + " (DRP-001)");
         assertThat(json.at("/limits/0/text").toString()).contains(limit);
         assertThat(json.at("/requirements/0/missingKeys").toString())

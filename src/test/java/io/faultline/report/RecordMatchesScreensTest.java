@@ -6,9 +6,9 @@ import io.faultline.advisor.Advisor;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
-import io.faultline.report.summary.AssessmentSummary;
-import io.faultline.report.summary.DesignSummary;
 import io.faultline.result.Assessment;
+import io.faultline.result.AssessmentSummary;
+import io.faultline.result.DesignResult;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.failure.VmOutcome;
@@ -47,13 +47,13 @@ class RecordMatchesScreensTest {
     @Test
     void theTitleAndTheOptionsHaveTheNamesOfTheScreens() {
         Report report = DecisionReportTest.report(SCENARIO);
-        List<DesignSummary> screens =
+        List<DesignResult> screens =
                 AssessmentSummary.of(assess(SCENARIO).allDesigns()).designs();
 
         assertThat(report.title()).isEqualTo(screens.getFirst().name());
         assertThat(DecisionReportTest.rows(report, "Options"))
                 .map(row -> row.cells().getFirst().replace(" (selected)", ""))
-                .isEqualTo(screens.stream().map(DesignSummary::name).toList());
+                .isEqualTo(screens.stream().map(DesignResult::name).toList());
     }
 
     @Test

@@ -15,11 +15,12 @@ import io.faultline.inventory.InventoryVm;
 import io.faultline.proof.runbook.RunbookProcedure;
 import io.faultline.proof.runbook.RunbookRun;
 import io.faultline.proof.runbook.RunbookStep;
-import io.faultline.report.summary.AssessmentSummary;
-import io.faultline.report.summary.DesignCondition;
-import io.faultline.report.summary.DesignSummary;
+import io.faultline.report.summary.PurchaseSummary;
+import io.faultline.result.AssessmentSummary;
 import io.faultline.result.DesignResult;
+import io.faultline.result.WeakPoints;
 import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.verdict.DesignCondition;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -71,9 +72,10 @@ class ReusedHostsReportTest {
 
     @Test
     void theMemoryLimitNamesItsCause() {
-        var design = summary(cluster(3, LOCAL)).assessed();
-        assertThat(new WeakPoints(design, ASSESSOR.thresholds(design).finish(), Optional.empty()).limits())
-                .anySatisfy(row -> assertThat(row.note()).contains("must fit on one host", "Just above this size"));
+        var design = summary(cluster(3, LOCAL));
+        var weakPoints = new WeakPoints(design, ASSESSOR.thresholds(design).finish());
+        assertThat(weakPoints.inputs().map(weakPoints::cause))
+                .anySatisfy(note -> assertThat(note).contains("must fit on one host", "Just above this size"));
     }
 
     @Test
@@ -94,7 +96,7 @@ class ReusedHostsReportTest {
 
     @Test
     void storageNamesItsPurpose() {
-        assertThat(summary(cluster(3, LOCAL)).purchases()).containsIgnoringCase("conversion storage");
+        assertThat(PurchaseSummary.of(summary(cluster(3, LOCAL)), false)).containsIgnoringCase("conversion storage");
         assertThat(conditions(measured("esx1", InventoryVm.Status.POWERED_OFF)))
                 .anyMatch(text -> text.endsWith("for the running VMs."));
         assertThat(conditions(measured("esx1", InventoryVm.Status.RUNNING)))
@@ -116,7 +118,7 @@ class ReusedHostsReportTest {
         return TestInventories.environment(TestInventories.of(hosts, vms), REPLICA);
     }
 
-    private static DesignSummary summary(Environment environment) {
+    private static DesignResult summary(Environment environment) {
         return AssessmentSummary.of(ASSESSOR.assess(environment.scenario()).allDesigns())
                 .designs()
                 .getFirst();

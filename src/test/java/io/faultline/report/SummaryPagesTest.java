@@ -6,17 +6,17 @@ import static io.faultline.report.DecisionReportTest.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Need;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
 import io.faultline.inventory.Inventory;
-import io.faultline.report.summary.WorstCaseResult;
-import io.faultline.report.text.VerdictText;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.failure.VmOutcome;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.SimulatedResult;
+import io.faultline.result.verdict.VerdictText;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -171,6 +171,16 @@ class SummaryPagesTest {
     }
 
     private static String worstCase(RequirementVerdict verdict, List<VmOutcome> swept) {
-        return new WorstCaseResult(verdict, swept).text();
+        return VerdictText.worstCase(verdict.withSweep(FailureResult.worstFor(
+                verdict,
+                List.of(new FailureResult(
+                        new SingleFailure(
+                                verdict.need() == Need.SITE_DISASTER
+                                        ? SingleFailure.Kind.SITE
+                                        : SingleFailure.Kind.HOST,
+                                "HV01"),
+                        swept,
+                        List.of(),
+                        "")))));
     }
 }

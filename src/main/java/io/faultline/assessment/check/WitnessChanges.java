@@ -12,6 +12,7 @@ import io.faultline.design.StorageLayout;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Phrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -75,14 +76,6 @@ public final class WitnessChanges {
     /// Returns what to configure and where, without prerequisites or alternatives.
     public static String instruction(Witness.Kind kind, boolean stretched) {
         String where = stretched ? " in a third location" : " that is not hosted on a cluster node";
-        return "Configure a " + name(kind) + (kind == Witness.Kind.CLOUD ? "" : where);
-    }
-
-    public static String name(Witness.Kind kind) {
-        return switch (kind) {
-            case DISK -> "disk witness";
-            case FILE_SHARE -> "file share witness";
-            case CLOUD -> "cloud witness";
-        };
+        return "Configure a " + Phrases.witness(kind) + (kind == Witness.Kind.CLOUD ? "" : where);
     }
 }

@@ -23,11 +23,11 @@ import io.faultline.advisor.facts.DesignSites;
 import io.faultline.advisor.facts.DesignWindows;
 import io.faultline.advisor.facts.WindowsSupport;
 import io.faultline.assessment.check.CheckContext;
-import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.design.ExistingPool;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmPlacement;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.spaces.Resiliency;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -56,7 +56,7 @@ final class PlatformFigures {
                 policy.allowCloudServices(),
                 policy.oldestWindows().map(WindowsVersion::toString).orElse(""),
                 policy.requireSupportedWindows(),
-                policy.witnessTypes().stream().map(WitnessChanges::name).toList(),
+                policy.witnessTypes().stream().map(Phrases::witness).toList(),
                 policy.resiliencyTypes().stream().map(Resiliency::toString).toList()));
         Holdings stated = context.values.stated();
         figures.add(layout(stated));

@@ -9,9 +9,9 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.QuorumVotes;
 import io.faultline.assessment.check.CheckContext;
-import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.fabric.Witness;
 import io.faultline.quorum.QuorumPlan;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import java.util.Optional;
 
@@ -37,7 +37,7 @@ final class QuorumFigures {
                 && (!context.topology.stretched() || context.values.isStated(SECOND_SITE_HOSTS));
         String witness = context.design
                 .witness()
-                .map(kind -> context.values.isStated(WITNESS_KIND) ? WitnessChanges.name(kind) : "witness")
+                .map(kind -> context.values.isStated(WITNESS_KIND) ? Phrases.witness(kind) : "witness")
                 .orElse("");
         boolean inCloud =
                 context.design.witness().equals(Optional.of(Witness.Kind.CLOUD)) && !context.values.isNo(WITNESS_APART);

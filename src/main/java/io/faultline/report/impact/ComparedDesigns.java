@@ -1,6 +1,5 @@
 package io.faultline.report.impact;
 
-import io.faultline.report.summary.DesignSummary;
 import io.faultline.result.DesignResult;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,7 +16,7 @@ public record ComparedDesigns(List<Integer> cards, List<Integer> lines, List<Int
     /// Makes the selection.
     ///
     /// @param withSizes whether the other sizes were requested
-    public static ComparedDesigns of(List<DesignSummary> designs, int selected, boolean withSizes) {
+    public static ComparedDesigns of(List<DesignResult> designs, int selected, boolean withSizes) {
         List<List<?>> outlines =
                 designs.stream().<List<?>>map(ComparedDesigns::outline).toList();
         List<Integer> sizes = IntStream.range(0, designs.size())
@@ -41,12 +40,12 @@ public record ComparedDesigns(List<Integer> cards, List<Integer> lines, List<Int
     }
 
     /// A size with another verdict is a different answer, and so is the design without purchases.
-    private static List<?> outline(DesignSummary summary) {
-        DesignResult assessed = summary.assessed();
+    private static List<?> outline(DesignResult summary) {
+        DesignResult assessed = summary;
         return List.of(
                 assessed.design().technologies(),
                 assessed.design().storage().kind(),
                 assessed.choice().isEmpty(),
-                summary.state());
+                summary.finalState());
     }
 }

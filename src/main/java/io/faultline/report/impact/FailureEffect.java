@@ -5,9 +5,9 @@ import io.faultline.advisor.Technology;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.Topology;
-import io.faultline.report.summary.DesignDrawbacks;
-import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.RequirementSummary;
+import io.faultline.result.DesignDrawbacks;
+import io.faultline.result.DesignResult;
+import io.faultline.result.RequirementSummary;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.VerdictState;
 import java.util.Comparator;
@@ -30,8 +30,8 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
         NOT_MET
     }
 
-    public static FailureEffect of(DesignSummary summary, FailedPart part) {
-        InfrastructureDesign design = summary.assessed().design();
+    public static FailureEffect of(DesignResult summary, FailedPart part) {
+        InfrastructureDesign design = summary.design();
         if (!part.existsIn(design)) {
             return tolerated(
                     "Not affected: this design has no " + (part == FailedPart.WITNESS ? "witness." : "WAN link."));
@@ -79,7 +79,7 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
         return remote && technology != Technology.BACKUP && verdict.state() != VerdictState.NOT_MET;
     }
 
-    private static FailureEffect plannedWork(DesignSummary summary) {
+    private static FailureEffect plannedWork(DesignResult summary) {
         return Stream.of(Need.PLANNED_HOST_MAINTENANCE, Need.STORAGE_MOVE_WITHOUT_DOWNTIME, Need.PLANNED_SITE_MOVE)
                 .flatMap(need -> summary.requirement(need).stream())
                 .max(Comparator.comparing(RequirementSummary::state))
@@ -88,8 +88,8 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
                 .orElse(tolerated("Normal operation"));
     }
 
-    private static FailureEffect storage(DesignSummary summary) {
-        return switch (summary.assessed().design().storage().kind()) {
+    private static FailureEffect storage(DesignResult summary) {
+        return switch (summary.design().storage().kind()) {
             case POOL ->
                 summary.requirement(Need.NO_EXTERNAL_SAN)
                         .filter(result -> !result.problem().isEmpty())
@@ -99,19 +99,17 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
             case SAN, FILE_SHARE ->
                 disksLost(
                         summary,
-                        new DesignDrawbacks(summary.assessed()).hasOneArray()
-                                ? "All VMs stop"
-                                : "VMs on this array stop");
+                        new DesignDrawbacks(summary).hasOneArray() ? "All VMs stop" : "VMs on this array stop");
         };
     }
 
-    private static FailureEffect disksLost(DesignSummary summary, String outage) {
-        InfrastructureDesign design = summary.assessed().design();
-        int exposed = new DesignDrawbacks(summary.assessed()).withoutReplica().size();
+    private static FailureEffect disksLost(DesignResult summary, String outage) {
+        InfrastructureDesign design = summary.design();
+        int exposed = new DesignDrawbacks(summary).withoutReplica().size();
         if (exposed == design.groups().size()) {
             return notCovered(outage + " until repair or restore.");
         }
-        boolean remote = summary.assessed().requirements().stream().anyMatch(verdict -> leavesSite(verdict, design));
+        boolean remote = summary.requirements().stream().anyMatch(verdict -> leavesSite(verdict, design));
         return exposed == 0
                 ? new FailureEffect(
                         Status.TOLERATED,
@@ -126,8 +124,8 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
     }
 
     /// Describes an outage without a requirement, in which the copies kept for another failure may still help.
-    private static FailureEffect stopped(DesignSummary summary, String outage) {
-        Set<Technology> used = summary.assessed().technologies();
+    private static FailureEffect stopped(DesignResult summary, String outage) {
+        Set<Technology> used = summary.technologies();
         boolean replicated = Stream.of(
                         Technology.HYPER_V_REPLICA,
                         Technology.AZURE_SITE_RECOVERY,

@@ -1,7 +1,9 @@
 package io.faultline.report.summary;
 
+import io.faultline.advisor.UnitPrices;
 import io.faultline.report.BillOfMaterials;
 import io.faultline.report.BillOfMaterialsText;
+import io.faultline.result.DesignResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,8 @@ import java.util.Optional;
 public record PriceTotal(String amount, String note) {
 
     /// Returns the total; empty if no line has a price.
-    static Optional<PriceTotal> of(BillOfMaterials bill) {
+    public static Optional<PriceTotal> of(DesignResult design, UnitPrices prices) {
+        BillOfMaterials bill = BillOfMaterials.of(design, prices);
         Optional<String> oneTime = format(bill.oneTime());
         Optional<String> recurring = format(bill.recurring());
         List<String> notes = new ArrayList<>();

@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes the purchases of a design in one line. Boot drives count as part of their hosts.
-final class PurchaseSummary {
+public final class PurchaseSummary {
 
     private static final Pattern CORES = Pattern.compile("(?:(\\d+) (?:sockets?[^,×]* )?× )?(\\d+) cores");
 
     private PurchaseSummary() {}
 
-    static String of(DesignResult design, boolean withSizes) {
+    public static String of(DesignResult design, boolean withSizes) {
         List<Purchase> purchases = PurchaseList.of(design.design(), design.changes()).stream()
                 .filter(purchase -> !purchase.disputed())
                 .sorted(Comparator.comparing(Purchase::kind))

@@ -1,7 +1,7 @@
 /// The results of an assessment in a few words, as every step of the Advisor and of a workshop shows them. The decision
 /// record takes its worst-case figures and its conditions from here too.
 ///
-/// Start at [io.faultline.report.summary.AssessmentSummary].
+/// Start at [io.faultline.result.AssessmentSummary].
 @NullMarked
 @NamedInterface("summary")
 package io.faultline.report.summary;

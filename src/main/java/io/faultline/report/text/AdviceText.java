@@ -12,10 +12,10 @@ import io.faultline.advisor.Silenced;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.Threshold;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// The wording of options, findings and thresholds, and the findings that apply to a design.
 public final class AdviceText {
@@ -55,11 +55,6 @@ public final class AdviceText {
                 .map(one -> ScenarioTerms.title(one) + ", ")
                 .orElse("");
         return need + threshold.qualifiedLabel() + ": " + threshold.limit();
-    }
-
-    public static String consequence(Threshold threshold) {
-        return "Otherwise these requirements are not met: "
-                + threshold.lost().stream().map(ScenarioTerms::title).collect(Collectors.joining(", ")) + ".";
     }
 
     public static String disabled(Silenced rule) {

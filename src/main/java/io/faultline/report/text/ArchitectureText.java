@@ -1,12 +1,15 @@
 package io.faultline.report.text;
 
 import io.faultline.design.StorageLayout;
+import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The wording of the choice of architecture, shared by the pages, the summary and the decision record.
@@ -28,7 +31,7 @@ public final class ArchitectureText {
     /// Returns the label and why the design is or is not recommended; empty if that does not apply.
     public static Optional<String> reason(DesignResult design) {
         return design.choice()
-                .filter(_ -> !design.design().technologies().isEmpty())
+                .filter(_ -> design.isBuilt())
                 .map(choice -> choice.label() + ": " + EvidenceText.cite(choice.reason()));
     }
 
@@ -60,5 +63,20 @@ public final class ArchitectureText {
             case SAN -> "SAN";
             case LOCAL_DISKS, FILE_SHARE -> kind.title();
         };
+    }
+
+    /// Returns `Least cost, least change`.
+    public static String aims(DesignResult design) {
+        String aims = design.aims().stream().map(DesignAim::title).collect(Collectors.joining(", "));
+        return aims.isEmpty()
+                ? (design.choice().isEmpty() ? design.label() : "–")
+                : aims.charAt(0) + aims.substring(1).toLowerCase(Locale.ROOT);
+    }
+
+    /// Explains "Least cost" where a design that covers less may be cheaper.
+    public static String leastCostNote(DesignResult design) {
+        boolean qualified =
+                design.aims().contains(DesignAim.LEAST_COST) && design.cost().grade() > 1;
+        return qualified ? " (among designs that cover the most requirements)" : "";
     }
 }

@@ -5,10 +5,13 @@ import io.faultline.advisor.Finding;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignFinding;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +38,7 @@ public final class EvidenceText {
     /// Returns one sentence for each exception and for each shipped rule that a custom rule replaces.
     public static List<String> exceptions(DesignResult design) {
         return Stream.concat(
-                        exceptions(design.design().scenario()).stream(),
+                        exceptions(design.scenario()).stream(),
                         design.advice().replacements().stream().map(Advice.Replacement::text))
                 .toList();
     }
@@ -105,5 +108,20 @@ public final class EvidenceText {
                 ? AdviceText.weight(found.finding().weight()) + ": "
                         + found.finding().text()
                 : "Does not apply: " + found.finding().text() + " " + found.notApplicable();
+    }
+
+    /// Returns the reasons, the questions and the conditions of a verdict, as sentences.
+    public static List<String> details(RequirementVerdict verdict) {
+        String lead = verdict.finalState() == VerdictState.UNKNOWN ? "Also required: " : "";
+        Stream<String> conditions = verdict.finalState() == VerdictState.NOT_MET
+                ? Stream.of()
+                : verdict.conditions().stream().map(change -> lead + change.text() + ".");
+        return Stream.concat(
+                        Stream.concat(verdict.reasons().stream(), verdict.questions().stream())
+                                .filter(check -> verdict.finalState() != VerdictState.NOT_MET
+                                        || check.result() == CheckOutcome.FAILED)
+                                .map(EvidenceText::cite),
+                        Stream.concat(conditions, verdict.limits().stream().map(EvidenceText::cite)))
+                .toList();
     }
 }

@@ -1,6 +1,9 @@
 package io.faultline.result.failure;
 
+import io.faultline.advisor.Need;
 import io.faultline.kernel.SimTime;
+import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.SimulatedResult;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -49,5 +52,28 @@ public record FailureResult(
     /// Returns the result as one sentence.
     public String summary() {
         return FailureSummary.sentence(this);
+    }
+
+    /// Returns the worst outcome of the VMs that count for a verdict; empty if the sweep simulated none of them.
+    public static Optional<SimulatedResult> worstFor(RequirementVerdict verdict, List<FailureResult> sweep) {
+        List<VmOutcome> vms = sweep.stream()
+                .filter(result -> switch (result.failure.kind()) {
+                    case HOST -> verdict.need() == Need.UNPLANNED_HOST_FAILURE;
+                    case SITE -> verdict.need() == Need.SITE_DISASTER;
+                    case STORAGE -> false;
+                })
+                .flatMap(result -> result.interrupted.stream())
+                .filter(vm -> vm.simulated() && vm.tier().equals(verdict.workload()))
+                .toList();
+        List<VmOutcome> recovered = vms.stream().filter(VmOutcome::isRecovered).toList();
+        return Optional.of(new SimulatedResult(
+                        vms.size(),
+                        (int) vms.stream()
+                                .filter(vm -> vm.target() == VmOutcome.Target.MISSED)
+                                .count(),
+                        recovered.stream().flatMap(vm -> vm.recovery().stream()).max(Comparator.naturalOrder()),
+                        recovered.stream().map(VmOutcome::dataLoss).max(Comparator.naturalOrder()),
+                        ""))
+                .filter(_ -> !vms.isEmpty());
     }
 }

@@ -6,12 +6,14 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Workload;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.design.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -167,5 +169,21 @@ public record Change(
         }
         actual = kinds.contains(ChangeKind.REPLICA_REPAIR) ? actual.withRepairedReplicas() : actual;
         return changed.withActual(kinds.contains(ChangeKind.STANDBY_HOST) ? actual.withFreeHost() : actual);
+    }
+
+    /// Returns whether the user asked for the change: a listed purchase, or a part of ordering and setting up hosts.
+    public boolean isRequested(Scenario scenario) {
+        TargetHardware target = scenario.target();
+        boolean addsHosts = target.is(TargetHardware.Strategy.EXTEND)
+                && EnumSet.of(ChangeKind.HOSTS, ChangeKind.HOST_PARTS, ChangeKind.STORAGE, ChangeKind.LICENSE)
+                        .contains(kind());
+        boolean listed = isPurchase()
+                && scenario.have().get(ScenarioField.BUY).orElse(List.of()).contains(piece);
+        return !isUncertain() && (target.is(TargetHardware.Strategy.REPLACE) || addsHosts || listed);
+    }
+
+    /// Returns whether the change may turn out to be impossible, whatever is bought.
+    public boolean isUncertain() {
+        return kind() == ChangeKind.RECOVERY_TEST || values.has(ScenarioField.ROUND_TRIP);
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.result.verdict;
 
 import io.faultline.advisor.Times;
+import io.faultline.fabric.Witness;
 import java.time.Duration;
 import java.util.List;
 
@@ -37,5 +38,13 @@ public final class Phrases {
     public static String size(long bytes) {
         long gigabytes = Math.ceilDiv(bytes, 1L << 30);
         return gigabytes > 0 && gigabytes % 1_024 == 0 ? gigabytes / 1_024 + " TB" : gigabytes + " GB";
+    }
+
+    public static String witness(Witness.Kind kind) {
+        return switch (kind) {
+            case DISK -> "disk witness";
+            case FILE_SHARE -> "file share witness";
+            case CLOUD -> "cloud witness";
+        };
     }
 }

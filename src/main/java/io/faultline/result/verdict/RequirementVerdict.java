@@ -1,5 +1,6 @@
 package io.faultline.result.verdict;
 
+import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
@@ -7,9 +8,13 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.design.DesignValues;
+import io.faultline.design.VmGroup;
 import io.faultline.units.Plural;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The verdict on one need of one workload, with its evidence.
@@ -17,12 +22,15 @@ import java.util.stream.Stream;
 /// @param group      index into the groups of the design
 /// @param workload   empty when the scenario names no workloads
 /// @param technology empty when the design has none for it
-/// @param expected   empty when the requirement is not met for a reason that makes the figures meaningless
+/// @param state      what JSON's `verdict` and `--fail-on` report; everything else shows [#finalState()]
+/// @param expected    empty when the requirement is not met for a reason that makes the figures meaningless
 /// @param conditions the changes that it depends on
 /// @param questions  what must be known first; not empty for `UNKNOWN`
 /// @param reasons    why it is not met; not empty for `NOT_MET`
 /// @param trace      every check that counts for it, after its changes
 /// @param simulated  empty until the simulation has finished
+/// @param requested  whether the user asked for all of its changes
+/// @param swept      the worst of its VMs when each host and site failed; empty without a failure sweep
 public record RequirementVerdict(
         int group,
         String workload,
@@ -34,7 +42,29 @@ public record RequirementVerdict(
         List<Check> questions,
         List<Check> reasons,
         List<Check> trace,
-        Optional<SimulatedResult> simulated) {
+        Optional<SimulatedResult> simulated,
+        boolean requested,
+        Optional<SimulatedResult> swept) {
+
+    /// Returns the verdict on a requirement for which the design has no technology.
+    public static RequirementVerdict uncovered(
+            VmGroup group, Demand demand, VerdictState state, List<Check> checks, List<Check> trace) {
+        boolean open = state == VerdictState.UNKNOWN;
+        return new RequirementVerdict(
+                group.index(),
+                group.name(),
+                demand,
+                Optional.empty(),
+                state,
+                Optional.empty(),
+                List.of(),
+                open ? checks : List.of(),
+                open ? List.of() : checks,
+                trace,
+                Optional.empty(),
+                false,
+                Optional.empty());
+    }
 
     public Need need() {
         return demand.need();
@@ -67,7 +97,69 @@ public record RequirementVerdict(
                 questions,
                 why,
                 refuted ? Stream.concat(why.stream(), trace.stream()).toList() : trace,
-                Optional.of(result));
+                Optional.of(result),
+                requested,
+                swept);
+    }
+
+    /// Adds what the failure sweep measured.
+    public RequirementVerdict withSweep(Optional<SimulatedResult> result) {
+        return new RequirementVerdict(
+                group,
+                workload,
+                demand,
+                technology,
+                state,
+                expected,
+                conditions,
+                questions,
+                reasons,
+                trace,
+                simulated,
+                requested,
+                result);
+    }
+
+    /// Returns whether only the failure sweep shows that the target is missed.
+    public boolean isMissedInSweep() {
+        return state != VerdictState.NOT_MET
+                && swept.filter(result -> result.missed() > 0).isPresent();
+    }
+
+    /// Returns the verdict that is shown. A change that the user asked for is not a condition, and Unknown stays after
+    /// a missed target, because the sweep then used assumed values.
+    public VerdictState finalState() {
+        if (isMissedInSweep() && state != VerdictState.UNKNOWN) {
+            return VerdictState.NOT_MET;
+        }
+        return state == VerdictState.MET_IF && requested && limits().isEmpty() ? VerdictState.MET : state;
+    }
+
+    /// Returns the worst calculated or simulated data loss; empty if nothing is interrupted or the VMs do not recover.
+    public Optional<RecoveryFigure> rpo() {
+        return worst(RecoveryEstimate::rpo, SimulatedResult::worstRpo, demand.rpo());
+    }
+
+    /// Returns the worst calculated or simulated outage; empty if nothing is interrupted or the VMs do not recover.
+    public Optional<RecoveryFigure> rto() {
+        return worst(RecoveryEstimate::rto, SimulatedResult::worstRto, demand.rto());
+    }
+
+    private Optional<RecoveryFigure> worst(
+            Function<RecoveryEstimate, Duration> calculated,
+            Function<SimulatedResult, Optional<Duration>> measured,
+            Answer<Duration> target) {
+        Optional<SimulatedResult> runs = simulated.filter(_ -> isSimulated());
+        boolean recovers = runs.filter(result -> result.worstRto().isEmpty()).isEmpty();
+        return expected.filter(estimate -> recovers && !estimate.phases().isEmpty())
+                .map(calculated)
+                .map(least -> Stream.concat(runs.stream(), swept.stream())
+                        .flatMap(result -> measured.apply(result).stream())
+                        .filter(time -> time.compareTo(least) > 0)
+                        .max(Comparator.naturalOrder())
+                        .map(VerdictText::roundUp)
+                        .orElse(least))
+                .map(time -> new RecoveryFigure(time, target.optional()));
     }
 
     public List<Check> notChecked() {

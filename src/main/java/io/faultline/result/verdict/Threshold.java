@@ -5,6 +5,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.units.Plural;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The last value of one input at which a design still holds.
@@ -49,5 +50,13 @@ public record Threshold(
                                 .isPresent()
                 ? label + " before growth"
                 : label;
+    }
+
+    public String consequence() {
+        return "Otherwise these requirements are not met: " + lostRequirements() + ".";
+    }
+
+    public String lostRequirements() {
+        return lost.stream().map(ScenarioTerms::title).collect(Collectors.joining(", "));
     }
 }

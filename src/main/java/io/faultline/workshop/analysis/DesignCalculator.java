@@ -2,9 +2,9 @@ package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.assessment.PlanningProgress;
-import io.faultline.report.text.VerdictText;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.VerdictText;
 import io.faultline.workshop.InventoryReplacement;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.ArrayList;

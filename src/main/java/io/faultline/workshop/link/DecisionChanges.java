@@ -1,7 +1,7 @@
 package io.faultline.workshop.link;
 
-import io.faultline.report.text.ScenarioTerms;
 import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.List;

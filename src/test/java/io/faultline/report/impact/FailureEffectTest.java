@@ -6,8 +6,8 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.report.impact.FailureEffect.Status;
-import io.faultline.report.summary.AssessmentSummary;
-import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.AssessmentSummary;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.workshop.link.Founding;
 import java.util.Collections;
@@ -22,9 +22,9 @@ class FailureEffectTest {
 
     @Test
     void aClusterOnOneArrayCoversAHostButNotTheArrayOrTheSite() {
-        DesignSummary cluster = design("needs: { unplannedHostFailure: yes }" + SAN, Technology.FAILOVER_CLUSTERING);
+        DesignResult cluster = design("needs: { unplannedHostFailure: yes }" + SAN, Technology.FAILOVER_CLUSTERING);
 
-        assertThat(FailedPart.mostSevereRequired(cluster.assessed())).isEqualTo(FailedPart.HOST);
+        assertThat(FailedPart.mostSevereRequired(cluster)).isEqualTo(FailedPart.HOST);
         assertThat(FailureEffect.of(cluster, FailedPart.HOST).requirement())
                 .isPresent()
                 .isEqualTo(cluster.requirement(Need.UNPLANNED_HOST_FAILURE));
@@ -39,10 +39,10 @@ class FailureEffectTest {
 
     @Test
     void replicasRunAfterTheSiteOrItsArrayFails() {
-        DesignSummary replicated =
+        DesignResult replicated =
                 design("needs: { unplannedHostFailure: yes, siteDisaster: yes }" + SAN, Technology.HYPER_V_REPLICA);
 
-        assertThat(FailedPart.mostSevereRequired(replicated.assessed())).isEqualTo(FailedPart.SITE);
+        assertThat(FailedPart.mostSevereRequired(replicated)).isEqualTo(FailedPart.SITE);
         assertThat(FailedPart.values())
                 .filteredOn(part -> FailureEffect.of(replicated, part).failedOver())
                 .containsExactly(FailedPart.STORAGE, FailedPart.SITE);
@@ -54,15 +54,15 @@ class FailureEffectTest {
 
     @Test
     void aPoolToleratesADrive() {
-        DesignSummary pool = designs(Founding.NO_SAN.scenario()).getFirst();
+        DesignResult pool = designs(Founding.NO_SAN.scenario()).getFirst();
 
-        assertThat(FailedPart.mostSevereRequired(pool.assessed())).isEqualTo(FailedPart.STORAGE);
+        assertThat(FailedPart.mostSevereRequired(pool)).isEqualTo(FailedPart.STORAGE);
         assertThat(FailureEffect.of(pool, FailedPart.STORAGE).status()).isEqualTo(Status.TOLERATED);
     }
 
     @Test
     void aStretchClusterLosesNoDataButDependsOnItsLink() {
-        DesignSummary stretched = design("""
+        DesignResult stretched = design("""
                 needs: { siteDisaster: { rpo: 0s, rto: 6m } }
                 have: { hosts: 2, sharedStorage: yes, secondSite: yes, secondSiteHosts: 2, roundTrip: 2ms, decision: 30m }
                 """, Technology.STRETCHED_CLUSTER);
@@ -73,7 +73,7 @@ class FailureEffectTest {
 
     @Test
     void theFirstAndTheSelectedDesignAreAlwaysCompared() {
-        List<DesignSummary> sizes =
+        List<DesignResult> sizes =
                 Collections.nCopies(4, designs(Founding.NO_SAN.scenario()).getFirst());
 
         assertThat(ComparedDesigns.of(sizes, 0, false))
@@ -83,15 +83,15 @@ class FailureEffectTest {
                 .isEqualTo(new ComparedDesigns(List.of(0, 1, 3), List.of(2), List.of(1, 2)));
     }
 
-    private static List<DesignSummary> designs(Scenario scenario) {
+    private static List<DesignResult> designs(Scenario scenario) {
         return AssessmentSummary.of(
                         AnswerFixture.calculated(scenario).analysis().designs())
                 .designs();
     }
 
-    private static DesignSummary design(String yaml, Technology technology) {
+    private static DesignResult design(String yaml, Technology technology) {
         return designs(AnswerFixture.scenario(yaml)).stream()
-                .filter(design -> design.assessed().design().technologies().contains(technology))
+                .filter(design -> design.design().technologies().contains(technology))
                 .findFirst()
                 .orElseThrow();
     }

@@ -8,7 +8,10 @@ import io.faultline.assessment.Assessor;
 import io.faultline.report.BillOfMaterials;
 import io.faultline.report.price.PriceRow;
 import io.faultline.report.text.ArchitectureText;
+import io.faultline.result.AlternativeReasons;
+import io.faultline.result.AssessmentSummary;
 import io.faultline.result.DesignResult;
+import io.faultline.result.RequirementSummary;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.failure.VmOutcome;
@@ -30,14 +33,14 @@ class AssessmentSummaryTest {
     @Test
     void aSimpleQuestionGetsItsAnswerReasonAndLimits() {
         AssessmentSummary summary = summarize(HOST_FAILURE + CLUSTER);
-        DesignSummary design = summary.designs().getFirst();
+        DesignResult design = summary.designs().getFirst();
 
         assertThat(summary.headline())
                 .isEqualTo("Use a cluster on shared storage: the simplest design that meets “Host failure”.");
-        assertThat(design.requirements()).extracting(RequirementSummary::figure).containsExactly("RTO 4 min 55 s");
-        assertThat(design.quorum().text()).isEqualTo("2 of 3 votes required");
-        assertThat(design.cpu().text()).isEqualTo("CPUs not known");
-        assertThat(design.purchases()).isEqualTo("No purchases");
+        assertThat(design.byNeed()).extracting(RequirementSummary::figure).containsExactly("RTO 4 min 55 s");
+        assertThat(design.quorumSummary().text()).isEqualTo("2 of 3 votes required");
+        assertThat(design.cpuSummary().text()).isEqualTo("CPUs not known");
+        assertThat(PurchaseSummary.of(design, false)).isEqualTo("No purchases");
         assertThat(design.notCovered()).containsExactly("SAN failure", "site failure", "data corruption");
     }
 
@@ -58,18 +61,17 @@ class AssessmentSummaryTest {
 
     @Test
     void onlyAPurchaseThatWasNotAskedForQualifiesTheResult() {
-        DesignSummary upgraded =
+        DesignResult upgraded =
                 summarize(HOST_FAILURE + SHORT_OF_MEMORY).designs().getFirst();
         AssessmentSummary replaced = summarize(HOST_FAILURE + SHORT_OF_MEMORY + "target: {strategy: replace}");
 
-        assertThat(upgraded.state()).isEqualTo(VerdictState.MET_IF);
+        assertThat(upgraded.finalState()).isEqualTo(VerdictState.MET_IF);
         assertThat(upgraded.status()).isEqualTo("1 requirement met with purchases");
-        assertThat(upgraded.additionalPurchases(upgraded.requirements().getFirst()))
-                .containsExactly("memory");
+        assertThat(upgraded.additionalPurchases(upgraded.byNeed().getFirst())).containsExactly("memory");
         assertThat(replaced.designs().getFirst().status()).isEqualTo("1 requirement met");
         assertThat(replaced.designs().getFirst().conditions())
                 .noneMatch(condition -> condition.text().contains("Order"));
-        assertThat(replaced.designs()).extracting(DesignSummary::name).doesNotHaveDuplicates();
+        assertThat(replaced.designs()).extracting(DesignResult::name).doesNotHaveDuplicates();
     }
 
     @Test
@@ -92,32 +94,35 @@ class AssessmentSummaryTest {
 
     @Test
     void purchasesNameHostSizesStorageAndSites() {
-        DesignSummary design = summarize(
+        DesignResult design = summarize(
                         "needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 2h}, noExternalSan: yes}\n"
                                 + SHORT_OF_MEMORY + "target: {strategy: replace, hosts: 4}")
                 .designs()
                 .getFirst();
-        PriceRow bootDrives = PriceRow.of(BillOfMaterials.of(design.assessed())).stream()
+        PriceRow bootDrives = PriceRow.of(BillOfMaterials.of(design)).stream()
                 .filter(row -> row.name().startsWith("Boot drive"))
                 .findFirst()
                 .orElseThrow();
 
         assertThat(design.storage()).isEqualTo("Storage Spaces Direct.");
-        assertThat(design.purchasesWithSizes()).containsPattern("hosts [(]16 cores, [0-9,–]+ GB[)], [0-9]+ S2D drives");
+        assertThat(PurchaseSummary.of(design, true))
+                .containsPattern("hosts [(]16 cores, [0-9,–]+ GB[)], [0-9]+ S2D drives");
         assertThat(bootDrives.remarks(true)).matches("8 primary, [0-9]+ second site");
         assertThat(bootDrives.remarks(false)).isEmpty();
     }
 
     @Test
     void aTotalNeedsPricesAndSaysIfSomeAreMissing() {
-        DesignSummary design = summarize(HOST_FAILURE + SHORT_OF_MEMORY + "target: {strategy: replace, hosts: 4}")
+        DesignResult design = summarize(HOST_FAILURE + SHORT_OF_MEMORY + "target: {strategy: replace, hosts: 4}")
                 .designs()
                 .getFirst();
 
-        assertThat(design.purchases()).startsWith("4 hosts");
-        assertThat(design.total(scenario(HOST_FAILURE).prices())).isEmpty();
-        assertThat(design.total(scenario(HOST_FAILURE + "prices: {currency: EUR, host: 10000}")
-                        .prices()))
+        assertThat(PurchaseSummary.of(design, false)).startsWith("4 hosts");
+        assertThat(PriceTotal.of(design, scenario(HOST_FAILURE).prices())).isEmpty();
+        assertThat(PriceTotal.of(
+                        design,
+                        scenario(HOST_FAILURE + "prices: {currency: EUR, host: 10000}")
+                                .prices()))
                 .contains(new PriceTotal("40,000 EUR", "partial"));
     }
 
@@ -147,7 +152,7 @@ class AssessmentSummaryTest {
     }
 
     private static RequirementSummary firstResult(AssessmentSummary summary) {
-        return summary.designs().getFirst().requirements().getFirst();
+        return summary.designs().getFirst().byNeed().getFirst();
     }
 
     private static AssessmentSummary afterSweep(List<DesignResult> designs, int minutes, VmOutcome.Target target) {

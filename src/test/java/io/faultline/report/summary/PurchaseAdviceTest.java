@@ -15,6 +15,9 @@ import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.inventory.InventoryVolume;
 import io.faultline.report.text.ArchitectureText;
+import io.faultline.result.AssessmentSummary;
+import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.DesignCondition;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +36,7 @@ class PurchaseAdviceTest {
 
     @Test
     void oldHostsAndThePlanningRatioComeFirst() {
-        DesignSummary design = imported(OLD, 4, 20, 1, HOST + SAN).designs().getFirst();
+        DesignResult design = imported(OLD, 4, 20, 1, HOST + SAN).designs().getFirst();
 
         assertThat(design.conditions())
                 .extracting(DesignCondition::text)
@@ -43,9 +46,7 @@ class PurchaseAdviceTest {
                 .contains("Configure a file share witness.", "Enable processor compatibility mode.")
                 .doesNotContain("Add a quorum witness.")
                 .anyMatch(text -> text.endsWith("TB of shared storage at the primary site."));
-        Purchase host = PurchaseList.of(
-                        design.assessed().design(), design.assessed().changes())
-                .getFirst();
+        Purchase host = PurchaseList.of(design.design(), design.changes()).getFirst();
         assertThat(host.specification()).startsWith("2 sockets × 8 cores").doesNotContain("E5-2680", "Sandy");
         assertThat(host.pricedAs()).startsWith("2 sockets (assumed) × 8 cores").containsAnyOf("E5-2680", "Sandy");
     }
@@ -64,17 +65,16 @@ class PurchaseAdviceTest {
 
     @Test
     void aSecondSiteGetsItsFiguresAndAStretchClusterItsRealObstacle() {
-        List<DesignSummary> designs = imported(OLD, 22, 135, 100, SITES).designs();
+        List<DesignResult> designs = imported(OLD, 22, 135, 100, SITES).designs();
 
         assertThat(designs.getFirst().conditions())
                 .extracting(DesignCondition::text)
                 .contains(
                         "Licenses for 10 secondary hosts are not included.",
                         "Confirm 16.9 TB of second-site storage for the running VMs.");
-        assertThat(ArchitectureText.alternatives(
-                        designs.stream().map(DesignSummary::assessed).toList()))
+        assertThat(ArchitectureText.alternatives(designs.stream().toList()))
                 .anyMatch(other -> other.text().contains("68 nodes in all, and one cluster supports 64"));
-        Advice advice = designs.getFirst().assessed().advice();
+        Advice advice = designs.getFirst().advice();
         assertThat(Stream.concat(advice.options().stream(), advice.further().stream())
                         .flatMap(option -> option.blockedBy().stream())
                         .map(line -> line.text()))
@@ -97,7 +97,7 @@ class PurchaseAdviceTest {
         assertThat(typed(
                                 "needs: {plannedHostMaintenance: yes, unplannedHostFailure: {rto: 10m}}\nhave: {hosts: 2, vmCount: 12, sharedStorage: no}")
                         .designs())
-                .extracting(DesignSummary::drawback)
+                .extracting(DesignResult::drawback)
                 .startsWith("Each host restart needs a storage resync.", "Not recommended. Host failure loses data.");
     }
 

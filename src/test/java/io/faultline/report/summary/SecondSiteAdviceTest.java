@@ -109,7 +109,7 @@ class SecondSiteAdviceTest {
     }
 
     private static String conditions(String yaml) {
-        return DesignCondition.allOf(assess(yaml).getFirst()).toString();
+        return assess(yaml).getFirst().conditions().toString();
     }
 
     private static List<DesignResult> assess(String yaml) {

@@ -1,7 +1,6 @@
 package io.faultline.proof.runbook.setup;
 
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.WindowsVersion;
@@ -15,6 +14,7 @@ import io.faultline.proof.runbook.RunbookNames;
 import io.faultline.proof.runbook.StartingPoint;
 import io.faultline.proof.runbook.StepPlan;
 import io.faultline.result.verdict.ChangeKind;
+import io.faultline.result.verdict.Phrases;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +39,7 @@ record ClusterSettingSteps(RunbookContext context, BlueprintTree start, Cluster 
             // A new cluster gets its disks with the volumes, which is still before any VM arrives.
             sequence.add(
                     isNew && witness.kind() == Witness.Kind.DISK ? ChangeKind.VOLUMES : ChangeKind.WITNESS,
-                    witness(step("Configure a " + WitnessChanges.name(witness.kind())), witness)
+                    witness(step("Configure a " + Phrases.witness(witness.kind())), witness)
                             .expect(
                                     "The witness is online.",
                                     state ->

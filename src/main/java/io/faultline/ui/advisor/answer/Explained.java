@@ -11,7 +11,7 @@ import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.report.text.AdviceText;
-import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.Rating;
 import io.faultline.ui.workshop.Controls;

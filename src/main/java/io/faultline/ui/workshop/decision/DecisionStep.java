@@ -9,7 +9,8 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.report.Report;
-import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.DesignAssumptions;
+import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
@@ -81,10 +82,10 @@ public final class DecisionStep extends StepPane {
         if (!changed("design", state.resultVersion(), state.selectedIndex())) {
             return;
         }
-        Optional<DesignSummary> selected =
+        Optional<DesignResult> selected =
                 state.selection().map(one -> state.summary().designs().get(one.index()));
         aboutDesign.forEach(part -> part.setVisible(selected.isPresent()));
-        title.setText(selected.map(DesignSummary::name).orElse("Decision"));
+        title.setText(selected.map(DesignResult::name).orElse("Decision"));
         figures.setText(state.designs().map(WorkshopDesigns::problem).orElse("Calculating the designs…"));
         selected.ifPresent(this::show);
     }
@@ -104,29 +105,29 @@ public final class DecisionStep extends StepPane {
         }
     }
 
-    private void show(DesignSummary design) {
+    private void show(DesignResult design) {
         status.setText(design.status());
         status.setClassName("flow-badge");
-        status.setClassName("down", design.state() == VerdictState.NOT_MET);
-        status.setClassName("isolated", design.state() == VerdictState.UNKNOWN);
-        status.addComponentAsFirst(StatusIcon.of(design.state()).create());
+        status.setClassName("down", design.finalState() == VerdictState.NOT_MET);
+        status.setClassName("isolated", design.finalState() == VerdictState.UNKNOWN);
+        status.addComponentAsFirst(StatusIcon.of(design.finalState()).create());
         diagram.removeAll();
-        diagram.add(new ArchitectureDiagram(design.assessed()));
+        diagram.add(new ArchitectureDiagram(design));
         diagram.setVisible(design.isBuilt());
         String cluster = state.inputs().clusters().size() > 1
                 ? "Cluster: " + state.inputs().cluster() + ". "
                 : "";
         figures.setText(cluster
                 + (design.isBuilt() ? design.storage() + " " : "")
-                + design.requirements().stream()
+                + design.byNeed().stream()
                         .filter(one -> one.rpo().isPresent())
                         .map(one -> one.title() + ": " + RecommendationPanel.figure(one) + ". ")
                         .collect(Collectors.joining())
-                + design.growth());
+                + new DesignAssumptions(design).growthSentence());
         conditions.removeAll();
         design.failed()
                 .forEach(one -> conditions.add(StatusIcon.FAILED.line(one.title() + " is not met. " + one.problem())));
-        design.requirements().stream()
+        design.byNeed().stream()
                 .filter(one -> one.state() == VerdictState.UNKNOWN)
                 .forEach(one ->
                         conditions.add(StatusIcon.UNCHECKED.line(one.title() + " depends on an open question.")));

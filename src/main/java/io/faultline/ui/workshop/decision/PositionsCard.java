@@ -2,7 +2,7 @@ package io.faultline.ui.workshop.decision;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
@@ -49,7 +49,7 @@ final class PositionsCard extends Div {
     }
 
     static List<String> designNames(FlowState state) {
-        return state.summary().designs().stream().map(DesignSummary::name).toList();
+        return state.summary().designs().stream().map(DesignResult::name).toList();
     }
 
     static List<StatedPosition> positions(FlowState state) {

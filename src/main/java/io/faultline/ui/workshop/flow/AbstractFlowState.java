@@ -5,7 +5,7 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.Location;
 import io.faultline.assessment.PlanningProgress;
-import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.result.AssessmentSummary;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.advisor.simulation.SimulationStatus;
 import io.faultline.ui.workshop.WorkshopServices;

@@ -2,7 +2,7 @@ package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.Component;
 import io.faultline.advisor.Scenario;
-import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.result.AssessmentSummary;
 import io.faultline.result.DesignResult;
 import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.ui.workshop.WorkshopServices;

@@ -1,7 +1,7 @@
 package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.UI;
-import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.result.AssessmentSummary;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.ui.environment.SweepFollower;
 import io.faultline.workshop.analysis.AnalysisQueue;

@@ -6,10 +6,10 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeDetails;
 import io.faultline.proof.Breaker;
 import io.faultline.proof.DesignProof;
-import io.faultline.report.summary.RequirementSummary;
-import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.RequirementSummary;
 import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.SimulatedResult;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.simulation.Breaking;
@@ -141,7 +141,7 @@ final class FailureDetails extends Div {
         }
         runs.add(Controls.hint("The cards show the worst of all runs and the calculation."));
         for (RequirementSummary result :
-                state.summary().designs().get(selection.index()).requirements()) {
+                state.summary().designs().get(selection.index()).byNeed()) {
             boolean simulated = result.verdicts().stream().anyMatch(RequirementVerdict::isSimulated);
             Div body = simulated
                     ? new RunsTable(result.need(), proof, state.services().player())

@@ -8,9 +8,11 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.report.impact.FailedPart;
 import io.faultline.report.impact.FailureEffect;
-import io.faultline.report.summary.DesignCondition;
-import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.TopicSummary;
+import io.faultline.report.summary.PriceTotal;
+import io.faultline.report.summary.PurchaseSummary;
+import io.faultline.result.DesignResult;
+import io.faultline.result.TopicSummary;
+import io.faultline.result.verdict.DesignCondition;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
@@ -67,17 +69,17 @@ final class OptionCard extends Article {
     /// Shows everything that does not depend on the selected failure.
     ///
     /// @param priced whether any design has a total
-    void show(DesignSummary design, boolean recommended, boolean priced) {
+    void show(DesignResult design, boolean recommended, boolean priced) {
         name.setText(design.name());
         getElement().setAttribute("aria-label", design.name());
         badge.setVisible(recommended);
         Stream.of(platform, verdict, total).forEach(Div::removeAll);
-        for (TopicSummary topic : List.of(design.cpu(), design.quorum())) {
+        for (TopicSummary topic : List.of(design.cpuSummary(), design.quorumSummary())) {
             String text =
                     platform.getComponentCount() == 0 ? topic.text() + "; " : StringUtils.uncapitalize(topic.text());
             platform.add(topic.state() == VerdictState.NOT_MET ? Pieces.span("down", text) : new Span(text));
         }
-        purchases.setText(design.purchasesWithSizes());
+        purchases.setText(PurchaseSummary.of(design, true));
         drawback.setText(design.isBuilt() ? design.drawback() : "No protection");
         notCovered.setText(
                 design.notCovered().isEmpty()
@@ -85,11 +87,11 @@ final class OptionCard extends Article {
                         : StringUtils.capitalize(String.join(", ", design.notCovered())));
         showConditions(design.conditions());
         if (design.failed().isEmpty()) {
-            verdict.add(StatusIcon.of(design.state()).line(design.status()));
+            verdict.add(StatusIcon.of(design.finalState()).line(design.status()));
         }
         design.failed().forEach(failed -> verdict.add(StatusIcon.FAILED.line(failed.title() + " not met")));
         totalRow.setVisible(priced);
-        design.total(state.inputs().given().prices())
+        PriceTotal.of(design, state.inputs().given().prices())
                 .ifPresentOrElse(
                         sum -> total.add(
                                 Pieces.span("option-amount", sum.amount()), Pieces.span("dim", " " + sum.note())),
@@ -119,10 +121,10 @@ final class OptionCard extends Article {
     }
 
     /// Shows the effect of a failure, and returns the kinds of bars that it needed.
-    Set<RecoveryBars.Basis> showFailure(DesignSummary design, FailedPart part) {
+    Set<RecoveryBars.Basis> showFailure(DesignResult design, FailedPart part) {
         FailureEffect effect = FailureEffect.of(design, part);
         diagram.removeAll();
-        diagram.add(new ArchitectureDiagram(design.assessed(), part, effect.failedOver()));
+        diagram.add(new ArchitectureDiagram(design, part, effect.failedOver()));
         group.setText(effect.requirement()
                 .map(result -> result.verdicts().getFirst().workload())
                 .filter(workload -> !workload.isEmpty())

@@ -8,9 +8,10 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import io.faultline.report.impact.ComparedDesigns;
 import io.faultline.report.impact.FailedPart;
-import io.faultline.report.summary.AssessmentSummary;
-import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.RequirementSummary;
+import io.faultline.report.summary.PriceTotal;
+import io.faultline.result.AssessmentSummary;
+import io.faultline.result.DesignResult;
+import io.faultline.result.RequirementSummary;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -81,8 +82,7 @@ public final class OptionsStep extends StepPane {
 
     private static List<FailedPart> parts(FlowState state) {
         return Stream.of(FailedPart.values())
-                .filter(part -> state.summary().designs().stream()
-                        .anyMatch(design -> part.existsIn(design.assessed().design())))
+                .filter(part -> state.summary().designs().stream().anyMatch(design -> part.existsIn(design.design())))
                 .toList();
     }
 
@@ -126,10 +126,10 @@ public final class OptionsStep extends StepPane {
     }
 
     private void showCards(AssessmentSummary summary, ComparedDesigns compared) {
-        List<DesignSummary> designs = summary.designs();
-        DesignSummary selected = designs.get(state.selectedIndex());
+        List<DesignResult> designs = summary.designs();
+        DesignResult selected = designs.get(state.selectedIndex());
         problem.removeAll();
-        selected.requirements().stream()
+        selected.byNeed().stream()
                 .filter(result -> !result.problem().isEmpty())
                 .max(Comparator.comparing(RequirementSummary::state))
                 .ifPresent(worst -> problem.add(ProblemLine.of(state, selected, worst)));
@@ -142,8 +142,8 @@ public final class OptionsStep extends StepPane {
         }
         boolean named = summary.isArchitectureNamed();
         boolean priced = designs.stream()
-                .anyMatch(
-                        design -> design.total(state.inputs().given().prices()).isPresent());
+                .anyMatch(design ->
+                        PriceTotal.of(design, state.inputs().given().prices()).isPresent());
         compared.cards()
                 .forEach(index -> cards.get(index)
                         .show(designs.get(index), index == 0 && !named && summary.hasRecommendation(), priced));

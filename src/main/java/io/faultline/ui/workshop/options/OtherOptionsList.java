@@ -6,11 +6,11 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.architecture.StandardArchitecture;
-import io.faultline.report.summary.AlternativeReasons;
-import io.faultline.report.summary.AssessmentSummary;
-import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.RequirementSummary;
+import io.faultline.result.AlternativeReasons;
 import io.faultline.result.ArchitectureChoice;
+import io.faultline.result.AssessmentSummary;
+import io.faultline.result.DesignResult;
+import io.faultline.result.RequirementSummary;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
@@ -30,12 +30,9 @@ final class OtherOptionsList extends UnorderedList {
     OtherOptionsList(FlowState state, List<Integer> designs, boolean brief, IntConsumer select) {
         AssessmentSummary summary = state.summary();
         for (int index : designs) {
-            DesignSummary design = summary.designs().get(index);
+            DesignResult design = summary.designs().get(index);
             String reason = design.failed().isEmpty()
-                    ? design.assessed()
-                            .choice()
-                            .map(choice -> choice.reason().text())
-                            .orElse(design.status() + ".")
+                    ? design.choice().map(choice -> choice.reason().text()).orElse(design.status() + ".")
                     : Phrases.list(design.failed().stream()
                                     .map(RequirementSummary::title)
                                     .toList()) + " not met.";
@@ -44,7 +41,6 @@ final class OtherOptionsList extends UnorderedList {
         }
         for (var other : summary.designs()
                 .getFirst()
-                .assessed()
                 .choice()
                 .map(ArchitectureChoice::others)
                 .orElse(List.of())) {

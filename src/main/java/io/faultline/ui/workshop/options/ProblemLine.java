@@ -2,8 +2,8 @@ package io.faultline.ui.workshop.options;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.RequirementSummary;
+import io.faultline.result.DesignResult;
+import io.faultline.result.RequirementSummary;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
@@ -15,7 +15,7 @@ final class ProblemLine {
 
     private ProblemLine() {}
 
-    static Component of(FlowState state, DesignSummary design, RequirementSummary result) {
+    static Component of(FlowState state, DesignResult design, RequirementSummary result) {
         var text = new Span((state.selectedIndex() == 0 ? "" : design.name() + ". ") + result.problem() + " ");
         if (state.canEdit() && result.state() == VerdictState.UNKNOWN) {
             var question = result.verdicts().getFirst().questions().getFirst();

@@ -2,8 +2,8 @@ package io.faultline.ui.workshop.options;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.report.summary.RecoveryFigure;
-import io.faultline.report.summary.RequirementSummary;
+import io.faultline.result.RequirementSummary;
+import io.faultline.result.verdict.RecoveryFigure;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.ui.advisor.element.Pieces;
 import java.util.EnumSet;

@@ -2,9 +2,9 @@ package io.faultline.ui.workshop.options;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeTable;
-import io.faultline.report.summary.AssessmentSummary;
-import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.RequirementSummary;
+import io.faultline.result.AssessmentSummary;
+import io.faultline.result.DesignResult;
+import io.faultline.result.RequirementSummary;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.TraceButton;
 import io.faultline.ui.advisor.element.StatusIcon;
@@ -22,15 +22,12 @@ final class RequirementComparison extends Div {
 
     RequirementComparison(WorkshopDesigns designs, AssessmentSummary summary) {
         var explained = new Explained(designs.library(), Optional.empty());
-        List<DesignSummary> columns = Stream.concat(
-                        designs
-                                .current()
-                                .map(today -> DesignSummary.of(today, "Today (calculated)", List.of()))
-                                .stream(),
+        List<DesignResult> columns = Stream.concat(
+                        designs.current().map(today -> today.withName("Today (calculated)")).stream(),
                         summary.designs().stream())
                 .toList();
         NativeTable table = Controls.table(
-                Stream.concat(Stream.of("Requirement"), columns.stream().map(DesignSummary::name))
+                Stream.concat(Stream.of("Requirement"), columns.stream().map(DesignResult::name))
                         .toArray(String[]::new));
         columns.stream()
                 .flatMap(design -> design.byWorkload().stream())
@@ -43,15 +40,14 @@ final class RequirementComparison extends Div {
         add(Tables.scrolling("Requirements by design", table));
     }
 
-    private static Div cell(DesignSummary design, String title, Explained explained) {
+    private static Div cell(DesignResult design, String title, Explained explained) {
         return design.byWorkload().stream()
                 .filter(result -> result.title().equals(title))
                 .max(Comparator.comparing(RequirementSummary::state))
                 .map(result -> new Div(
                         StatusIcon.of(result.state()).line(result.state().title()),
                         new Div(
-                                result.rto().isPresent()
-                                                && !design.assessed().design().isCurrent()
+                                result.rto().isPresent() && !design.design().isCurrent()
                                         ? RecommendationPanel.figure(result)
                                         : ""),
                         new TraceButton(result.verdicts().getFirst(), explained)))

@@ -10,7 +10,7 @@ import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.assessment.question.OpenQuestions;
-import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;

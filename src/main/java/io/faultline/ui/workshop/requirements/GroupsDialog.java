@@ -14,7 +14,7 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Workload;
 import io.faultline.environment.TierMatcher;
-import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.text.Wording;
 import io.faultline.ui.course.Question;

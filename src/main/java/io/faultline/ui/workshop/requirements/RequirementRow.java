@@ -6,7 +6,7 @@ import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Told;
-import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;

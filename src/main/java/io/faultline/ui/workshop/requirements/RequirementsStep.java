@@ -15,7 +15,7 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.report.impact.ComparedDesigns;
-import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.DesignResult;
 import io.faultline.result.hardware.PoolBreakdown;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
@@ -109,7 +109,7 @@ public final class RequirementsStep extends StepPane {
             PoolBreakdown.of(given)
                     .ifPresent(pool -> capacity.add(new H3("Drive capacity"), Controls.values(pool.rows())));
         }
-        List<DesignSummary> designs = state.summary().designs();
+        List<DesignResult> designs = state.summary().designs();
         int options = state.summary().hasRequirements()
                 ? ComparedDesigns.of(designs, state.selectedIndex(), false)
                         .cards()

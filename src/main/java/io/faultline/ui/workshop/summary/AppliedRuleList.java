@@ -10,9 +10,9 @@ import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Silenced;
 import io.faultline.advisor.library.RuleLibrary;
-import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.EvidenceText;
+import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Explained;
@@ -27,10 +27,10 @@ import java.util.TreeMap;
 /// The exceptions of a scenario, and the rules that judged a design, by topic.
 final class AppliedRuleList extends Div {
 
-    AppliedRuleList(FlowState state, DesignSummary design, Explained rules) {
-        Advice advice = design.assessed().advice();
+    AppliedRuleList(FlowState state, DesignResult design, Explained rules) {
+        Advice advice = design.advice();
         UnorderedList exceptions = Pieces.in(new UnorderedList(), "open-items");
-        for (String text : EvidenceText.exceptions(design.assessed())) {
+        for (String text : EvidenceText.exceptions(design)) {
             exceptions.add(advice.silenced().stream()
                     .filter(rule -> text.startsWith(rule.rule() + " is disabled"))
                     .findFirst()
@@ -49,15 +49,14 @@ final class AppliedRuleList extends Div {
         byTopic.forEach((topic, list) -> columns.add(DesignContent.section(topic, list)));
         add(
                 Controls.hint("Select an ID for the rule's inputs and source. Rules revision " + advice.revision()
-                        + ". " + EvidenceText.basis(design.assessed().design().scenario())),
+                        + ". " + EvidenceText.basis(design.design().scenario())),
                 DesignContent.section("Exceptions", exceptions),
                 columns);
     }
 
-    private static String topic(Sentence statement, DesignSummary design) {
+    private static String topic(Sentence statement, DesignResult design) {
         if (statement instanceof Check check) {
-            return design.assessed()
-                            .choice()
+            return design.choice()
                             .filter(choice -> choice.trace().contains(check))
                             .isPresent()
                     ? "Architecture"

@@ -2,9 +2,9 @@ package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.ListItem;
-import io.faultline.report.summary.DesignCondition;
-import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignCondition;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -20,8 +20,8 @@ public final class ConditionsDialog {
                 .open();
     }
 
-    private static Component items(FlowState state, DesignSummary design) {
-        List<Check> limits = design.assessed().limits();
+    private static Component items(FlowState state, DesignResult design) {
+        List<Check> limits = design.limits();
         var list = new OpenItemList(state, design, StatusIcon.CONDITION, limits);
         design.conditions().stream()
                 .map(DesignCondition::detail)

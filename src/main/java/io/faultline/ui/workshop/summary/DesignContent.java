@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
-import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class DesignContent extends Div {
     private List<Integer> shownDesign = List.of();
     private int shownVersion = -1;
 
-    DesignContent(FlowState state, IntSupplier index, Function<DesignSummary, Component> render) {
+    DesignContent(FlowState state, IntSupplier index, Function<DesignResult, Component> render) {
         addClassName("design-content");
         state.observe(this, () -> {
             getElement().setAttribute("aria-busy", String.valueOf(state.isOutdated()));
@@ -45,7 +45,7 @@ final class DesignContent extends Div {
         });
     }
 
-    static Optional<DesignSummary> find(FlowState state, IntSupplier index) {
+    static Optional<DesignResult> find(FlowState state, IntSupplier index) {
         return state.summary().designs().stream().skip(index.getAsInt()).findFirst();
     }
 

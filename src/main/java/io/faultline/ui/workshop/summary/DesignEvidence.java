@@ -10,12 +10,11 @@ import io.faultline.advisor.Finding;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.design.Origin;
 import io.faultline.design.StorageLayout;
-import io.faultline.report.summary.TopicSummary;
+import io.faultline.proof.DesignValueRow;
 import io.faultline.report.text.AdviceText;
-import io.faultline.report.text.DesignValueRow;
 import io.faultline.report.text.EvidenceText;
-import io.faultline.report.text.VerdictText;
 import io.faultline.result.DesignResult;
+import io.faultline.result.TopicSummary;
 import io.faultline.result.hardware.HostConfiguration;
 import io.faultline.result.hardware.PoolBreakdown;
 import io.faultline.result.verdict.TopicVerdict;
@@ -94,11 +93,11 @@ record DesignEvidence(DesignResult design, Explained rules) {
     }
 
     Component assumptions() {
-        List<DesignValueRow> rows = DesignValueRow.of(design.design());
+        List<DesignValueRow> rows = DesignValueRow.of(design);
         var page = new Div();
         for (Origin origin : List.of(Origin.ASSUMED, Origin.PROPOSED, Origin.GIVEN, Origin.READ)) {
             page.add(group(
-                    VerdictText.origin(origin),
+                    DesignValueRow.title(origin),
                     rows.stream().filter(row -> row.origin() == origin),
                     DesignValueRow::value));
         }

@@ -6,7 +6,6 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.question.OpenQuestions;
-import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
@@ -23,9 +22,9 @@ final class OpenItemList extends UnorderedList {
     private final FlowState state;
     private final DesignResult design;
 
-    OpenItemList(FlowState state, DesignSummary summary, StatusIcon icon, List<Check> checks) {
+    OpenItemList(FlowState state, DesignResult summary, StatusIcon icon, List<Check> checks) {
         this.state = state;
-        design = summary.assessed();
+        design = summary;
         addClassName("open-items");
         checks.forEach(check -> addCheck(icon, check));
     }

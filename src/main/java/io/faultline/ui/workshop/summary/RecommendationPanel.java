@@ -11,9 +11,10 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.report.summary.AssessmentSummary;
-import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.RequirementSummary;
+import io.faultline.report.summary.PurchaseSummary;
+import io.faultline.result.AssessmentSummary;
+import io.faultline.result.DesignResult;
+import io.faultline.result.RequirementSummary;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
@@ -72,11 +73,7 @@ public final class RecommendationPanel extends Aside {
         label.setClassName("up", summary.hasRecommendation() && !outdated);
         results.setVisible(answered);
         int warningCount = answered
-                ? summary.designs()
-                        .getFirst()
-                        .assessed()
-                        .checks(CheckOutcome.WARNING)
-                        .size()
+                ? summary.designs().getFirst().checks(CheckOutcome.WARNING).size()
                 : 0;
         warnings.setText(Plural.of(warningCount, "warning"));
         warnings.setAriaLabel(warnings.getText());
@@ -100,11 +97,11 @@ public final class RecommendationPanel extends Aside {
         }
     }
 
-    private Component render(DesignSummary design) {
+    private Component render(DesignResult design) {
         UnorderedList requirements = Pieces.in(new UnorderedList(), "recommendation-results");
         Set<String> problems = new HashSet<>();
         var terms = new TermMarker();
-        for (RequirementSummary result : design.requirements()) {
+        for (RequirementSummary result : design.byNeed()) {
             Div text = Pieces.div(
                     "flow-heading", Pieces.span("subject", result.title()), new Span(terms.markText(figure(result))));
             boolean explain = !result.problem().isEmpty() && problems.add(result.problem());
@@ -122,9 +119,9 @@ public final class RecommendationPanel extends Aside {
                 .forEach(warning -> content.add(StatusIcon.CONDITION.line(warning)));
         content.add(requirements);
         if (design.isBuilt()) {
-            String purchases = design.purchases();
+            String purchases = PurchaseSummary.of(design, false);
             content.add(
-                    new ArchitectureDiagram(design.assessed()),
+                    new ArchitectureDiagram(design),
                     Pieces.span(
                             "subject", purchases.startsWith("No purchases") ? purchases : "Purchases: " + purchases));
         }
@@ -136,7 +133,7 @@ public final class RecommendationPanel extends Aside {
                             more == 0 ? "Details" : Plural.of(more, "more condition"),
                             () -> ConditionsDialog.open(state, 0))));
         }
-        List<String> disabled = design.assessed().design().scenario().off();
+        List<String> disabled = design.design().scenario().off();
         if (!disabled.isEmpty()) {
             content.add(StatusIcon.UNCHECKED.line(Plural.of(disabled.size(), "rule") + " disabled"));
         }
@@ -150,7 +147,7 @@ public final class RecommendationPanel extends Aside {
         return result.figure() + (provisional ? " (provisional)" : "");
     }
 
-    private static String means(DesignSummary design, RequirementSummary result) {
+    private static String means(DesignResult design, RequirementSummary result) {
         List<String> purchases = design.additionalPurchases(result);
         return result.technology()
                 + (purchases.isEmpty()

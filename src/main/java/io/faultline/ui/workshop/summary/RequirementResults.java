@@ -5,17 +5,17 @@ import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.report.summary.DesignSummary;
-import io.faultline.report.summary.RequirementSummary;
 import io.faultline.report.text.ArchitectureText;
-import io.faultline.report.text.ScenarioTerms;
-import io.faultline.report.text.VerdictText;
+import io.faultline.report.text.EvidenceText;
 import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.DesignResult;
+import io.faultline.result.RequirementSummary;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
+import io.faultline.result.verdict.VerdictText;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.TraceButton;
@@ -35,22 +35,20 @@ final class RequirementResults extends Div {
 
     private static final int MAX_ROWS = 200;
 
-    RequirementResults(DesignSummary design, List<DesignResult> all, Explained rules) {
+    RequirementResults(DesignResult design, List<DesignResult> all, Explained rules) {
         var alternatives = new CitedList(rules);
         ArchitectureText.alternatives(all).stream()
                 .filter(other -> !other.name().equals(design.name()))
                 .forEach(other -> alternatives.addStatement(
                         other.name() + ": " + other.reason().text(), List.of(other.reason())));
         var changes = new CitedList(rules);
-        design.assessed()
-                .changes()
+        design.changes()
                 .forEach(change ->
                         changes.addStatement((change.text() + ". " + change.reason()).strip(), change.causes()));
-        List<Check> choice = design.assessed().choice().map(ArchitectureChoice::reason).stream()
-                .toList();
+        List<Check> choice =
+                design.choice().map(ArchitectureChoice::reason).stream().toList();
         List<Check> failures = Check.select(
-                design.assessed().requirements().stream().flatMap(verdict -> verdict.reasons().stream()),
-                CheckOutcome.FAILED);
+                design.requirements().stream().flatMap(verdict -> verdict.reasons().stream()), CheckOutcome.FAILED);
         add(
                 DesignContent.section("Architecture", CitedList.of(choice, rules)),
                 results(design, rules),
@@ -60,7 +58,7 @@ final class RequirementResults extends Div {
     }
 
     /// Workloads with the same result share a row, and the worst results come first.
-    private static Section results(DesignSummary design, Explained rules) {
+    private static Section results(DesignResult design, Explained rules) {
         Map<List<Object>, List<RequirementSummary>> rows = design.byWorkload().stream()
                 .sorted(Comparator.comparing(RequirementSummary::state).reversed())
                 .collect(Collectors.groupingBy(RequirementResults::rowKey, LinkedHashMap::new, Collectors.toList()));
@@ -81,7 +79,7 @@ final class RequirementResults extends Div {
                 result.technology(),
                 result.figure(),
                 result.state(),
-                VerdictText.details(verdict),
+                EvidenceText.details(verdict),
                 VerdictText.runs(verdict));
     }
 

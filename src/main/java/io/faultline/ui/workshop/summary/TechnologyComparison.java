@@ -11,7 +11,7 @@ import io.faultline.advisor.Line;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
 import io.faultline.report.text.AdviceText;
-import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.element.Rating;
 import io.faultline.ui.advisor.element.StatusIcon;

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
@@ -38,11 +38,11 @@ public final class UncheckedButton extends Span {
         });
     }
 
-    private static int count(DesignSummary design) {
+    private static int count(DesignResult design) {
         return design.questions().size() + design.unchecked().size();
     }
 
-    private static Component items(FlowState state, DesignSummary design) {
+    private static Component items(FlowState state, DesignResult design) {
         return count(design) == 0
                 ? StatusIcon.MET.line("No unchecked items remain.")
                 : new Div(

@@ -2,7 +2,7 @@ package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.report.summary.DesignSummary;
+import io.faultline.result.DesignResult;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.units.Plural;
@@ -23,7 +23,7 @@ public final class WhyButton extends NativeButton {
         add(new Span("Why? "), rules);
         addClickListener(_ -> new WhyDialog(state, index).open());
         state.observe(this, () -> {
-            Optional<DesignSummary> design = DesignContent.find(state, index);
+            Optional<DesignResult> design = DesignContent.find(state, index);
             design.ifPresent(
                     shown -> rules.setText(Plural.of(shown.appliedRules().size(), "rule")));
             setVisible(design.isPresent());

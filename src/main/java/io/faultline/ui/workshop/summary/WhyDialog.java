@@ -8,10 +8,10 @@ import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Scenario;
-import io.faultline.report.summary.DesignSummary;
 import io.faultline.report.text.AdviceText;
-import io.faultline.report.text.ScenarioTerms;
+import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.Threshold;
 import io.faultline.ui.advisor.AdvisorView;
 import io.faultline.ui.advisor.answer.Explained;
@@ -65,10 +65,9 @@ final class WhyDialog extends FlowDialog {
         show(Topic.RESULTS);
         state.observe(
                 page,
-                () -> setHeaderTitle(DesignContent.find(state, index)
-                                .map(DesignSummary::name)
-                                .orElse("No design")
-                        + (state.isOutdated() ? " (outdated)" : "")));
+                () -> setHeaderTitle(
+                        DesignContent.find(state, index).map(DesignResult::name).orElse("No design")
+                                + (state.isOutdated() ? " (outdated)" : "")));
     }
 
     void openAtRisks() {
@@ -84,11 +83,11 @@ final class WhyDialog extends FlowDialog {
         page.add(new DesignContent(state, index, design -> render(topic, design)));
     }
 
-    private Component render(Topic topic, DesignSummary design) {
+    private Component render(Topic topic, DesignResult design) {
         Optional<Consumer<String>> disable =
                 state.canEdit() ? Optional.of(rule -> new ExemptionDialog(state, rule).open()) : Optional.empty();
         var rules = new Explained(state.designs().orElseThrow().library(), disable);
-        var evidence = new DesignEvidence(design.assessed(), rules);
+        var evidence = new DesignEvidence(design, rules);
         return switch (topic) {
             case RESULTS ->
                 new RequirementResults(design, state.designs().orElseThrow().all(), rules);
@@ -97,7 +96,7 @@ final class WhyDialog extends FlowDialog {
             case CPU_AND_QUORUM -> evidence.cpuAndQuorum();
             case ASSUMPTIONS -> evidence.assumptions();
             case THRESHOLDS -> thresholds(state.selection().orElseThrow().select(index.getAsInt()));
-            case TECHNOLOGIES -> new TechnologyComparison(design.assessed().advice(), rules);
+            case TECHNOLOGIES -> new TechnologyComparison(design.advice(), rules);
             case RULES -> new AppliedRuleList(state, design, rules);
         };
     }

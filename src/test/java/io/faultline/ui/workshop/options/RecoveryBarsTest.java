@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.coordination.gate.WorkGate;
-import io.faultline.report.summary.AssessmentSummary;
+import io.faultline.result.AssessmentSummary;
 import io.faultline.workshop.analysis.ScenarioAnalysis;
 import io.faultline.workshop.link.Founding;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class RecoveryBarsTest {
         return new RecoveryBars(AssessmentSummary.of(analysis.designs())
                 .designs()
                 .getFirst()
-                .requirements()
+                .byNeed()
                 .getFirst());
     }
 }

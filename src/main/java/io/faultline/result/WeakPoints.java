@@ -1,4 +1,4 @@
-package io.faultline.report;
+package io.faultline.result;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
@@ -6,15 +6,13 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.design.DesignValues;
-import io.faultline.report.text.AdviceText;
-import io.faultline.report.text.ScenarioTerms;
-import io.faultline.result.DesignResult;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.failure.VmOutcome;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.Threshold;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.units.Units;
@@ -27,14 +25,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The weakest points of the selected design and of the current state, as sentences.
-record WeakPoints(DesignResult design, List<Threshold> thresholds, Optional<EnvironmentFindings> findings) {
+/// The weakest points of a design, as sentences.
+public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
 
     /// An assumed value with less headroom than this is a risk of its own.
     private static final double LITTLE_HEADROOM = 0.25;
 
     /// Returns the risks that remain with the selected design, the most serious first.
-    List<String> ofDesign() {
+    public List<String> ofDesign() {
         return Stream.of(
                         unmet(),
                         designFailures(),
@@ -49,29 +47,9 @@ record WeakPoints(DesignResult design, List<Threshold> thresholds, Optional<Envi
                 .toList();
     }
 
-    List<String> ofCurrentState() {
-        return findings.stream()
-                .flatMap(found -> failures(found.currentFailures()))
-                .toList();
-    }
-
-    /// Returns the limit of each input, the tightest first, with the requirements that are not met beyond it.
-    List<ReportBlock.TableRow> limits() {
-        return inputs().map(threshold -> new ReportBlock.TableRow(
-                        List.of(
-                                threshold.qualifiedLabel(),
-                                threshold.limit(),
-                                threshold.lost().stream()
-                                        .map(ScenarioTerms::title)
-                                        .collect(Collectors.joining(", "))),
-                        Optional.empty(),
-                        cause(threshold)))
-                .toList();
-    }
-
     /// Several checks bound a link, so its limit can exceed the bandwidth that the writes require.
     /// The total memory can be bound by the largest VM, long before the hosts are full.
-    private String cause(Threshold threshold) {
+    public String cause(Threshold threshold) {
         if (threshold.key().equals(ScenarioField.VM_MEMORY.key())) {
             return (design.design().hasActualVms() ? "Each VM grows in proportion and must fit on one host. " : "")
                     + "Just above this size: " + threshold.reason();
@@ -100,11 +78,11 @@ record WeakPoints(DesignResult design, List<Threshold> thresholds, Optional<Envi
                 .filter(_ -> design.configuration().isEmpty())
                 .limit(1)
                 .map(threshold -> "Smallest margin: " + threshold.qualifiedLabel() + " must be " + threshold.limit()
-                        + ". " + AdviceText.consequence(threshold));
+                        + ". " + threshold.consequence());
     }
 
     /// Returns the limits of the inputs, the tightest first. That a target could be made stricter is no risk.
-    private Stream<Threshold> inputs() {
+    public Stream<Threshold> inputs() {
         return thresholds.stream()
                 .filter(threshold -> Need.of(threshold.key()).isEmpty())
                 .sorted(Comparator.comparingDouble(Threshold::headroom));
@@ -118,7 +96,7 @@ record WeakPoints(DesignResult design, List<Threshold> thresholds, Optional<Envi
                 .findFirst()
                 .flatMap(field -> values.assumed().display(field))
                 .map(value -> threshold.label() + ": assumed to be " + value + ", and must be " + threshold.limit()
-                        + ". " + AdviceText.consequence(threshold));
+                        + ". " + threshold.consequence());
     }
 
     private Stream<String> unmet() {
@@ -126,10 +104,9 @@ record WeakPoints(DesignResult design, List<Threshold> thresholds, Optional<Envi
     }
 
     private Stream<String> designFailures() {
-        return findings.stream()
-                .flatMap(found -> failures(found.designFailures().stream()
-                        .filter(result -> !new DesignRisks(design).explains(result))
-                        .toList()));
+        return failures(design.failures().stream()
+                .filter(result -> !new DesignRisks(design).explains(result))
+                .toList());
     }
 
     private Optional<String> unmet(Need need) {
@@ -153,7 +130,8 @@ record WeakPoints(DesignResult design, List<Threshold> thresholds, Optional<Envi
         return Optional.of((ScenarioTerms.title(need) + " is not met" + workloads + ". " + reason).strip());
     }
 
-    private static Stream<String> failures(List<FailureResult> results) {
+    /// Describes the worst failure of each kind after which VMs do not return or miss their targets.
+    public static Stream<String> failures(List<FailureResult> results) {
         return Stream.concat(
                 worstOfEachKind(results, VmOutcome::isLost, "does not return", "do not return"),
                 worstOfEachKind(

@@ -1,26 +1,13 @@
-package io.faultline.report.summary;
+package io.faultline.result.verdict;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Times;
-import io.faultline.assessment.check.WitnessChanges;
-import io.faultline.assessment.purchase.HostPurchaseNotes;
-import io.faultline.assessment.purchase.PurchaseNotes;
 import io.faultline.design.InfrastructureDesign;
-import io.faultline.result.DesignResult;
-import io.faultline.result.verdict.Change;
-import io.faultline.result.verdict.ChangeKind;
-import io.faultline.result.verdict.Phrases;
-import io.faultline.result.verdict.RequirementVerdict;
-import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,31 +17,6 @@ import java.util.stream.Stream;
 /// @param detail the full wording, as in the decision record
 /// @param fields the scenario values that would settle it; empty for work
 public record DesignCondition(String text, String detail, List<ScenarioField<?>> fields) {
-
-    /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
-    static List<DesignCondition> allOf(DesignResult design) {
-        return Stream.of(
-                        HostPurchaseNotes.of(design.design(), design.changes()).stream()
-                                .map(note -> new DesignCondition(note.summary(), note.text(), List.of())),
-                        design.limits().stream()
-                                .map(limit -> new DesignCondition(
-                                        "Confirm that " + limit.condition() + ".", limit.text(), limit.fields())),
-                        design.changes().stream()
-                                .sorted(Comparator.comparing((Change change) -> !isUncertain(change))
-                                        .thenComparing(Change.IN_SETUP_ORDER))
-                                .flatMap(change -> of(change).stream()),
-                        missingWitness(design.design()).stream(),
-                        conversion(design.design()),
-                        PurchaseNotes.withSummaries(design.design(), design.changes(), design.facts()).stream()
-                                .filter(note -> !PurchaseNotes.isAboutQuote(note.text()))
-                                .map(note -> new DesignCondition(note.summary(), note.text(), List.of())))
-                .flatMap(Function.identity())
-                .collect(Collectors.toMap(
-                        DesignCondition::text, Function.identity(), DesignCondition::merge, LinkedHashMap::new))
-                .values()
-                .stream()
-                .toList();
-    }
 
     /// Returns what a change requires beyond its lines on the bill. These do not state how near the second site must
     /// be, what hosts to order in a later refresh, or the resiliency that drives were sized for.
@@ -74,7 +36,7 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
     public static String clause(List<RequirementVerdict> verdicts, Scenario scenario) {
         Stream<String> changes = verdicts.stream()
                 .flatMap(verdict -> verdict.conditions().stream())
-                .filter(change -> !isRequested(change, scenario))
+                .filter(change -> !change.isRequested(scenario))
                 .map(DesignCondition::summarize)
                 .map(text -> Character.toLowerCase(text.charAt(0)) + text.substring(1));
         Stream<String> limits = verdicts.stream()
@@ -98,27 +60,10 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
                 text, text + " Microsoft recommends one; the results do not count on it.", List.of()));
     }
 
-    /// Returns whether the user asked for a change: a listed purchase, or a part of ordering and setting up hosts.
-    static boolean isRequested(Change change, Scenario scenario) {
-        TargetHardware target = scenario.target();
-        boolean addsHosts = target.is(TargetHardware.Strategy.EXTEND)
-                && EnumSet.of(ChangeKind.HOSTS, ChangeKind.HOST_PARTS, ChangeKind.STORAGE, ChangeKind.LICENSE)
-                        .contains(change.kind());
-        boolean listed = change.isPurchase()
-                && scenario.have().get(ScenarioField.BUY).orElse(List.of()).contains(change.piece());
-        return !isUncertain(change) && (target.is(TargetHardware.Strategy.REPLACE) || addsHosts || listed);
-    }
-
-    /// Returns whether a change may turn out to be impossible, whatever is bought.
-    private static boolean isUncertain(Change change) {
-        return change.kind() == ChangeKind.RECOVERY_TEST || change.values().has(ScenarioField.ROUND_TRIP);
-    }
-
     private static String summarize(Change change) {
         Holdings values = change.values();
         Optional<String> summary = switch (change.kind()) {
-            case WITNESS ->
-                values.get(ScenarioField.WITNESS_KIND).map(kind -> "Configure a " + WitnessChanges.name(kind));
+            case WITNESS -> values.get(ScenarioField.WITNESS_KIND).map(kind -> "Configure a " + Phrases.witness(kind));
             case PROCESSOR_COMPATIBILITY -> Optional.of("Enable processor compatibility mode");
             case STANDBY_HOST -> Optional.of("Keep one large host free for failover");
             case REPLICA_REPAIR -> Optional.of("Repair the existing replicas");
@@ -137,20 +82,5 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
             default -> Optional.empty();
         };
         return summary.orElse(change.text());
-    }
-
-    private DesignCondition merge(DesignCondition sameText) {
-        return equals(sameText) ? this : new DesignCondition(text, detail + " " + sameText.detail, fields);
-    }
-
-    private static Stream<DesignCondition> conversion(InfrastructureDesign design) {
-        return design.layout().esxi()
-                        && !design.isCurrent()
-                        && !design.technologies().isEmpty()
-                ? Stream.of(new DesignCondition(
-                        "Convert the VMs from VMware.",
-                        "Convert the VMs from VMware to Hyper-V. The decision record lists the work.",
-                        List.of()))
-                : Stream.empty();
     }
 }

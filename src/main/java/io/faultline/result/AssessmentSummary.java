@@ -1,8 +1,6 @@
-package io.faultline.report.summary;
+package io.faultline.result;
 
 import io.faultline.advisor.Technology;
-import io.faultline.result.ArchitectureChoice;
-import io.faultline.result.DesignResult;
 import io.faultline.result.failure.FailureResult;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,7 +11,7 @@ import java.util.function.IntFunction;
 /// The designs of an assessment as the screens show them.
 ///
 /// @param designs the recommendation first; empty while there are no requirements
-public record AssessmentSummary(List<DesignSummary> designs) {
+public record AssessmentSummary(List<DesignResult> designs) {
 
     public static AssessmentSummary of(List<DesignResult> designs) {
         return of(designs, _ -> List.of());
@@ -23,13 +21,13 @@ public record AssessmentSummary(List<DesignSummary> designs) {
     ///
     /// @param sweeps returns the simulated single failures of the design at an index
     public static AssessmentSummary of(List<DesignResult> designs, IntFunction<List<FailureResult>> sweeps) {
-        List<DesignSummary> summaries = new ArrayList<>();
+        List<DesignResult> summaries = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (int index = 0; index < designs.size(); index++) {
             DesignResult design = designs.get(index);
             String label = label(design);
             String name = names.add(label) ? label : label + ", option " + (index + 1);
-            summaries.add(DesignSummary.of(design, name, sweeps.apply(index)));
+            summaries.add(design.withSweep(sweeps.apply(index)).withName(name));
         }
         return new AssessmentSummary(List.copyOf(summaries));
     }
@@ -54,11 +52,8 @@ public record AssessmentSummary(List<DesignSummary> designs) {
     /// Returns the name of a design as the title of its record. A design outside the shortlist has no architecture
     /// in its name, so its technologies follow.
     public String recordTitle(int index) {
-        DesignSummary design = designs.get(index);
-        return design.name()
-                + (design.assessed().choice().isPresent()
-                        ? ""
-                        : ": " + design.assessed().title());
+        DesignResult design = designs.get(index);
+        return design.name() + (design.choice().isPresent() ? "" : ": " + design.title());
     }
 
     public boolean hasRequirements() {
@@ -76,7 +71,7 @@ public record AssessmentSummary(List<DesignSummary> designs) {
     public boolean isArchitectureNamed() {
         return designs().stream()
                 .limit(1)
-                .flatMap(design -> design.assessed().choice().stream())
+                .flatMap(design -> design.choice().stream())
                 .anyMatch(ArchitectureChoice::isNamed);
     }
 }

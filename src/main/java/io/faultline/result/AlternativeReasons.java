@@ -1,4 +1,4 @@
-package io.faultline.report.summary;
+package io.faultline.result;
 
 import java.util.Map;
 

@@ -1,15 +1,16 @@
-package io.faultline.report.summary;
+package io.faultline.result;
 
 import io.faultline.advisor.Need;
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.advisor.facts.QuorumVotes;
-import io.faultline.report.text.VerdictText;
-import io.faultline.result.DesignResult;
+import io.faultline.result.verdict.TopicVerdict;
 import io.faultline.result.verdict.VerdictState;
+import io.faultline.result.verdict.VerdictText;
 import java.util.Optional;
 
 /// CPU compatibility or quorum in a few words.
@@ -65,5 +66,45 @@ public record TopicSummary(VerdictState state, String text) {
 
     private static <T extends DesignFact> Optional<T> findFact(DesignResult design, Class<T> type) {
         return design.facts().stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    /// Returns the verdict on CPU compatibility with its reason.
+    public static String describeCpu(DesignResult design) {
+        TopicVerdict verdict = design.cpuCompatibility();
+        boolean unused = !design.design().topology().clustered()
+                && !design.technologies().contains(Technology.LIVE_MIGRATION);
+        return VerdictText.topic(verdict) + ". "
+                + (unused && verdict.state().equals(Optional.of(VerdictState.MET))
+                        ? "The design does not use live migration."
+                        : verdict.text());
+    }
+
+    /// Returns the reason for the verdict on quorum. One that holds needs only its votes, because
+    /// its changes and warnings have their own lists.
+    public static String describeQuorum(DesignResult design) {
+        TopicVerdict verdict = design.quorum();
+        boolean holds = verdict.state()
+                .filter(state -> state == VerdictState.MET
+                        || (state == VerdictState.MET_IF
+                                && design.changes().stream().anyMatch(change -> change.piece() == Piece.WITNESS)))
+                .isPresent();
+        for (DesignFact fact : design.facts()) {
+            if (holds && fact instanceof QuorumVotes votes) {
+                return votes.requiredVotes() + " of " + votes.totalVotes() + " votes required, "
+                        + (votes.witness().isEmpty() ? "without the recommended witness" : "with a " + votes.witness())
+                        + (votes.totalVotes()
+                                        < votes.voters() + (votes.witness().isEmpty() ? 0 : 1)
+                                ? " (dynamic quorum removes one vote)"
+                                : "")
+                        + ". Kept if "
+                        + (votes.protectsSite() ? "a site fails" : votes.tolerance()) + "."
+                        + (design.design().storage().pool().isPresent()
+                                        && votes.simultaneousFailures() > 1
+                                        && !votes.protectsSite()
+                                ? " A pool tolerates two at most."
+                                : "");
+            }
+        }
+        return verdict.text();
     }
 }

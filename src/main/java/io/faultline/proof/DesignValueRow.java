@@ -1,11 +1,10 @@
-package io.faultline.report.text;
+package io.faultline.proof;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.sizing.AssumedHeadroom;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.Origin;
-import io.faultline.proof.SimulationCoverage;
+import io.faultline.result.DesignResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,22 +13,24 @@ import java.util.Optional;
 
 /// One value of a design.
 ///
+/// @param key of the scenario field
 /// @param omittedBecause why the value is not simulated; empty if it is
-public record DesignValueRow(String label, String value, Origin origin, String omittedBecause) {
+public record DesignValueRow(String key, String label, String value, Origin origin, String omittedBecause) {
 
     /// The order in which values are listed.
     public static final List<Origin> ORIGINS = List.of(Origin.PROPOSED, Origin.GIVEN, Origin.READ, Origin.ASSUMED);
 
-    public static List<DesignValueRow> of(InfrastructureDesign design) {
+    public static List<DesignValueRow> of(DesignResult result) {
+        InfrastructureDesign design = result.design();
         Map<String, SimulationCoverage.Omission> omissions = new LinkedHashMap<>();
         SimulationCoverage.omissions(design).forEach(omission -> omissions.put(omission.key(), omission));
         Holdings resolved = design.values().resolved();
         List<DesignValueRow> rows = new ArrayList<>();
         for (Origin origin : ORIGINS) {
             if (origin == Origin.ASSUMED) {
-                AssumedHeadroom.percentOf(design)
-                        .ifPresent(percent ->
-                                rows.add(new DesignValueRow("Headroom on new hardware", percent + "%", origin, "")));
+                result.assumedHeadroom()
+                        .ifPresent(percent -> rows.add(new DesignValueRow(
+                                "headroomPercent", "Headroom on new hardware", percent + "%", origin, "")));
             }
             for (ScenarioField<?> field : ScenarioField.all()) {
                 if (!resolved.isRelevant(field) || isPlaceholder(field, design)) {
@@ -41,17 +42,19 @@ public record DesignValueRow(String label, String value, Origin origin, String o
                     rows.add(
                             omission != null && design.values().isProposed(field)
                                     ? new DesignValueRow(
+                                            field.key(),
                                             field.label(),
                                             value + (origin == Origin.GIVEN ? " (today: " : " (given: ")
                                                     + omission.value() + ")",
                                             origin,
                                             "")
-                                    : new DesignValueRow(field.label(), value, origin, reason));
+                                    : new DesignValueRow(field.key(), field.label(), value, origin, reason));
                 }
             }
         }
         for (SimulationCoverage.Omission omission : omissions.values()) {
-            rows.add(new DesignValueRow(omission.label(), omission.value(), Origin.GIVEN, omission.reason()));
+            rows.add(new DesignValueRow(
+                    omission.key(), omission.label(), omission.value(), Origin.GIVEN, omission.reason()));
         }
         return rows;
     }
@@ -65,5 +68,14 @@ public record DesignValueRow(String label, String value, Origin origin, String o
                 && design.values().isNo(ScenarioField.SECOND_SITE)
                 && design.topology().secondaryHosts() == 0
                 && design.values().implied().contains(field);
+    }
+
+    public static String title(Origin origin) {
+        return switch (origin) {
+            case GIVEN -> "Given";
+            case READ -> "From the inventory";
+            case ASSUMED -> "Assumed";
+            case PROPOSED -> "Proposed";
+        };
     }
 }

@@ -1,4 +1,4 @@
-package io.faultline.report;
+package io.faultline.result;
 
 import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.Need;
@@ -8,13 +8,10 @@ import io.faultline.advisor.facts.InitialReplication;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
-import io.faultline.report.summary.DesignDrawbacks;
-import io.faultline.report.text.ScenarioTerms;
-import io.faultline.result.DesignResult;
-import io.faultline.result.UntypedVms;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.result.verdict.RecoveryEstimate;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +32,7 @@ record DesignRisks(DesignResult assessed) {
         }
         if (hasOneArray()) {
             risks.add((design.storage().kind() == StorageLayout.Kind.SAN ? "Single SAN" : "Single file server")
-                    + (DiagramBuilder.assumesArray(design) ? " (assumed)" : "")
+                    + (design.assumesArray() ? " (assumed)" : "")
                     + ": the design counts on one storage system for " + vms(design.groups())
                     + ". If it fails, they stop on every host."
                     + (new DesignDrawbacks(assessed).withoutReplica().size()

@@ -1,9 +1,8 @@
-package io.faultline.report.summary;
+package io.faultline.result;
 
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.report.text.ScenarioTerms;
-import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
 /// Words the recommendation. The reason is that of the deciding architecture rule, unless a requirement fails.
 ///
 /// @param designs the recommendation first; it has at least one requirement
-record RecommendationText(List<DesignSummary> designs) {
+record RecommendationText(List<DesignResult> designs) {
 
     /// Short forms of the shipped reasons, by how these begin. Any other reason is shown as its rule words it.
     private static final Map<String, String> SHORT_REASONS = Map.of(
@@ -26,18 +25,19 @@ record RecommendationText(List<DesignSummary> designs) {
             "Of the equally suitable architectures", "it %s with fewer purchases than similar designs");
 
     boolean isRecommended() {
-        DesignSummary first = designs.getFirst();
+        DesignResult first = designs.getFirst();
         return first.isBuilt()
                 && failures(first) < first.byWorkload().size()
                 && betterDesign().isEmpty();
     }
 
     String headline() {
-        DesignSummary first = designs.getFirst();
+        DesignResult first = designs.getFirst();
         if (!first.isBuilt() && !isNamed()) {
             return reason();
         }
-        boolean advised = !isNamed() && (first.state() == VerdictState.MET || first.state() == VerdictState.MET_IF);
+        boolean advised =
+                !isNamed() && (first.finalState() == VerdictState.MET || first.finalState() == VerdictState.MET_IF);
         return (advised ? "Use " + withArticle(first.name()) : first.name()) + ": " + clause() + ".";
     }
 
@@ -47,8 +47,8 @@ record RecommendationText(List<DesignSummary> designs) {
     }
 
     private String clause() {
-        DesignSummary first = designs.getFirst();
-        if (first.state() == VerdictState.NOT_MET) {
+        DesignResult first = designs.getFirst();
+        if (first.finalState() == VerdictState.NOT_MET) {
             return failure(first);
         }
 
@@ -59,35 +59,32 @@ record RecommendationText(List<DesignSummary> designs) {
     }
 
     /// Gives no count, because one question can take several fields, and the form also offers optional ones.
-    private static String openQuestions(DesignSummary design) {
+    private static String openQuestions(DesignResult design) {
         return design.questions().isEmpty() ? "" : "; answers are missing";
     }
 
     /// Replaces a general reason. A policy, a custom rule, a reservation and the user's own choice keep theirs.
     private Optional<String> decidingReason() {
-        DesignSummary first = designs.getFirst();
-        return first.assessed()
-                .choice()
+        DesignResult first = designs.getFirst();
+        return first.choice()
                 .map(ArchitectureChoice::reason)
-                .filter(reason -> first.state() != VerdictState.NOT_MET
+                .filter(reason -> first.finalState() != VerdictState.NOT_MET
                         && reason.result() == CheckOutcome.PASSED
                         && !reason.text().startsWith("The policy")
                         && SHORT_REASONS.keySet().stream().anyMatch(reason.text()::startsWith))
-                .flatMap(_ -> new DecidingReason(first.assessed().design()).clause())
+                .flatMap(_ -> new DecidingReason(first.design()).clause())
                 .map(clause -> clause + openQuestions(first));
     }
 
-    private String advantage(DesignSummary first) {
-        int count = first.requirements().size();
-        String meets = (first.state() == VerdictState.MET
+    private String advantage(DesignResult first) {
+        int count = first.byNeed().size();
+        String meets = (first.finalState() == VerdictState.MET
                         ? "meets "
-                        : first.state() == VerdictState.MET_IF ? "can meet " : "may meet ")
+                        : first.finalState() == VerdictState.MET_IF ? "can meet " : "may meet ")
                 + (count == 1
-                        ? "“"
-                                + ScenarioTerms.title(
-                                        first.requirements().getFirst().need()) + "”"
+                        ? "“" + ScenarioTerms.title(first.byNeed().getFirst().need()) + "”"
                         : count == 2 ? "both requirements" : "all " + count + " requirements");
-        Optional<Check> decisive = first.assessed().choice().map(ArchitectureChoice::reason);
+        Optional<Check> decisive = first.choice().map(ArchitectureChoice::reason);
         if (isNamed() || decisive.isEmpty() || decisive.orElseThrow().result() != CheckOutcome.PASSED) {
             return (isNamed() ? "your choice " : "it ") + meets + reservation(first);
         }
@@ -99,12 +96,11 @@ record RecommendationText(List<DesignSummary> designs) {
                 .orElseGet(() -> asClause(text));
     }
 
-    private String reservation(DesignSummary design) {
-        boolean ignored = design.assessed()
-                .choice()
+    private String reservation(DesignResult design) {
+        boolean ignored = design.choice()
                 .filter(choice -> choice.reason().text().startsWith("The named architecture"))
                 .isPresent();
-        return design.assessed().choice().stream()
+        return design.choice().stream()
                 .flatMap(choice -> choice.trace().stream())
                 .filter(check -> check.result() == CheckOutcome.FAILED)
                 .findFirst()
@@ -112,46 +108,39 @@ record RecommendationText(List<DesignSummary> designs) {
                 .orElse(ignored ? "; the architecture that you chose does not apply" : "");
     }
 
-    private String failure(DesignSummary first) {
+    private String failure(DesignResult first) {
         List<RequirementSummary> failed = first.failed();
         String unmet = failed.size() == 1
                 ? "the " + asClause(ScenarioTerms.title(failed.getFirst().need())) + " requirement"
-                : failed.size() + " of the " + first.requirements().size() + " requirements";
-        Optional<DesignSummary> better = betterDesign();
+                : failed.size() + " of the " + first.byNeed().size() + " requirements";
+        Optional<DesignResult> better = betterDesign();
         if (better.isPresent() || isNamed()) {
             return "it misses " + unmet
                     + better.map(other -> "; consider " + other.name()).orElse("");
         }
         if (!first.isBuilt()) {
             return "no design meets "
-                    + (failed.size() > 1
-                                    && failed.size() == first.requirements().size()
-                            ? "the requirements"
-                            : unmet);
+                    + (failed.size() > 1 && failed.size() == first.byNeed().size() ? "the requirements" : unmet);
         }
         return "the closest design, but it misses " + unmet;
     }
 
     /// Finds a design that fails less, which happens after a simulation or with a named architecture.
-    private Optional<DesignSummary> betterDesign() {
+    private Optional<DesignResult> betterDesign() {
         long ofFirst = failures(designs.getFirst());
         return designs.stream()
                 .filter(other -> other.isBuilt() && failures(other) < ofFirst)
                 .min(Comparator.comparingLong(RecommendationText::failures));
     }
 
-    private static long failures(DesignSummary design) {
+    private static long failures(DesignResult design) {
         return design.byWorkload().stream()
                 .filter(result -> result.state() == VerdictState.NOT_MET)
                 .count();
     }
 
     private boolean isNamed() {
-        return designs.getFirst()
-                .assessed()
-                .choice()
-                .filter(ArchitectureChoice::isNamed)
-                .isPresent();
+        return designs.getFirst().choice().filter(ArchitectureChoice::isNamed).isPresent();
     }
 
     private static String withArticle(String name) {

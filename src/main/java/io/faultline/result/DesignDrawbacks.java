@@ -1,4 +1,4 @@
-package io.faultline.report.summary;
+package io.faultline.result;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
@@ -7,8 +7,6 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
-import io.faultline.result.ArchitectureChoice;
-import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.RecoveryEstimate;
 import io.faultline.result.verdict.RequirementVerdict;

@@ -1,4 +1,4 @@
-package io.faultline.report.summary;
+package io.faultline.result;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;

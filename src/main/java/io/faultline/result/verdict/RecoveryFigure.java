@@ -1,4 +1,4 @@
-package io.faultline.report.summary;
+package io.faultline.result.verdict;
 
 import io.faultline.advisor.Times;
 import java.time.Duration;
@@ -22,7 +22,7 @@ public record RecoveryFigure(Duration value, Optional<Duration> target) {
     }
 
     /// Returns the share of the target that is used; 0 without a target.
-    double shareOfTarget() {
+    public double shareOfTarget() {
         return target.map(limit -> (double) value.toMillis() / (double) Math.max(1, limit.toMillis()))
                 .orElse(0.0);
     }

@@ -1,14 +1,14 @@
-package io.faultline.report.summary;
+package io.faultline.result;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
-import io.faultline.report.text.ScenarioTerms;
-import io.faultline.report.text.VerdictText;
-import io.faultline.result.DesignResult;
 import io.faultline.result.hardware.PoolBreakdown;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.RecoveryFigure;
 import io.faultline.result.verdict.RequirementVerdict;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
+import io.faultline.result.verdict.VerdictText;
 import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.Comparator;
@@ -39,9 +39,8 @@ public record RequirementSummary(
             .thenComparing(summary -> summary.rto.map(RecoveryFigure::value).orElse(Duration.ZERO))
             .reversed();
 
-    static RequirementSummary of(DesignResult design, WorstCaseResult worst) {
-        RequirementVerdict verdict = worst.verdict();
-        VerdictState state = worst.stateIn(design);
+    static RequirementSummary of(DesignResult design, RequirementVerdict verdict) {
+        VerdictState state = verdict.finalState();
         String problem = switch (state) {
             case MET, MET_IF -> "";
             case UNKNOWN -> verdict.questions().getFirst().text();
@@ -56,9 +55,9 @@ public record RequirementSummary(
                 VerdictText.requirement(verdict),
                 state,
                 verdict.technology().map(Technology::displayName).orElse("No technology"),
-                describe(design, worst),
-                worst.rpo(),
-                worst.rto(),
+                describe(design, verdict),
+                verdict.rpo(),
+                verdict.rto(),
                 problem,
                 List.of(verdict));
     }
@@ -100,14 +99,14 @@ public record RequirementSummary(
                 .orElse(0);
     }
 
-    private static String describe(DesignResult design, WorstCaseResult worst) {
-        Need need = worst.verdict().need();
-        if (worst.rto().isPresent()) {
-            boolean lossless = need != Need.SITE_DISASTER && millis(worst.rpo()) == 0;
-            return lossless ? "RTO " + worst.rto().orElseThrow().text() : worst.text();
+    private static String describe(DesignResult design, RequirementVerdict verdict) {
+        Need need = verdict.need();
+        if (verdict.rto().isPresent()) {
+            boolean lossless = need != Need.SITE_DISASTER && millis(verdict.rpo()) == 0;
+            return lossless ? "RTO " + verdict.rto().orElseThrow().text() : VerdictText.worstCase(verdict);
         }
-        if (worst.state() == VerdictState.NOT_MET || worst.state() == VerdictState.UNKNOWN) {
-            return worst.state().title();
+        if (verdict.finalState() == VerdictState.NOT_MET || verdict.finalState() == VerdictState.UNKNOWN) {
+            return verdict.finalState().title();
         }
         if (need == Need.NO_EXTERNAL_SAN) {
             return PoolBreakdown.of(design.design())
@@ -115,11 +114,10 @@ public record RequirementSummary(
                     .map(drives -> Units.size(drives.pool().usableBytes()) + " usable")
                     .orElse("Local drives");
         }
-        return worst.verdict()
-                        .expected()
+        return verdict.expected()
                         .filter(expected -> expected.phases().isEmpty())
                         .isPresent()
                 ? "No downtime"
-                : worst.text();
+                : VerdictText.worstCase(verdict);
     }
 }

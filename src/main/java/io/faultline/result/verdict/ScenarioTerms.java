@@ -1,4 +1,4 @@
-package io.faultline.report.text;
+package io.faultline.result.verdict;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Workload;

@@ -1,17 +1,9 @@
-package io.faultline.report.text;
+package io.faultline.result.verdict;
 
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.design.Origin;
-import io.faultline.result.DesignAim;
-import io.faultline.result.DesignResult;
-import io.faultline.result.verdict.RequirementVerdict;
-import io.faultline.result.verdict.SimulatedResult;
-import io.faultline.result.verdict.TopicVerdict;
-import io.faultline.result.verdict.VerdictState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -25,21 +17,6 @@ import java.util.stream.Stream;
 public final class VerdictText {
 
     private VerdictText() {}
-
-    /// Returns `Least cost, least change`.
-    public static String aims(DesignResult design) {
-        String aims = design.aims().stream().map(DesignAim::title).collect(Collectors.joining(", "));
-        return aims.isEmpty()
-                ? (design.choice().isEmpty() ? design.label() : "–")
-                : aims.charAt(0) + aims.substring(1).toLowerCase(Locale.ROOT);
-    }
-
-    /// Explains "Least cost" where a design that covers less may be cheaper.
-    public static String leastCostNote(DesignResult design) {
-        boolean qualified =
-                design.aims().contains(DesignAim.LEAST_COST) && design.cost().grade() > 1;
-        return qualified ? " (among designs that cover the most requirements)" : "";
-    }
 
     /// Returns `2 met, 1 unknown`.
     public static String counts(List<RequirementVerdict> verdicts) {
@@ -84,6 +61,17 @@ public final class VerdictText {
                 .orElse("–");
     }
 
+    /// Returns the worst RPO and RTO, or what happens instead.
+    public static String worstCase(RequirementVerdict verdict) {
+        if (verdict.rto().isPresent()) {
+            return "RPO " + verdict.rpo().orElseThrow().text() + ", RTO "
+                    + verdict.rto().orElseThrow().text();
+        }
+        return verdict.simulated().filter(result -> result.missed() > 0).isPresent()
+                ? simulated(verdict)
+                : expected(verdict);
+    }
+
     /// Returns `heartbeat timeout 10 s + VM boot 45 s (assumed)`.
     public static String phases(RequirementVerdict verdict) {
         return verdict.expected().stream()
@@ -122,21 +110,6 @@ public final class VerdictText {
                 .orElse("");
     }
 
-    /// Returns the reasons, the questions and the conditions of a verdict, as sentences.
-    public static List<String> details(RequirementVerdict verdict) {
-        String lead = verdict.state() == VerdictState.UNKNOWN ? "Also required: " : "";
-        Stream<String> conditions = verdict.state() == VerdictState.NOT_MET
-                ? Stream.of()
-                : verdict.conditions().stream().map(change -> lead + change.text() + ".");
-        return Stream.concat(
-                        Stream.concat(verdict.reasons().stream(), verdict.questions().stream())
-                                .filter(check -> verdict.state() != VerdictState.NOT_MET
-                                        || check.result() == CheckOutcome.FAILED)
-                                .map(EvidenceText::cite),
-                        Stream.concat(conditions, verdict.limits().stream().map(EvidenceText::cite)))
-                .toList();
-    }
-
     /// Returns the words that complete "Met if", for a place where the changes and conditions are listed nearby.
     public static String proviso(RequirementVerdict verdict) {
         if (verdict.limits().isEmpty()) {
@@ -147,15 +120,6 @@ public final class VerdictText {
 
     public static String topic(TopicVerdict verdict) {
         return verdict.state().map(VerdictState::title).orElse("Not applicable");
-    }
-
-    public static String origin(Origin origin) {
-        return switch (origin) {
-            case GIVEN -> "Given";
-            case READ -> "From the inventory";
-            case ASSUMED -> "Assumed";
-            case PROPOSED -> "Proposed";
-        };
     }
 
     /// Formats a measured time, rounded up.

@@ -1,0 +1,64 @@
+package io.faultline.assessment;
+
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.assessment.purchase.HostPurchaseNotes;
+import io.faultline.assessment.purchase.PurchaseNotes;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignCondition;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Collects the one list of conditions that every output shows for a design.
+final class DesignConditions {
+
+    private DesignConditions() {}
+
+    /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
+    static List<DesignCondition> of(
+            InfrastructureDesign design, List<Change> changes, List<DesignFact> facts, List<Check> limits) {
+        return Stream.of(
+                        HostPurchaseNotes.of(design, changes).stream()
+                                .map(note -> new DesignCondition(note.summary(), note.text(), List.of())),
+                        limits.stream()
+                                .map(limit -> new DesignCondition(
+                                        "Confirm that " + limit.condition() + ".", limit.text(), limit.fields())),
+                        changes.stream()
+                                .sorted(Comparator.comparing((Change change) -> !change.isUncertain())
+                                        .thenComparing(Change.IN_SETUP_ORDER))
+                                .flatMap(change -> DesignCondition.of(change).stream()),
+                        DesignCondition.missingWitness(design).stream(),
+                        conversion(design),
+                        PurchaseNotes.withSummaries(design, changes, facts).stream()
+                                .filter(note -> !PurchaseNotes.isAboutQuote(note.text()))
+                                .map(note -> new DesignCondition(note.summary(), note.text(), List.of())))
+                .flatMap(Function.identity())
+                .collect(Collectors.toMap(
+                        DesignCondition::text, Function.identity(), DesignConditions::merge, LinkedHashMap::new))
+                .values()
+                .stream()
+                .toList();
+    }
+
+    private static DesignCondition merge(DesignCondition first, DesignCondition sameText) {
+        return first.equals(sameText)
+                ? first
+                : new DesignCondition(first.text(), first.detail() + " " + sameText.detail(), first.fields());
+    }
+
+    private static Stream<DesignCondition> conversion(InfrastructureDesign design) {
+        return design.layout().esxi()
+                        && !design.isCurrent()
+                        && !design.technologies().isEmpty()
+                ? Stream.of(new DesignCondition(
+                        "Convert the VMs from VMware.",
+                        "Convert the VMs from VMware to Hyper-V. The decision record lists the work.",
+                        List.of()))
+                : Stream.empty();
+    }
+}
