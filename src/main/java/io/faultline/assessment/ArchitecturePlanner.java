@@ -2,96 +2,94 @@ package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.RESTORE_HOSTS;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 
-import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
-import io.faultline.advisor.architecture.StandardArchitecture;
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.assessment.HardwareSizer.SizedPlan;
-import io.faultline.assessment.architecture.ArchitectureFigures;
 import io.faultline.assessment.architecture.ArchitectureRating;
-import io.faultline.assessment.check.CheckContext;
-import io.faultline.assessment.check.RemediableCheck;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.Purchases;
+import io.faultline.assessment.purchase.PurchaseKind;
+import io.faultline.assessment.sizing.HardwareTrial;
 import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.Assessment;
 import io.faultline.result.DesignAim;
+import io.faultline.result.DesignResult;
 import io.faultline.result.hardware.ArchitectureName;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Plans each architecture on the hosts that a scenario keeps, extends or replaces, and orders the results as the
-/// architecture rules prefer. Not thread-safe.
+/// Runs one assessment: plans each architecture on the hosts that the scenario keeps, extends or replaces, and orders
+/// the plans as the architecture rules prefer. Not thread-safe.
 final class ArchitecturePlanner {
-    /// An architecture before its changes are planned.
-    ///
-    /// @param sizer empty if the scenario orders no hardware in advance
-    record Outline(
-            InfrastructureDesign design,
-            ArchitectureName name,
-            ArchitectureRating rating,
-            Optional<HardwareSizer> sizer) {
-        Architecture architecture() {
-            return design.architecture();
-        }
-    }
 
-    /// The plan for an outline. It leaves out a technology that cannot meet its requirement.
-    record Proposal(Outline outline, RankedPlan ranked, Optional<SizedPlan> sized) {
-        InfrastructureDesign design() {
-            return ranked.plan().design();
-        }
+    /// Purchases decide only between plans that meet as many requirements and that the rules rate alike.
+    private static final Comparator<DesignPlan> PREFERENCE = Comparator.comparingLong(DesignPlan::unmet)
+            .thenComparing(DesignPlan::rating, ArchitectureRating.BEST_FIRST)
+            .thenComparing(PlanRank.orderFor(DesignAim.LEAST_COST));
 
-        StandardArchitecture type() {
-            return outline.name().type();
-        }
-    }
+    /// What an architecture needs however its hosts are sized.
+    private static final Set<PurchaseKind> FIXED_PURCHASES = EnumSet.of(
+            PurchaseKind.SECOND_SITE,
+            PurchaseKind.AZURE_ADOPTION,
+            PurchaseKind.AZURE_PROTECTION,
+            PurchaseKind.SHARED_STORAGE,
+            PurchaseKind.APPLICATION_INSTANCE);
 
-    final DesignEvaluator evaluator;
-    final Scenario scenario;
-    final DesignPlanner changes;
-    final DesignPlanner listedChanges;
-    final PlanOptimizer optimizer;
-    final List<Outline> outlines = new ArrayList<>();
-    private final IdentityHashMap<DesignPlan, ArchitectureRating> ratings = new IdentityHashMap<>();
+    private final DesignEvaluator evaluator;
+    private final Scenario scenario;
+    private final DesignPlanner withinBudget;
+    private final DesignPlanner listedOnly;
+    private final List<InfrastructureDesign> outlines = new ArrayList<>();
+    private final List<DesignPlan> plans = new ArrayList<>();
+    private final Map<DesignPlan, DesignPlan> optimized = new HashMap<>();
 
-    ArchitecturePlanner(DesignEvaluator evaluator, Scenario scenario) {
+    private ArchitecturePlanner(DesignEvaluator evaluator) {
         this.evaluator = evaluator;
-        this.scenario = scenario;
-        changes = DesignPlanner.withinBudget(evaluator, scenario);
-        listedChanges = DesignPlanner.listedOnly(evaluator, scenario);
-        optimizer = new PlanOptimizer(evaluator, changes, evaluator.advice(scenario));
-        for (TargetBaseline baseline : TargetBaseline.of(scenario)) {
-            candidates(baseline.owned())
-                    .flatMap(candidate -> baseline.adapt(candidate).stream())
-                    .distinct()
-                    .forEach(candidate -> {
-                        var sizer = new HardwareSizer(evaluator, baseline, candidate, List.of());
-                        addOutline(sizer.trial.outline, Optional.of(sizer));
-                    });
-        }
-        if (outlines.isEmpty()) {
-            candidates(scenario)
-                    .forEach(candidate -> addOutline(
-                            InfrastructureDesign.build(scenario.have(), scenario, candidate, evaluator.limits()),
-                            Optional.empty()));
+        scenario = evaluator.scenario();
+        withinBudget = DesignPlanner.withinBudget(evaluator, scenario);
+        listedOnly = DesignPlanner.listedOnly(evaluator, scenario);
+    }
+
+    static Assessment assess(DesignEvaluator evaluator, PlanningProgress progress) {
+        return new ArchitecturePlanner(evaluator).run(progress);
+    }
+
+    private Assessment run(PlanningProgress progress) {
+        List<HardwareTrial> trials = TargetBaseline.of(scenario).stream()
+                .flatMap(baseline -> candidates(baseline.owned())
+                        .flatMap(candidate -> baseline.adapt(candidate).stream())
+                        .distinct()
+                        .map(candidate -> evaluator.trial(baseline, candidate)))
+                .sorted(Comparator.comparing(trial -> evaluator.rate(trial.outline), ArchitectureRating.BEST_FIRST))
+                .toList();
+        if (trials.isEmpty()) {
+            planOnStatedHosts(progress);
         } else {
-            outlines.sort(Comparator.comparing(Outline::rating, ArchitectureRating.BEST_FIRST));
+            planOnSizedHosts(trials, progress);
         }
+        plans.sort(Comparator.comparing(DesignPlan::ignoresStatedSecondSite).thenComparing(PREFERENCE));
+        var options = new AssessedOptions(
+                evaluator.advisor(),
+                plans,
+                plans.stream().map(DesignPlan::outline).toList());
+        return new Assessment(
+                scenario,
+                withoutPurchases(options),
+                new DesignShortlist(evaluator, outlines, plans).assess(options),
+                evaluator.advice(scenario));
     }
 
     private Stream<Architecture> candidates(Scenario owned) {
@@ -121,124 +119,111 @@ final class ArchitecturePlanner {
                 .distinct();
     }
 
-    private void addOutline(InfrastructureDesign design, Optional<HardwareSizer> sizer) {
-        outlines.add(new Outline(design, ArchitectureName.of(design), rate(design, List.of(), false), sizer));
-    }
-
-    /// Returns at least one proposal, in the order of preference.
-    List<Proposal> plan(PlanningProgress progress) {
-        List<Proposal> proposals = new ArrayList<>();
-        for (int index = 0; index < outlines.size(); index++) {
-            evaluator.advance(progress, index, outlines.size() + 1);
-            Outline outline = outlines.get(index);
-            if (outline.sizer().isEmpty()) {
-                proposals.add(new Proposal(
-                        outline,
-                        rank((isWorthPurchases(outline, proposals) ? changes : listedChanges)
-                                .plan(outline.architecture())),
-                        Optional.empty()));
-            } else if (isWorthSizing(outline, proposals)) {
-                SizedPlan sized = outline.sizer().get().size(Holdings.UNKNOWN);
-                proposals.add(new Proposal(outline, sized.ranked(), Optional.of(sized)));
-            }
+    private void planOnStatedHosts(PlanningProgress progress) {
+        candidates(scenario)
+                .map(candidate -> InfrastructureDesign.build(scenario.have(), scenario, candidate, evaluator.limits()))
+                .forEach(outlines::add);
+        for (InfrastructureDesign outline : outlines) {
+            evaluator.advance(progress, plans.size(), outlines.size() + 1);
+            plans.add((isWorthPurchases(outline) ? withinBudget : listedOnly)
+                    .plan(outline.architecture())
+                    .from(outline));
         }
         evaluator.advance(progress, outlines.size(), outlines.size() + 1);
-        if (proposals.getFirst().sized().isEmpty()) {
-            optimize(proposals);
-        }
-        proposals.sort(
-                Comparator.comparing(this::ignoresStatedSecondSite).thenComparing(Proposal::ranked, preference()));
-        return proposals;
+        // Only the plans that could win an aim, or be the best of an architecture that fits, are optimized.
+        best(plans, PREFERENCE);
+        DesignAim.RANKED.forEach(aim -> best(plans, PlanRank.orderFor(aim)));
+        long fewestUnmet = plans.stream().mapToLong(DesignPlan::unmet).min().orElseThrow();
+        plans.stream()
+                .filter(plan -> plan.isNamed()
+                        || (plan.unmet() == fewestUnmet
+                                && plan.rating().unsuitable().isEmpty()))
+                .collect(Collectors.groupingBy(DesignPlan::type, TreeMap::new, Collectors.toList()))
+                .values()
+                .forEach(ofOneType -> best(ofOneType, PREFERENCE));
+        plans.replaceAll(plan -> optimized.getOrDefault(plan, plan));
     }
 
     /// On shared storage, replication in place of a cluster is planned with purchases only if it suits, or if nothing
     /// else works.
-    private boolean isWorthPurchases(Outline outline, List<Proposal> earlier) {
-        return isNamed(outline)
+    private boolean isWorthPurchases(InfrastructureDesign outline) {
+        return evaluator.isNamed(outline)
                 || outline.architecture().technologies().get(Need.UNPLANNED_HOST_FAILURE) != Technology.HYPER_V_REPLICA
-                || outline.rating().unsuitable().isEmpty()
+                || evaluator.rate(outline).unsuitable().isEmpty()
                 || scenario.have().sharedStorage() != Told.YES
-                || earlier.stream().allMatch(other -> other.ranked().unmet() > 0);
+                || plans.stream().allMatch(other -> other.unmet() > 0);
+    }
+
+    private void planOnSizedHosts(List<HardwareTrial> trials, PlanningProgress progress) {
+        for (HardwareTrial trial : trials) {
+            evaluator.advance(progress, outlines.size(), trials.size() + 1);
+            outlines.add(trial.outline);
+            if (isWorthSizing(trial)) {
+                plans.add(new HardwareSizer(evaluator, trial, List.of()).size().from(trial.outline));
+            }
+        }
+        evaluator.advance(progress, trials.size(), trials.size() + 1);
     }
 
     /// Outlines are sized in the order of preference, so one that cannot become the best of its architecture is
     /// skipped.
-    private boolean isWorthSizing(Outline outline, List<Proposal> earlier) {
-        if (earlier.isEmpty() || isNamed(outline) || !TargetBaseline.replaces(scenario, HOSTS)) {
+    private boolean isWorthSizing(HardwareTrial trial) {
+        InfrastructureDesign outline = trial.outline;
+        if (plans.isEmpty() || evaluator.isNamed(outline) || !TargetBaseline.replaces(scenario, HOSTS)) {
             return true;
         }
-        if (outline.sizer().orElseThrow().trial.exceedsOneCluster()) {
+        if (trial.exceedsOneCluster()) {
             return false;
         }
-        Stream<Proposal> complete = earlier.stream()
-                .filter(other -> other.ranked().unmet() == 0
-                        && !ignoresStatedSecondSite(other)
-                        && rating(other.ranked()).unsuitable().isEmpty());
-        if (outline.rating().unsuitable().isPresent()) {
+        Stream<DesignPlan> complete = plans.stream()
+                .filter(other -> other.unmet() == 0
+                        && !other.ignoresStatedSecondSite()
+                        && other.rating().unsuitable().isEmpty());
+        ArchitectureRating rating = evaluator.rate(outline);
+        if (rating.unsuitable().isPresent()) {
             // Many standalone hosts are no answer to a workload that is too large for a cluster.
             return complete.findAny().isEmpty()
-                    && (outline.design().topology().clustered()
+                    && (outline.topology().clustered()
                             || !outline.architecture().technologies().containsKey(Need.UNPLANNED_HOST_FAILURE)
                             || scenario.target().values().get(HOSTS).equals(Optional.of(1)));
         }
-        return complete.noneMatch(other -> other.type() == outline.name().type()
-                && ArchitectureRating.BEST_FIRST.compare(other.outline().rating(), outline.rating()) < 0);
+        return complete.noneMatch(
+                other -> other.type() == ArchitectureName.of(outline).type()
+                        && ArchitectureRating.BEST_FIRST.compare(evaluator.rate(other.outline()), rating) < 0);
     }
 
-    /// Optimizes the plans that could win an aim or be the best of an architecture that fits.
-    private void optimize(List<Proposal> proposals) {
-        List<RankedPlan> plans = proposals.stream().map(Proposal::ranked).toList();
-        optimizer.best(plans, preference());
-        DesignAim.RANKED.forEach(aim -> optimizer.best(plans, RankedPlan.orderFor(aim)));
-        long fewestUnmet = plans.stream().mapToLong(RankedPlan::unmet).min().orElseThrow();
-        proposals.stream()
-                .filter(proposal -> isNamed(proposal.outline())
-                        || (proposal.ranked().unmet() == fewestUnmet
-                                && rating(proposal.ranked()).unsuitable().isEmpty()))
-                .collect(Collectors.groupingBy(
-                        Proposal::type, TreeMap::new, Collectors.mapping(Proposal::ranked, Collectors.toList())))
-                .values()
-                .forEach(ofOneType -> optimizer.best(ofOneType, preference()));
-        proposals.replaceAll(
-                proposal -> new Proposal(proposal.outline(), optimizer.latest(proposal.ranked()), Optional.empty()));
+    /// Scenario labs are graded by this design, so it is the cheapest one whatever the architecture rules prefer.
+    private DesignResult withoutPurchases(AssessedOptions options) {
+        List<DesignPlan> limited = new ArchitectureCandidates(evaluator.advice(scenario), evaluator.limits())
+                .list().stream()
+                        .map(candidate -> withinBudget
+                                .known(candidate)
+                                .filter(plan -> plan.changes().stream().allMatch(listedOnly::permits))
+                                .orElseGet(() -> listedOnly.plan(candidate)))
+                        .toList();
+        return new VerdictBuilder(options, evaluator, scenario, limited)
+                .build(best(limited, PlanRank.orderFor(DesignAim.LEAST_COST)), true);
     }
 
-    /// Purchases decide only between plans that meet as many requirements and that the rules rate alike.
-    private Comparator<RankedPlan> preference() {
-        return Comparator.comparingLong(RankedPlan::unmet)
-                .thenComparing(this::rating, ArchitectureRating.BEST_FIRST)
-                .thenComparing(RankedPlan.orderFor(DesignAim.LEAST_COST));
+    /// Returns the first plan in an order, after optimizing each one that could be first with fewer purchases.
+    private DesignPlan best(List<DesignPlan> some, Comparator<DesignPlan> order) {
+        List<DesignPlan> sorted = some.stream()
+                .map(plan -> optimized.getOrDefault(plan, plan))
+                .sorted(order)
+                .toList();
+        DesignPlan best = optimize(sorted.getFirst());
+        for (DesignPlan plan : sorted) {
+            DesignPlan lowerBound = plan.rankedByOnly(purchase -> FIXED_PURCHASES.contains(purchase.kind()));
+            if (order.compare(lowerBound, best) < 0 && order.compare(optimize(plan), best) < 0) {
+                best = optimize(plan);
+            }
+        }
+        return best;
     }
 
-    boolean isNamed(Outline outline) {
-        return scenario.target()
-                .architecture()
-                .equals(Optional.of(outline.name().type()));
-    }
-
-    /// A second site that the target states is judged, even if another technology could do without it.
-    boolean ignoresStatedSecondSite(Proposal proposal) {
-        return scenario.target().values().has(SECOND_SITE_HOSTS)
-                && proposal.design().topology().secondaryHosts() == 0;
-    }
-
-    RankedPlan rank(DesignPlan plan) {
-        return RankedPlan.of(plan, evaluator.advice(scenario));
-    }
-
-    ArchitectureRating rating(RankedPlan ranked) {
-        return ratings.computeIfAbsent(
-                ranked.plan(),
-                plan -> rate(plan.design(), Purchases.of(plan.design(), plan.changes()), ranked.unknown() == 0));
-    }
-
-    private ArchitectureRating rate(InfrastructureDesign design, List<Purchase> purchases, boolean confirmed) {
-        DesignFact option = new ArchitectureFigures(scenario, new CheckContext(design, evaluator.limits()))
-                .option(purchases, confirmed);
-        return new ArchitectureRating(evaluator.check(List.of(option), scenario.off()).stream()
-                .filter(result -> result.firing().facts().contains(option))
-                .map(result ->
-                        new RemediableCheck(result, name -> evaluator.reads(result.rule(), name), List::of).check())
-                .toList());
+    private DesignPlan optimize(DesignPlan plan) {
+        DesignPlan result = optimized.computeIfAbsent(plan, withinBudget::optimize);
+        optimized.put(result, result);
+        return result;
     }
 }

@@ -7,9 +7,6 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.ArchitecturePlanner.Outline;
-import io.faultline.assessment.ArchitecturePlanner.Proposal;
-import io.faultline.assessment.architecture.ArchitectureRating;
 import io.faultline.assessment.architecture.StretchClusterLimit;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.design.Architecture;
@@ -31,23 +28,25 @@ import java.util.stream.Stream;
 
 /// Says in a line why an architecture won or lost.
 ///
-/// @param proposals in the order of preference
-record ArchitectureReasons(ArchitecturePlanner planner, List<Proposal> proposals) {
-    /// Returns why a proposal is the first design.
-    Check ofRecommendation(Proposal first) {
-        Optional<Check> unsuitable = rating(first).unsuitable();
+/// @param outlines every architecture that was considered, before planning
+/// @param plans in the order of preference
+record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign> outlines, List<DesignPlan> plans) {
+    /// Returns why a plan is the first design.
+    Check ofRecommendation(DesignPlan first) {
+        Optional<Check> unsuitable = first.rating().unsuitable();
         String reservation = unsuitable.map(check -> " " + check.text()).orElse("");
-        if (planner.isNamed(first.outline())) {
+        if (first.isNamed()) {
             return statement(CheckOutcome.PASSED, ArchitectureChoice.NAMED + reservation);
         }
-        String ignored = planner.scenario
+        String ignored = evaluator
+                .scenario()
                 .target()
                 .architecture()
                 .map(named -> "The named architecture (" + named.title()
                         + ") was not judged: no requirement uses it, or it contradicts the stated hosts or storage. ")
                 .orElse("");
         String reason;
-        if (first.ranked().unmet() > 0) {
+        if (first.unmet() > 0) {
             reason =
                     "No architecture meets more of the requirements with the stated hardware and the permitted purchases.";
         } else if (unsuitable.isPresent()) {
@@ -61,54 +60,52 @@ record ArchitectureReasons(ArchitecturePlanner planner, List<Proposal> proposals
     }
 
     /// Names the rule that decided against the runner-up.
-    private String advantage(Proposal first) {
-        String meets = first.ranked().unknown() > 0 ? "can meet" : "meets";
-        if (planner.scenario.policy().preferredArchitectures().contains(first.type())) {
+    private String advantage(DesignPlan first) {
+        String meets = first.rank().unknown() > 0 ? "can meet" : "meets";
+        if (evaluator.scenario().policy().preferredArchitectures().contains(first.type())) {
             return "The policy prefers this architecture, and it " + meets + " the requirements.";
         }
-        return proposals.stream()
+        return plans.stream()
                 .filter(other -> fits(other) && other.type() != first.type())
                 .findFirst()
-                .map(next -> rating(next)
-                        .disadvantageTo(rating(first))
-                        .map(objection -> rating(first).checks().stream()
+                .map(next -> next.rating()
+                        .disadvantageTo(first.rating())
+                        .map(objection -> first.rating().checks().stream()
                                 .filter(check ->
                                         check.rule().equals(objection.rule()) && check.result() == CheckOutcome.PASSED)
                                 .map(Check::text)
                                 .findFirst()
                                 .orElse("Rule " + objection.rule() + " prefers it to "
-                                        + next.outline().name().text() + "."))
+                                        + ArchitectureName.of(next.outline()).text() + "."))
                         .orElse("Of the equally suitable architectures, it needs the fewest purchases."))
                 .orElse("No simpler architecture suits the requirements.");
     }
 
-    /// Returns why a proposal is not the first design.
-    Check ofAlternative(Proposal other) {
-        Proposal best = proposals.getFirst();
+    /// Returns why a plan is not the first design.
+    Check ofAlternative(DesignPlan other) {
+        DesignPlan best = plans.getFirst();
         if (other.equals(best) && fits(best)) {
             return statement(CheckOutcome.PASSED, "This is the recommendation if no architecture is named.");
         }
-        if (planner.ignoresStatedSecondSite(other)
-                && !planner.ignoresStatedSecondSite(best)
-                && other.ranked().unmet() == 0) {
+        if (other.ignoresStatedSecondSite() && !best.ignoresStatedSecondSite() && other.unmet() == 0) {
             return statement(CheckOutcome.WARNING, "It does not use the second site that the target states.");
         }
-        return other.outline()
-                .rating()
+        return evaluator
+                .rate(other.outline())
                 .unsuitable()
-                .filter(_ -> other.ranked().unmet() > 0)
+                .filter(_ -> other.unmet() > 0)
                 .or(() -> fits(other) ? Optional.empty() : obstacle(other))
-                .or(() -> rating(other).disadvantageTo(rating(best)))
+                .or(() -> other.rating().disadvantageTo(best.rating()))
                 .orElseGet(() -> statement(
                         CheckOutcome.WARNING,
-                        other.ranked().unmet() > best.ranked().unmet()
+                        other.unmet() > best.unmet()
                                 ? "It meets fewer requirements."
                                 : "It is equally suitable, but ranks lower by purchases, open questions or recovery."));
     }
 
-    /// Prefers a requirement that the best proposal meets.
-    private Optional<Check> obstacle(Proposal other) {
-        List<Architecture.WorkloadNeed> shared = failures(proposals.getFirst())
+    /// Prefers a requirement that the best plan meets.
+    private Optional<Check> obstacle(DesignPlan other) {
+        List<Architecture.WorkloadNeed> shared = failures(plans.getFirst())
                 .map(result -> result.requirement().key())
                 .toList();
         return failures(other)
@@ -116,12 +113,12 @@ record ArchitectureReasons(ArchitecturePlanner planner, List<Proposal> proposals
                                 shared.contains(result.requirement().key()))
                         .thenComparing(result -> result.requirement().need() != Need.SITE_DISASTER))
                 .flatMap(result -> result.hardestObstacle())
-                .map(check -> StretchClusterLimit.explain(check, other.outline().design(), planner.evaluator.limits()));
+                .map(check -> StretchClusterLimit.explain(check, other.outline(), evaluator.limits()));
     }
 
-    private static Stream<RequirementResult> failures(Proposal proposal) {
-        DesignPlan plan = proposal.ranked().plan();
-        return Stream.concat(plan.rejected().stream(), plan.evaluation().results().stream())
+    private static Stream<RequirementResult> failures(DesignPlan plan) {
+
+        return Stream.concat(plan.rejected().stream(), plan.results().stream())
                 .filter(result -> result.state() == VerdictState.NOT_MET);
     }
 
@@ -129,56 +126,50 @@ record ArchitectureReasons(ArchitecturePlanner planner, List<Proposal> proposals
     List<OtherArchitecture> others(Set<StandardArchitecture> shown) {
         Set<StandardArchitecture> seen = new HashSet<>(shown);
         List<OtherArchitecture> others = new ArrayList<>();
-        for (Proposal proposal : proposals) {
-            if (seen.add(proposal.type())) {
-                RankedPlan ranked = proposal.ranked();
+        for (DesignPlan plan : plans) {
+            if (seen.add(plan.type())) {
+
                 others.add(
-                        fits(proposal)
+                        fits(plan)
                                 ? new OtherArchitecture(
-                                        ArchitectureName.of(proposal.design()),
-                                        ofAlternative(proposal),
-                                        rating(proposal).checks(),
+                                        ArchitectureName.of(plan.design()),
+                                        ofAlternative(plan),
+                                        plan.rating().checks(),
                                         Optional.of(new BestDesign(
-                                                DesignTitle.of(proposal.design()),
-                                                ranked.cost(),
-                                                ranked.plan().changes())))
-                                : unfit(proposal.outline(), ofAlternative(proposal)));
+                                                DesignTitle.of(plan.design()), plan.cost(), plan.changes())))
+                                : unfit(plan.outline(), ofAlternative(plan)));
             }
         }
-        for (Outline outline : planner.outlines) {
-            if (seen.add(outline.name().type())) {
-                outline.rating().unsuitable().ifPresent(reason -> others.add(unfit(outline, reason)));
+        for (InfrastructureDesign outline : outlines) {
+            if (seen.add(ArchitectureName.of(outline).type())) {
+                evaluator.rate(outline).unsuitable().ifPresent(reason -> others.add(unfit(outline, reason)));
             }
         }
         return others;
     }
 
-    private static OtherArchitecture unfit(Outline outline, Check reason) {
-        StandardArchitecture type = outline.name().type();
+    private static OtherArchitecture unfit(InfrastructureDesign outline, Check reason) {
+        StandardArchitecture type = ArchitectureName.of(outline).type();
         boolean cluster =
                 type == StandardArchitecture.S2D_CLUSTER || type == StandardArchitecture.SHARED_STORAGE_CLUSTER;
         return new OtherArchitecture(
-                cluster ? outline.name() : new ArchitectureName(type, type.title()),
+                cluster ? ArchitectureName.of(outline) : new ArchitectureName(type, type.title()),
                 reason,
                 List.of(reason),
                 Optional.empty());
     }
 
-    /// Returns whether a proposal has kept its architecture, and meets and suits as much as the best one.
-    boolean fits(Proposal proposal) {
-        Proposal best = proposals.getFirst();
-        return proposal.ranked().unmet() <= best.ranked().unmet()
-                && proposal.ranked().plan().evaluation().count(VerdictState.NOT_MET) == 0
-                && !proposal.design().technologies().isEmpty()
-                && ArchitectureName.of(proposal.design()).type() == proposal.type()
-                && rating(proposal)
-                        .disadvantageTo(rating(best))
+    /// Returns whether a plan has kept its architecture, and meets and suits as much as the best one.
+    boolean fits(DesignPlan plan) {
+        DesignPlan best = plans.getFirst();
+        return plan.unmet() <= best.unmet()
+                && plan.count(VerdictState.NOT_MET) == 0
+                && !plan.design().technologies().isEmpty()
+                && ArchitectureName.of(plan.design()).type() == plan.type()
+                && plan.rating()
+                        .disadvantageTo(best.rating())
                         .filter(check -> check.result() == CheckOutcome.FAILED)
                         .isEmpty();
-    }
-
-    private ArchitectureRating rating(Proposal proposal) {
-        return planner.rating(proposal.ranked());
     }
 
     static Check statement(CheckOutcome outcome, String text) {
@@ -187,7 +178,7 @@ record ArchitectureReasons(ArchitecturePlanner planner, List<Proposal> proposals
 
     /// Rules out replicated volumes as the alternative to a single host, and a new stretch cluster that does
     /// not suit.
-    boolean isSensible(Proposal other, Proposal first) {
+    boolean isSensible(DesignPlan other, DesignPlan first) {
         InfrastructureDesign design = other.design();
         boolean stretches = design.topology().stretched() && design.values().isProposed(STRETCHED);
         boolean replicatesVolumes = stretches || design.technologies().contains(Technology.STORAGE_REPLICA);

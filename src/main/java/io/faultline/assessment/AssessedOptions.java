@@ -36,7 +36,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -59,13 +58,11 @@ final class AssessedOptions {
     /// Creates the ratings.
     ///
     /// @param outlines the architectures before planning, which still have the technologies that a plan gave up
-    AssessedOptions(Advisor advisor, List<RankedPlan> plans, List<InfrastructureDesign> outlines) {
+    AssessedOptions(Advisor advisor, List<DesignPlan> plans, List<InfrastructureDesign> outlines) {
         this.outlines = outlines;
         this.advisor = advisor;
-        this.plans = plans.stream()
-                .sorted(RankedPlan.orderFor(DesignAim.LEAST_COST))
-                .map(RankedPlan::plan)
-                .toList();
+        this.plans =
+                plans.stream().sorted(PlanRank.orderFor(DesignAim.LEAST_COST)).toList();
     }
 
     /// Returns the advice with the assessed ratings, and with the findings that apply to the selected plan.
@@ -74,14 +71,14 @@ final class AssessedOptions {
                 .map(option -> rate(option, selected, advice.scenario()))
                 .sorted(Comparator.comparing(Option::fit))
                 .toList();
-        DesignEvaluation evaluation = selected.evaluation();
+
         return new Advice(
                 advice.scenario(),
                 rated.apply(advice.options()),
                 rated.apply(advice.further()),
                 advice.design(),
                 advice.pool(),
-                evaluation.findings().stream()
+                selected.findings().stream()
                         .filter(DesignFinding::applies)
                         .map(DesignFinding::finding)
                         .toList(),
@@ -91,9 +88,9 @@ final class AssessedOptions {
                                 rule.rule(),
                                 rule.title(),
                                 rule.wouldSpeak()
-                                        || evaluation.hasResultOf(rule.rule())
+                                        || selected.hasResultOf(rule.rule())
                                         || RuleHistory.portedTo(rule.rule())
-                                                .filter(evaluation::hasResultOf)
+                                                .filter(selected::hasResultOf)
                                                 .isPresent(),
                                 advisor.library()
                                         .find(rule.rule())
@@ -113,11 +110,11 @@ final class AssessedOptions {
         }
         Option option = screened;
         for (Need need : screened.fits().keySet()) {
-            Optional<TriedDesign> best = find(selected, selected.evaluation().results().stream(), screened, need)
+            Optional<TriedDesign> best = find(selected, selected.results().stream(), screened, need)
                     .or(() -> plans.stream()
                             .flatMap(plan -> find(
                                     plan,
-                                    Stream.concat(plan.evaluation().results().stream(), plan.rejected().stream()),
+                                    Stream.concat(plan.results().stream(), plan.rejected().stream()),
                                     screened,
                                     need)
                                     .stream())
@@ -136,13 +133,7 @@ final class AssessedOptions {
                                 || (VerdictAdvice.asInRules(result.requirement().technology()) == option.technology()
                                         && option.promises().stream().anyMatch(promise -> promise.need() == need))))
                 .max(SEVERITY)
-                .map(result -> new TriedDesign(
-                        result,
-                        plan.changes().stream()
-                                .filter(change -> plan.needsByTopic()
-                                        .getOrDefault(change.topic(), Set.of())
-                                        .contains(need))
-                                .toList()));
+                .map(result -> new TriedDesign(result, plan.changesFor(need)));
     }
 
     private Option withResult(Option option, Need need, TriedDesign tried, Scenario scenario) {

@@ -1,17 +1,15 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.ArchitecturePlanner.Proposal;
 import io.faultline.assessment.purchase.OrderedStorage;
 import io.faultline.design.Architecture;
+import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.Assessment;
-import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
 import java.util.List;
 
-/// Plans and assesses designs with the rules and limits of an advisor. Thread-safe.
+/// The entry to the search: plans and assesses designs with the rules and limits of an advisor. Thread-safe.
 public final class Assessor {
     private final Advisor advisor;
     private final long operations;
@@ -32,22 +30,10 @@ public final class Assessor {
 
     /// Assesses a scenario and reports the progress to a listener, which can cancel.
     public Assessment assess(Scenario scenario, PlanningProgress progress) {
-        var evaluator = new DesignEvaluator(advisor);
+        var evaluator = new DesignEvaluator(advisor, scenario);
         var budget = new OperationBudget(scenario, evaluator.limits(), operations);
         try {
-            var planner = new ArchitecturePlanner(evaluator, scenario);
-            List<Proposal> proposals = planner.plan(budget.charging(progress));
-            var options = new AssessedOptions(
-                    advisor,
-                    proposals.stream().map(Proposal::ranked).toList(),
-                    proposals.stream()
-                            .map(proposal -> proposal.outline().design())
-                            .toList());
-            return new Assessment(
-                    scenario,
-                    withoutPurchases(planner, options),
-                    new DesignShortlist(planner, proposals).assess(options),
-                    evaluator.advice(scenario));
+            return ArchitecturePlanner.assess(evaluator, budget.charging(progress));
         } catch (OperationBudget.ExhaustedException _) {
             return budget.unknown(evaluator.advice(scenario));
         }
@@ -55,42 +41,26 @@ public final class Assessor {
 
     /// Assesses one combination of technologies, with whatever changes it requires within the scenario's budget.
     public DesignResult assess(Scenario scenario, Architecture architecture) {
-        var evaluator = new DesignEvaluator(advisor);
-        Advice advice = evaluator.advice(scenario);
+        var evaluator = new DesignEvaluator(advisor, scenario);
         DesignPlanner planner = DesignPlanner.withinBudget(evaluator, scenario);
-        RankedPlan plan = new PlanOptimizer(evaluator, planner, advice)
-                .optimize(RankedPlan.of(planner.plan(architecture), advice));
-        return new VerdictBuilder(
-                        new AssessedOptions(advisor, List.of(plan), List.of()),
-                        evaluator,
-                        scenario,
-                        List.of(plan.plan()))
-                .build(plan, false);
+        return resultOf(planner.optimize(planner.plan(architecture)), evaluator, false);
+    }
+
+    /// Judges a design as it is, such as the current state of an inventory, and applies no remedy.
+    public DesignResult assessCurrent(InfrastructureDesign current) {
+        var evaluator = new DesignEvaluator(advisor, current.scenario());
+        return resultOf(evaluator.evaluate(current), evaluator, true);
     }
 
     /// Starts the search for the values at which a design stops meeting a requirement.
-    public ThresholdSearch thresholds(DesignResult design) {
+    public ThresholdSearch thresholds(DesignResult result) {
+        InfrastructureDesign design = result.design();
         return new ThresholdSearch(
-                new DesignEvaluator(advisor), design.design(), OrderedStorage.of(design.design(), design.changes()));
+                new DesignEvaluator(advisor, design.scenario()), design, OrderedStorage.of(design, result.changes()));
     }
 
-    /// Scenario labs are graded by this design, so it is the cheapest one whatever the architecture rules prefer.
-    private static DesignResult withoutPurchases(ArchitecturePlanner planner, AssessedOptions options) {
-        DesignEvaluator evaluator = planner.evaluator;
-        DesignPlanner limited = planner.listedChanges;
-        List<RankedPlan> plans = new ArchitectureCandidates(evaluator.advice(planner.scenario), evaluator.limits())
-                .list().stream()
-                        .map(candidate -> planner.changes
-                                .known(candidate)
-                                .filter(plan -> plan.changes().stream().allMatch(limited::permits))
-                                .orElseGet(() -> limited.plan(candidate)))
-                        .map(planner::rank)
-                        .toList();
-        return new VerdictBuilder(
-                        options,
-                        evaluator,
-                        planner.scenario,
-                        plans.stream().map(RankedPlan::plan).toList())
-                .build(planner.optimizer.best(plans, RankedPlan.orderFor(DesignAim.LEAST_COST)), true);
+    private DesignResult resultOf(DesignPlan plan, DesignEvaluator evaluator, boolean asGiven) {
+        var options = new AssessedOptions(advisor, List.of(plan), List.of());
+        return new VerdictBuilder(options, evaluator, evaluator.scenario(), List.of(plan)).build(plan, asGiven);
     }
 }

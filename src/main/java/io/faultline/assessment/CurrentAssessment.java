@@ -1,6 +1,5 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.facts.CpuCapacity;
@@ -12,7 +11,6 @@ import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.DesignResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// Judges the current state of an inventory with the rules that judge proposals, and applies no remedy.
 public final class CurrentAssessment {
@@ -21,16 +19,7 @@ public final class CurrentAssessment {
 
     /// Returns the verdicts on a design as it is. None of them is Met if.
     public static DesignResult of(Advisor advisor, InfrastructureDesign current) {
-        DesignEvaluator evaluator = new DesignEvaluator(advisor);
-        Advice advice = evaluator.advice(current.scenario());
-        var plan = new DesignPlan(new DesignEvaluation(current, evaluator), List.of(), Map.of(), List.of());
-        RankedPlan ranked = RankedPlan.of(plan, advice);
-        return new VerdictBuilder(
-                        new AssessedOptions(advisor, List.of(ranked), List.of()),
-                        evaluator,
-                        current.scenario(),
-                        List.of(plan))
-                .build(ranked, true);
+        return new Assessor(advisor).assessCurrent(current);
     }
 
     /// Returns the facts that the design rules read about a design as it is.

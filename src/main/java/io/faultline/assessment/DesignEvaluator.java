@@ -10,8 +10,16 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.library.RuleText;
+import io.faultline.assessment.architecture.ArchitectureFigures;
+import io.faultline.assessment.architecture.ArchitectureRating;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.RemediableCheck;
+import io.faultline.assessment.purchase.Purchase;
+import io.faultline.assessment.sizing.HardwareTrial;
+import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.hardware.ArchitectureName;
 import io.faultline.result.verdict.Change;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,21 +43,24 @@ final class DesignEvaluator {
     private record CheckInput(List<DesignFact> facts, List<String> off) {}
 
     /// The planner resolves checks in this order. Prerequisites are last, because a sized change often supplies them.
-    private static final Comparator<RuleResult> ORDER = Comparator.comparing(DesignEvaluation::isPrerequisite)
+    private static final Comparator<RuleResult> ORDER = Comparator.comparing(PlanChecks::isPrerequisite)
             .thenComparing(result -> result.firing().topic())
             .thenComparing(RuleResult::rule);
 
     private final Advisor advisor;
+    private final Scenario scenario;
+    private final Map<InfrastructureDesign, ArchitectureRating> outlineRatings = new IdentityHashMap<>();
     private final Map<CheckInput, List<RuleResult>> checks = new HashMap<>();
-    private final Map<PlanInput, DesignEvaluation> withoutPurchases = new HashMap<>();
+    private final Map<PlanInput, PlanChecks> withoutPurchases = new HashMap<>();
     private final Map<Scenario, Advice> advice = new HashMap<>();
     private final Map<String, Set<String>> wordsByRule = new HashMap<>();
     private final Map<ReviewInput, DesignReview> reviews = new HashMap<>();
 
     private Runnable beforeTrial = () -> {};
 
-    DesignEvaluator(Advisor advisor) {
+    DesignEvaluator(Advisor advisor, Scenario scenario) {
         this.advisor = advisor;
+        this.scenario = scenario;
     }
 
     /// Reports this position now and before every further trial, which lets the listener cancel.
@@ -66,25 +77,69 @@ final class DesignEvaluator {
         return advisor.library().limits();
     }
 
-    DesignEvaluation evaluate(Scenario given, Architecture architecture, Collection<Change> changes) {
+    /// Returns the scenario as the user gave it.
+    Scenario scenario() {
+        return scenario;
+    }
+
+    /// Returns whether the scenario names the architecture of an outline.
+    boolean isNamed(InfrastructureDesign outline) {
+        return scenario.target()
+                .architecture()
+                .filter(named -> named == ArchitectureName.of(outline).type())
+                .isPresent();
+    }
+
+    DesignPlan evaluate(Scenario given, Architecture architecture, Collection<Change> changes) {
         return evaluate(given, architecture, changes, _ -> true);
     }
 
     /// Evaluates a design whose remedies may leave out the changes that a filter rejects.
-    DesignEvaluation evaluate(
+    DesignPlan evaluate(
             Scenario given, Architecture architecture, Collection<Change> changes, Predicate<Change> accepted) {
         Supplier<InfrastructureDesign> design =
                 () -> InfrastructureDesign.build(given.have(), Change.applyAll(given, changes), architecture, limits());
         // Only these are asked for again, by the planner without purchases; keeping all would hold every VM of each.
-        return changes.stream().allMatch(change -> change.piece().isFree())
+        PlanChecks checked = changes.stream().allMatch(change -> change.piece().isFree())
                 ? withoutPurchases.computeIfAbsent(
                         new PlanInput(given, architecture, List.copyOf(changes)),
-                        _ -> new DesignEvaluation(design.get(), this))
-                : new DesignEvaluation(design.get(), this, accepted);
+                        _ -> new PlanChecks(design.get(), this, _ -> true))
+                : new PlanChecks(design.get(), this, accepted);
+        return new DesignPlan(this, checked, changes);
     }
 
-    DesignEvaluation evaluate(Holdings given, Scenario changed, Architecture architecture) {
-        return new DesignEvaluation(InfrastructureDesign.build(given, changed, architecture, limits()), this);
+    DesignPlan evaluate(Holdings given, Scenario changed, Architecture architecture) {
+        return evaluate(InfrastructureDesign.build(given, changed, architecture, limits()));
+    }
+
+    /// Evaluates a design as it is.
+    DesignPlan evaluate(InfrastructureDesign design) {
+        return new DesignPlan(this, new PlanChecks(design, this, _ -> true), List.of());
+    }
+
+    HardwareTrial trial(TargetBaseline baseline, Architecture architecture) {
+        return new HardwareTrial(
+                baseline,
+                architecture,
+                limits(),
+                facts -> check(facts, baseline.owned().off()));
+    }
+
+    /// Runs the architecture rules on a design whose changes are not planned yet.
+    ArchitectureRating rate(InfrastructureDesign outline) {
+        return outlineRatings.computeIfAbsent(
+                outline, _ -> rate(new CheckContext(outline, limits()), List.of(), false));
+    }
+
+    /// Runs the architecture rules.
+    ///
+    /// @param confirmed whether no requirement has an open question
+    ArchitectureRating rate(CheckContext context, List<Purchase> purchases, boolean confirmed) {
+        DesignFact option = new ArchitectureFigures(scenario, context).option(purchases, confirmed);
+        return new ArchitectureRating(check(List.of(option), scenario.off()).stream()
+                .filter(result -> result.firing().facts().contains(option))
+                .map(result -> toCheck(result, List::of).check())
+                .toList());
     }
 
     /// Runs the design rules. Results of one rule are in the order of their facts, however the rules fire.
@@ -105,8 +160,12 @@ final class DesignEvaluator {
         });
     }
 
+    RemediableCheck toCheck(RuleResult result, Supplier<List<Change>> remedies) {
+        return new RemediableCheck(result, figure -> reads(result.rule(), figure), remedies);
+    }
+
     /// Returns whether the conditions or messages of a design rule name a figure.
-    boolean reads(String rule, String figure) {
+    private boolean reads(String rule, String figure) {
         return wordsByRule
                 .computeIfAbsent(
                         rule,
@@ -125,12 +184,12 @@ final class DesignEvaluator {
                 new ReviewInput(built, selections), _ -> advisor.reviewDesign(built, selections));
     }
 
-    Advice advice(Scenario scenario) {
-        return advice.computeIfAbsent(scenario, advisor::review);
+    Advice advice(Scenario reviewed) {
+        return advice.computeIfAbsent(reviewed, advisor::review);
     }
 
-    List<Finding> findings(Scenario scenario) {
-        return advice(scenario).findings().stream()
+    List<Finding> findings(Scenario built) {
+        return advice(built).findings().stream()
                 .filter(finding -> !advisor.isSuperseded(finding.rule()))
                 .toList();
     }

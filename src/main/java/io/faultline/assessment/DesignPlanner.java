@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Makes an architecture work: applies the remedy of each failed check and builds the design again, until nothing more
-/// can be resolved within the budget. Not thread-safe.
+/// can be resolved within the budget. On request, it then makes the plan cheaper. Not thread-safe.
 final class DesignPlanner {
 
     /// More than there are topics of changes, so that only a cycle of remedies could reach it.
@@ -50,6 +50,7 @@ final class DesignPlanner {
     private final Scenario scenario;
     private final Predicate<Piece> mayBuy;
     private final Map<Architecture, DesignPlan> plans = new HashMap<>();
+    private final Map<HostCountSearch.Site, Integer> hostCounts = new HashMap<>();
 
     /// @param mayBuy which purchases are permitted; settings always are
     private DesignPlanner(DesignEvaluator evaluator, Scenario scenario, Predicate<Piece> mayBuy) {
@@ -106,7 +107,7 @@ final class DesignPlanner {
     /// Lets an application replicate itself where the architecture fails it, if that meets more requirements.
     private DesignPlan withApplicationFallback(DesignPlan plan) {
         Map<Architecture.WorkloadNeed, Technology> fallbacks = new LinkedHashMap<>();
-        for (RequirementResult result : plan.evaluation().results()) {
+        for (RequirementResult result : plan.results()) {
             Requirement requirement = result.requirement();
             boolean failure =
                     requirement.need() == Need.UNPLANNED_HOST_FAILURE || requirement.need() == Need.SITE_DISASTER;
@@ -122,19 +123,19 @@ final class DesignPlanner {
         }
         DesignPlan other =
                 withApplicationFallback(resolve(plan.design().architecture().withExceptions(fallbacks)));
-        return other.unmetCount() < plan.unmetCount() ? other : plan;
+        return other.unmet() < plan.unmet() ? other : plan;
     }
 
     /// Leaves out a technology that meets its need for no workload, so that nothing is bought or built for it.
     private DesignPlan withoutUselessTechnologies(DesignPlan plan) {
         Map<Need, Set<Technology>> useful = new EnumMap<>(Need.class);
-        for (RequirementResult result : plan.evaluation().results()) {
+        for (RequirementResult result : plan.results()) {
             if (result.state() != VerdictState.NOT_MET) {
                 useful.computeIfAbsent(result.requirement().need(), _ -> EnumSet.noneOf(Technology.class))
                         .add(result.requirement().technology());
             }
         }
-        List<RequirementResult> rejected = plan.evaluation().results().stream()
+        List<RequirementResult> rejected = plan.results().stream()
                 .filter(result -> !useful.getOrDefault(result.requirement().need(), Set.of())
                         .contains(result.requirement().technology()))
                 .toList();
@@ -153,7 +154,7 @@ final class DesignPlanner {
         return plan(rest.without(uncovered)).withRejected(rejected);
     }
 
-    private DesignPlan resolve(Architecture architecture) {
+    DesignPlan resolve(Architecture architecture) {
         return resolve(architecture, List.of(), Map.of(), _ -> true);
     }
 
@@ -172,20 +173,20 @@ final class DesignPlanner {
                     .addAll(startNeeds.getOrDefault(change.topic(), Set.of()));
         }
         Set<Change> tried = new HashSet<>();
-        DesignEvaluation evaluation = evaluator.evaluate(scenario, architecture, start, accepted);
+        DesignPlan plan = evaluator.evaluate(scenario, architecture, start, accepted);
         while (tried.size() < MOST_CHANGES) {
-            Scenario built = evaluation.design().scenario();
+            Scenario built = plan.design().scenario();
             Predicate<Change> usable = change ->
                     permits(change) && accepted.test(change) && !tried.contains(change) && alters(change, built);
-            Map<Change, Set<Need>> offered = joinOfNewHosts(evaluation, usable);
+            Map<Change, Set<Need>> offered = joinOfNewHosts(plan, usable);
             if (offered.isEmpty()) {
-                offered = offers(evaluation.designResults(), RequirementResult::designChecks, usable);
+                offered = offers(plan.designResults(), RequirementResult::designChecks, usable);
             }
             if (offered.isEmpty()) {
-                offered = offers(evaluation.results(), RequirementResult::reported, usable);
+                offered = offers(plan.results(), RequirementResult::reported, usable);
             }
             if (offered.isEmpty()) {
-                offered = DriveSizing.forEmptyHosts(evaluation.design(), evaluator.limits())
+                offered = DriveSizing.forEmptyHosts(plan.design(), evaluator.limits())
                         .filter(usable)
                         .map(drives -> Map.of(drives, Set.<Need>of()))
                         .orElse(Map.of());
@@ -198,10 +199,10 @@ final class DesignPlanner {
             changes.merge(next.topic(), next, (earlier, later) -> later.replacing(earlier));
             Set<Need> needs = needsByTopic.computeIfAbsent(next.topic(), _ -> EnumSet.noneOf(Need.class));
             offered.forEach((change, its) -> needs.addAll(change.topic().equals(next.topic()) ? its : Set.of()));
-            evaluation = evaluator.evaluate(scenario, architecture, changes.values(), accepted);
+            plan = evaluator.evaluate(scenario, architecture, changes.values(), accepted);
         }
         // The design simulates every VM as a clustered role, even if no requirement depends on it.
-        Optional<Change> roles = evaluation.checks().stream()
+        Optional<Change> roles = plan.checks().stream()
                 .filter(check ->
                         check.topic() == DesignTopic.PLATFORM && check.piece().isFree())
                 .flatMap(check -> check.remedies().stream())
@@ -209,15 +210,15 @@ final class DesignPlanner {
                 .findFirst();
         if (roles.isPresent()) {
             changes.put(roles.get().topic(), roles.get());
-            evaluation = evaluator.evaluate(scenario, architecture, changes.values(), accepted);
+            plan = evaluator.evaluate(scenario, architecture, changes.values(), accepted);
         }
-        return new DesignPlan(evaluation, List.copyOf(changes.values()), needsByTopic, List.of());
+        return plan.serving(needsByTopic);
     }
 
     /// New hosts are sized for both sites together, so no shortage of the separate sites needs a remedy.
-    private Map<Change, Set<Need>> joinOfNewHosts(DesignEvaluation evaluation, Predicate<Change> usable) {
+    private Map<Change, Set<Need>> joinOfNewHosts(DesignPlan plan, Predicate<Change> usable) {
         Map<Change, Set<Need>> offered = new LinkedHashMap<>();
-        for (RequirementResult result : evaluation.designResults()) {
+        for (RequirementResult result : plan.designResults()) {
             if (scenario.target().is(Strategy.REPLACE) && result.requirement().spansSites()) {
                 result.designChecks().stream()
                         .filter(check -> check.topic() == DesignTopic.PLATFORM && check.piece() == Piece.SECOND_SITE)
@@ -258,5 +259,37 @@ final class DesignPlanner {
             }
         }
         return offered;
+    }
+
+    /// Returns a plan with the same architecture, verdicts that are no worse, and purchases that are no greater. It
+    /// compares host counts, and drops the changes that later ones made unnecessary.
+    DesignPlan optimize(DesignPlan first) {
+        DesignPlan plan = first;
+        for (boolean primary : List.of(true, false)) {
+            plan = new HostCountSearch(this, plan, primary).cheapest(hostCounts);
+        }
+        return withoutUnnecessaryChanges(plan);
+    }
+
+    DesignPlan withoutUnnecessaryChanges(DesignPlan full) {
+        DesignPlan plan = full;
+        for (Change change : full.changes()) {
+            if (change.kind() != ChangeKind.CLUSTERED_ROLES) {
+                DesignPlan without = keeping(plan, other -> !other.equals(change));
+                plan = without.isAsGoodAs(plan) && leavesRoomForSecondInstances(without, plan) ? without : plan;
+            }
+        }
+        return plan;
+    }
+
+    /// The figures count a second application instance only until the change that sets it up is made.
+    private boolean leavesRoomForSecondInstances(DesignPlan reduced, DesignPlan full) {
+        Predicate<Change> other = change -> change.replicatedWorkloads().isEmpty();
+        return reduced.changes().stream().allMatch(other)
+                || keeping(reduced, other).isAsGoodAs(keeping(full, other));
+    }
+
+    private DesignPlan keeping(DesignPlan plan, Predicate<Change> kept) {
+        return plan.withChanges(scenario, plan.changes().stream().filter(kept).toList());
     }
 }

@@ -6,9 +6,10 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.ArchitecturePlanner.Proposal;
-import io.faultline.assessment.HardwareSizer.SizedPlan;
+import io.faultline.assessment.sizing.HardwareOrder;
+import io.faultline.assessment.sizing.HardwareSearch;
 import io.faultline.design.Architecture;
+import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
@@ -29,56 +30,59 @@ import java.util.stream.Collectors;
 final class DesignShortlist {
     private static final int MOST_DESIGNS = 3;
 
-    private record Listed(Proposal proposal, String label, Check reason, List<DesignAim> aims) {}
+    private record Listed(DesignPlan plan, String label, Check reason, List<DesignAim> aims) {}
 
-    private final ArchitecturePlanner planner;
-    private final List<Proposal> proposals;
+    private final DesignEvaluator evaluator;
+    private final List<InfrastructureDesign> outlines;
+    private final List<DesignPlan> plans;
     private final ArchitectureReasons reasons;
     private final List<Listed> listed = new ArrayList<>();
 
-    /// Makes the selection.
+    /// Prepares the selection.
     ///
-    /// @param proposals in the order of preference
-    DesignShortlist(ArchitecturePlanner planner, List<Proposal> proposals) {
-        this.planner = planner;
-        this.proposals = proposals;
-        reasons = new ArchitectureReasons(planner, proposals);
-        Proposal first = proposals.stream()
-                .filter(proposal -> planner.isNamed(proposal.outline()))
-                .findFirst()
-                .orElse(proposals.getFirst());
+    /// @param outlines every architecture that was considered, before planning
+    /// @param plans in the order of preference
+    DesignShortlist(DesignEvaluator evaluator, List<InfrastructureDesign> outlines, List<DesignPlan> plans) {
+        this.evaluator = evaluator;
+        this.outlines = outlines;
+        this.plans = plans;
+        reasons = new ArchitectureReasons(evaluator, outlines, plans);
+    }
+
+    private void select() {
+        DesignPlan first =
+                plans.stream().filter(DesignPlan::isNamed).findFirst().orElse(plans.getFirst());
         listRecommendation(first);
-        offer(proposals.getFirst());
-        new DesignVariants(planner, first)
+        offer(plans.getFirst());
+        new DesignVariants(evaluator, first)
                 .find()
                 .filter(_ -> listed.size() < MOST_DESIGNS)
                 .ifPresent(variant -> listed.add(new Listed(
-                        variant.proposal(),
-                        name(variant.proposal()) + ", " + variant.difference(),
+                        variant.plan(),
+                        name(variant.plan()) + ", " + variant.difference(),
                         ArchitectureReasons.statement(CheckOutcome.PASSED, variant.reason()),
                         variant.aims())));
-        List<Proposal> winners = ordersHosts(first)
+        List<DesignPlan> winners = ordersHosts(first)
                 ? List.of()
                 : DesignAim.RANKED.stream()
                         .map(this::winner)
                         .filter(other -> reasons.isSensible(other, first))
-                        .sorted(Comparator.comparing(
-                                other -> !other.ranked().plan().changes().isEmpty()))
+                        .sorted(Comparator.comparing(other -> !other.changes().isEmpty()))
                         .toList();
         winners.forEach(this::offer);
         if (winners.size() < DesignAim.RANKED.size()) {
-            proposals.stream()
+            plans.stream()
                     .filter(other ->
                             other.type() != first.type() && reasons.fits(other) && reasons.isSensible(other, first))
                     .findFirst()
                     .filter(other -> !ordersHosts(first)
-                            || other.ranked().unknown() <= first.ranked().unknown())
+                            || other.rank().unknown() <= first.rank().unknown())
                     .ifPresent(this::offer);
         }
     }
 
-    private void listRecommendation(Proposal first) {
-        Optional<Proposal> fewer = new FewerHosts(planner).find(first);
+    private void listRecommendation(DesignPlan first) {
+        Optional<DesignPlan> fewer = FewerHosts.find(first);
         listed.add(new Listed(fewer.orElse(first), name(first), reasons.ofRecommendation(first), aims(first)));
         if (fewer.isPresent()) {
             Check reason = ArchitectureReasons.statement(
@@ -87,8 +91,8 @@ final class DesignShortlist {
         }
     }
 
-    private void offer(Proposal other) {
-        if (listed.size() < MOST_DESIGNS && listed.stream().noneMatch(entry -> isSame(entry.proposal(), other))) {
+    private void offer(DesignPlan other) {
+        if (listed.size() < MOST_DESIGNS && listed.stream().noneMatch(entry -> isSame(entry.plan(), other))) {
             List<DesignAim> aims = aims(other);
             boolean repeated = listed.stream().anyMatch(entry -> entry.label().equals(name(other)));
             listed.add(new Listed(
@@ -102,7 +106,7 @@ final class DesignShortlist {
         }
     }
 
-    private static boolean isSame(Proposal first, Proposal second) {
+    private static boolean isSame(DesignPlan first, DesignPlan second) {
         return first.design().groups().equals(second.design().groups())
                 && first.design().topology().equals(second.design().topology())
                 && first.design()
@@ -111,93 +115,80 @@ final class DesignShortlist {
                         .equals(second.design().values().stated());
     }
 
-    private String name(Proposal proposal) {
-        ArchitectureName built = ArchitectureName.of(proposal.design());
-        if (planner.isNamed(proposal.outline()) && built.type() != proposal.type()) {
-            return proposal.type().title() + " (not possible)";
+    private String name(DesignPlan plan) {
+        ArchitectureName built = ArchitectureName.of(plan.design());
+        if (plan.isNamed() && built.type() != plan.type()) {
+            return plan.type().title() + " (not possible)";
         }
-        return proposal.design().technologies().isEmpty() ? DesignTitle.of(proposal.design()) : built.text();
+        return plan.design().technologies().isEmpty() ? DesignTitle.of(plan.design()) : built.text();
     }
 
-    private Proposal winner(DesignAim aim) {
-        return Collections.min(proposals, Comparator.comparing(Proposal::ranked, RankedPlan.orderFor(aim)));
+    private DesignPlan winner(DesignAim aim) {
+        return Collections.min(plans, PlanRank.orderFor(aim));
     }
 
-    private static boolean ordersHosts(Proposal proposal) {
-        return proposal.sized()
-                .filter(sized -> !sized.order().baseline().target().is(Strategy.KEEP))
+    private static boolean ordersHosts(DesignPlan plan) {
+        return plan.order()
+                .filter(order -> !order.baseline().target().is(Strategy.KEEP))
                 .isPresent();
     }
 
-    private List<DesignAim> aims(Proposal proposal) {
-        if (!ordersHosts(proposal)) {
+    private List<DesignAim> aims(DesignPlan plan) {
+        if (!ordersHosts(plan)) {
             return DesignAim.RANKED.stream()
-                    .filter(aim -> isSame(winner(aim), proposal))
+                    .filter(aim -> isSame(winner(aim), plan))
                     .toList();
         }
-        SizedPlan sized = proposal.sized().orElseThrow();
+        HardwareOrder order = plan.order().orElseThrow();
+        var search = new HardwareSearch(order.trial());
         if (!listed.isEmpty()) {
-            Proposal first = listed.getFirst().proposal();
-            if (proposal.design().technologies().equals(first.design().technologies())) {
+            DesignPlan first = listed.getFirst().plan();
+            if (plan.design().technologies().equals(first.design().technologies())) {
                 return List.of(DesignAim.OTHER_STORAGE);
             }
-            return isSame(winner(DesignAim.BEST_RECOVERY), proposal) ? List.of(DesignAim.BEST_RECOVERY) : List.of();
+            return isSame(winner(DesignAim.BEST_RECOVERY), plan) ? List.of(DesignAim.BEST_RECOVERY) : List.of();
         }
-        if (sized.sizer().search.isFixed() || !sized.sizer().trial.suffices(sized.order())) {
+        if (search.isFixed() || !order.suffices()) {
             return List.of(DesignAim.AS_SPECIFIED);
         }
-        if (planner.scenario.target().values().has(HOSTS)) {
+        if (evaluator.scenario().target().values().has(HOSTS)) {
             return List.of(DesignAim.SMALLEST_HOSTS);
         }
-        boolean fewest = !sized.sizer().search.hasHostsByConvention(sized.order())
-                && proposals.stream()
+        boolean fewest = !search.hasHostsByConvention(order)
+                && plans.stream()
                         .filter(reasons::fits)
                         .allMatch(other -> other.design().hosts().size()
-                                >= proposal.design().hosts().size());
+                                >= plan.design().hosts().size());
         return fewest ? List.of(DesignAim.FEWEST_HOSTS) : List.of();
     }
 
     /// Returns the designs with their verdicts, the recommendation first.
     List<DesignResult> assess(AssessedOptions options) {
+        select();
         Set<StandardArchitecture> shown = listed.stream()
-                .map(Listed::proposal)
-                .filter(proposal -> planner.isNamed(proposal.outline())
-                        || !proposal.design().technologies().isEmpty())
-                .map(proposal -> planner.isNamed(proposal.outline())
-                        ? proposal.type()
-                        : ArchitectureName.of(proposal.design()).type())
+                .map(Listed::plan)
+                .filter(plan -> plan.isNamed() || !plan.design().technologies().isEmpty())
+                .map(plan -> plan.isNamed()
+                        ? plan.type()
+                        : ArchitectureName.of(plan.design()).type())
                 .collect(Collectors.toSet());
-        List<Architecture> architectures = planner.outlines.stream()
-                .map(ArchitecturePlanner.Outline::architecture)
+        List<Architecture> architectures =
+                outlines.stream().map(InfrastructureDesign::architecture).toList();
+        List<DesignPlan> tried = plans.stream()
+                .sorted(Comparator.comparingInt(
+                        plan -> architectures.indexOf(plan.outline().architecture())))
                 .toList();
         List<DesignResult> designs = new ArrayList<>();
         for (Listed entry : listed) {
-            Proposal proposal = entry.proposal();
-            Scenario given =
-                    proposal.sized().map(sized -> sized.order().scenario()).orElse(planner.scenario);
-            List<DesignPlan> tried = (planner.isNamed(proposal.outline()) ? List.of(proposal) : proposals)
-                    .stream()
-                            .sorted(Comparator.comparingInt(other ->
-                                    architectures.indexOf(other.outline().architecture())))
-                            .map(other -> other.ranked().plan())
-                            .toList();
-            DesignPlan plan = new PlanCompletion(planner.evaluator)
-                    .complete(proposal.ranked().plan());
+            DesignPlan plan = entry.plan();
+            Scenario given = plan.order().map(HardwareOrder::scenario).orElse(evaluator.scenario());
             var choice = new ArchitectureChoice(
                     entry.label(),
                     entry.reason(),
-                    planner.rating(proposal.ranked()).checks(),
+                    plan.rating().checks(),
                     designs.isEmpty() ? reasons.others(shown) : List.of());
-            designs.add(new VerdictBuilder(options, planner.evaluator, given, tried)
-                    .build(
-                            planner.rank(plan),
-                            false,
-                            entry.aims(),
-                            Optional.of(choice),
-                            proposal.sized()
-                                    .map(sized -> new VerdictBuilder.Chosen(
-                                            sized.order().baseline().chosen(planner.scenario.target()),
-                                            planner.scenario.have()))));
+            designs.add(new VerdictBuilder(options, evaluator, given, plan.isNamed() ? List.of(plan) : tried)
+                    .build(PlanCompletion.complete(plan), false, entry.aims(), Optional.of(choice)));
         }
         return List.copyOf(designs);
     }

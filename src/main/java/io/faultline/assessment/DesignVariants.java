@@ -5,8 +5,6 @@ import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware.Strategy;
-import io.faultline.assessment.ArchitecturePlanner.Proposal;
-import io.faultline.assessment.HardwareSizer.SizedPlan;
 import io.faultline.assessment.check.HostSizes;
 import io.faultline.assessment.sizing.HardwareOrder;
 import io.faultline.assessment.sizing.HardwareSearch;
@@ -18,22 +16,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds other sizes of a proposal between which only prices can decide.
-record DesignVariants(ArchitecturePlanner planner, Proposal original) {
+/// Finds other sizes of a plan between which only prices can decide.
+record DesignVariants(DesignEvaluator evaluator, DesignPlan original) {
     /// Another design of the same architecture.
     ///
     /// @param difference a few words for its label
-    record Variant(Proposal proposal, String difference, String reason, List<DesignAim> aims) {}
+    record Variant(DesignPlan plan, String difference, String reason, List<DesignAim> aims) {}
 
     /// Returns the most useful variant.
     Optional<Variant> find() {
-        if (original.sized().isEmpty()) {
+        if (original.order().isEmpty()) {
             return otherPurchase();
         }
-        SizedPlan sized = original.sized().get();
-        HardwareSearch search = sized.sizer().search;
-        HardwareOrder order = sized.order();
-        if (sized.ranked().unmet() > 0 || !original.design().conflicts().isEmpty()) {
+        HardwareOrder order = original.order().get();
+        var search = new HardwareSearch(order.trial());
+        if (original.unmet() > 0 || !original.design().conflicts().isEmpty()) {
             return Optional.empty();
         }
         Optional<HardwareOrder> matching = Optional.of(search.presentModel())
@@ -41,7 +38,7 @@ record DesignVariants(ArchitecturePlanner planner, Proposal original) {
                 .map(search::size);
         return judge(matching, "matching hosts", "", DesignAim.MATCHING_HOSTS)
                 .or(() -> judge(
-                        sized.sizer().trial.withDatacenterAtSimilarCost(order),
+                        order.trial().withDatacenterAtSimilarCost(order),
                         "Datacenter edition",
                         " Datacenter costs about as much for this many VMs, and covers further ones."))
                 .or(() -> judge(search.withSmallerHosts(order), "smaller hosts", "", DesignAim.SMALLER_HOSTS));
@@ -49,48 +46,45 @@ record DesignVariants(ArchitecturePlanner planner, Proposal original) {
 
     private Optional<Variant> judge(
             Optional<HardwareOrder> order, String difference, String remark, DesignAim... aims) {
-        SizedPlan first = original.sized().orElseThrow();
-        return order.filter(other -> !other.hardware().equals(first.order().hardware()))
-                .map(first.sizer()::judge)
-                .filter(other -> other.ranked().unmet() <= first.ranked().unmet())
+        HardwareOrder first = original.order().orElseThrow();
+        return order.filter(other -> !other.hardware().equals(first.hardware()))
+                .map(new HardwareSizer(evaluator, first.trial(), List.of())::judge)
+                .filter(other -> other.unmet() == 0)
                 .map(other -> new Variant(
-                        new Proposal(original.outline(), other.ranked(), Optional.of(other)),
+                        other.from(original.outline()),
                         difference,
-                        "It also works with " + hosts(other.ranked().plan().design())
-                                + (other.ranked().plan().design().topology().stretched()
-                                                && other.order().baseline().newSecondSite()
+                        "It also works with " + hosts(other.design())
+                                + (other.design().topology().stretched()
+                                                && first.baseline().newSecondSite()
                                         ? " per site"
                                         : "")
-                                + smallerPart(other.ranked().plan().design(), List.of(aims)) + "." + remark,
+                                + smallerPart(other.design(), List.of(aims)) + "." + remark,
                         List.of(aims)));
     }
 
     /// Adds hosts instead of memory, or memory instead of hosts.
     private Optional<Variant> otherPurchase() {
-        DesignPlan plan = original.ranked().plan();
-        boolean addsMemory = sets(plan, HOST_MEMORY);
-        if (!addsMemory && !sets(plan, HOSTS)) {
+        boolean addsMemory = sets(original, HOST_MEMORY);
+        if (!addsMemory && !sets(original, HOSTS)) {
             return Optional.empty();
         }
-        DesignPlan other = planner.changes.resolve(
-                plan.design().architecture(),
+        DesignPlanner planner = DesignPlanner.withinBudget(evaluator, evaluator.scenario());
+        DesignPlan other = planner.resolve(
+                original.design().architecture(),
                 List.of(),
                 Map.of(),
                 change -> !change.values().has(addsMemory ? HOST_MEMORY : HOSTS));
-        if (!sets(other, addsMemory ? HOSTS : HOST_MEMORY)
-                || !other.evaluation().isAsGoodAs(plan.evaluation())) {
+        if (!sets(other, addsMemory ? HOSTS : HOST_MEMORY) || !other.isAsGoodAs(original)) {
             return Optional.empty();
         }
-        RankedPlan ranked =
-                planner.rank(planner.optimizer.withoutUnnecessaryChanges(other).withRejected(plan.rejected()));
+        DesignPlan plan = planner.withoutUnnecessaryChanges(other).inPlaceOf(original);
         return Optional.of(new Variant(
-                new Proposal(original.outline(), ranked, Optional.empty()),
+                plan,
                 addsMemory ? "more hosts" : "more memory",
                 addsMemory
-                        ? "It also works with " + ranked.plan().design().get(HOSTS)
+                        ? "It also works with " + plan.design().get(HOSTS)
                                 + " hosts and no memory upgrade, but hosts need licenses and switch ports."
-                        : "It also works with "
-                                + Phrases.size(ranked.plan().design().get(HOST_MEMORY))
+                        : "It also works with " + Phrases.size(plan.design().get(HOST_MEMORY))
                                 + " of memory per host and no further host, if the slots allow it.",
                 List.of()));
     }
@@ -107,7 +101,7 @@ record DesignVariants(ArchitecturePlanner planner, Proposal original) {
 
     /// Says what is smaller about hosts that have as much memory as the original ones.
     private String smallerPart(InfrastructureDesign other, List<DesignAim> aims) {
-        InfrastructureDesign first = original.ranked().plan().design();
+        InfrastructureDesign first = original.design();
         if (!aims.contains(DesignAim.SMALLER_HOSTS) || other.get(HOST_MEMORY) < first.get(HOST_MEMORY)) {
             return "";
         }

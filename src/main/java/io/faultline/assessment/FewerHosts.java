@@ -6,7 +6,6 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.ArchitecturePlanner.Proposal;
 import io.faultline.assessment.purchase.HostPurchaseNotes;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.verdict.Change;
@@ -18,17 +17,18 @@ import java.util.List;
 import java.util.Optional;
 
 /// Builds a cluster from only some ESXi hosts if half of them suffice, because each rebuilt host needs licenses.
-record FewerHosts(ArchitecturePlanner planner) {
+final class FewerHosts {
 
     /// Two nodes would have no redundancy while one is patched.
     private static final int FEWEST_NODES = 3;
 
-    /// Returns the proposal on the hosts with the most memory, if every check ends as well as on all hosts.
-    Optional<Proposal> find(Proposal proposal) {
-        DesignPlan plan = proposal.ranked().plan();
+    private FewerHosts() {}
+
+    /// Returns the plan on the hosts with the most memory, if every check ends as well as on all hosts.
+    static Optional<DesignPlan> find(DesignPlan plan) {
         InfrastructureDesign design = plan.design();
-        if (proposal.sized().isPresent()
-                || proposal.ranked().unmet() > 0
+        if (plan.order().isPresent()
+                || plan.unmet() > 0
                 || !design.layout().esxi()
                 || !design.topology().clustered()
                 || !design.scenario().actual().hasHostsAt(true)
@@ -39,11 +39,10 @@ record FewerHosts(ArchitecturePlanner planner) {
                 .map(needed -> Math.max(FEWEST_NODES, needed.intValue()))
                 .filter(count -> 2 * count <= design.topology().primaryHosts())
                 .map(count -> reduce(plan, count))
-                .filter(other -> other.evaluation().isAsGoodAs(plan.evaluation()))
-                .map(other -> new Proposal(proposal.outline(), planner.rank(other), Optional.empty()));
+                .filter(other -> other.isAsGoodAs(plan));
     }
 
-    private DesignPlan reduce(DesignPlan plan, int count) {
+    private static DesignPlan reduce(DesignPlan plan, int count) {
         Scenario built = plan.design().scenario();
         List<ActualHost> hosts = built.actual().hosts();
         List<ActualHost> unused = hosts.stream()
@@ -62,6 +61,6 @@ record FewerHosts(ArchitecturePlanner planner) {
                 List.of());
         ActualEnvironment kept = built.actual()
                 .withHosts(hosts.stream().filter(host -> !unused.contains(host)).toList());
-        return new PlanCompletion(planner.evaluator).add(plan, built.withActual(kept), change);
+        return plan.with(change, built.withActual(kept));
     }
 }

@@ -4,7 +4,6 @@ import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
 import static io.faultline.advisor.ScenarioField.DOMAIN;
 
 import io.faultline.advisor.ActualEnvironment.ClusterStorage;
-import io.faultline.advisor.Advice;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
@@ -14,7 +13,6 @@ import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.Remedies;
 import io.faultline.assessment.check.RequirementResult;
@@ -31,7 +29,6 @@ import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,9 +36,6 @@ import java.util.stream.Stream;
 
 /// Sizes hardware for one architecture, and plans the other changes on it as for any design. Not thread-safe.
 final class HardwareSizer {
-
-    /// Hardware with the plan that confirms or rejects it.
-    record SizedPlan(HardwareSizer sizer, HardwareOrder order, RankedPlan ranked) {}
 
     private static final Map<DesignTopic, Piece> EVIDENCE = Map.of(
             DesignTopic.CPU_CAPACITY,
@@ -53,82 +47,67 @@ final class HardwareSizer {
             DesignTopic.QUORUM,
             Piece.WITNESS);
 
-    final HardwareTrial trial;
-    final HardwareSearch search;
     private final DesignEvaluator evaluator;
+    private final HardwareTrial trial;
     private final TargetBaseline baseline;
     private final Architecture architecture;
     private final List<RequirementResult> rejected;
 
-    /// Creates a planner.
+    /// Creates a sizer.
     ///
     /// @param rejected why the architecture leaves out some needs
-    HardwareSizer(
-            DesignEvaluator evaluator,
-            TargetBaseline baseline,
-            Architecture architecture,
-            List<RequirementResult> rejected) {
+    HardwareSizer(DesignEvaluator evaluator, HardwareTrial trial, List<RequirementResult> rejected) {
         this.evaluator = evaluator;
-        this.baseline = baseline;
-        this.architecture = architecture;
+        this.trial = trial;
         this.rejected = rejected;
-        trial = new HardwareTrial(
-                baseline,
-                architecture,
-                evaluator.limits(),
-                facts -> evaluator.check(facts, baseline.owned().off()));
-        search = new HardwareSearch(trial);
+        baseline = trial.baseline;
+        architecture = trial.architecture;
     }
 
-    /// Returns the smallest configuration within the bounds, as for [HardwareSearch#size].
-    SizedPlan size(Holdings bounds) {
+    /// Returns the plan on the smallest hardware that suffices.
+    DesignPlan size() {
+        var search = new HardwareSearch(trial);
+        HardwareOrder order = search.size(Holdings.UNKNOWN);
         if (trial.exceedsOneCluster() && baseline.target().is(Strategy.REPLACE)) {
-            return refuse(search.size(bounds));
+            return refuse(order);
         }
-        SizedPlan sized = judge(search.size(bounds));
-        long unmet = sized.ranked().unmet();
-        List<RequirementResult> impossible =
-                unmet > 0 && trial.mirrorsSites() ? failuresAcrossSites(sized.order()) : List.of();
+        DesignPlan plan = judge(order);
+        long unmet = plan.unmet();
+        List<RequirementResult> impossible = unmet > 0 && trial.mirrorsSites() ? failuresAcrossSites(order) : List.of();
         if (!impossible.isEmpty()) {
-            Architecture local = architecture.without(Need.SITE_DISASTER).without(Need.PLANNED_SITE_MOVE);
-            return new HardwareSizer(
-                            evaluator,
-                            baseline,
-                            local,
-                            Stream.concat(rejected.stream(), impossible.stream())
-                                    .toList())
-                    .size(bounds);
+            return size(
+                    architecture.without(Need.SITE_DISASTER).without(Need.PLANNED_SITE_MOVE),
+                    Stream.concat(rejected.stream(), impossible.stream()).toList());
         }
-        if (failures(sized.ranked().plan()).anyMatch(check -> check.topic() == DesignTopic.RTO)) {
-            sized = search.withMoreHosts(
-                            sized.order(), more -> judge(more).ranked().unmet() < unmet)
+        if (failures(plan).anyMatch(check -> check.topic() == DesignTopic.RTO)) {
+            plan = search.withMoreHosts(order, more -> judge(more).unmet() < unmet)
                     .map(this::judge)
-                    .orElse(sized);
+                    .orElse(plan);
         }
         // Nothing is ordered for a technology that the plan has given up.
-        DesignPlan plan = sized.ranked().plan();
         return plan.rejected().size() == rejected.size()
-                ? sized
-                : new HardwareSizer(evaluator, baseline, plan.design().architecture(), plan.rejected()).size(bounds);
+                ? plan
+                : size(plan.design().architecture(), plan.rejected());
+    }
+
+    private DesignPlan size(Architecture reduced, List<RequirementResult> reasons) {
+        return new HardwareSizer(evaluator, evaluator.trial(baseline, reduced), reasons).size();
     }
 
     /// Returns why sufficient hosts cannot form one cluster across the sites, such as their distance; empty if
     /// they can.
     private List<RequirementResult> failuresAcrossSites(HardwareOrder order) {
-        List<RequirementResult> across = DesignPlanner.withinBudget(evaluator, order.installed())
-                .resolve(architecture, List.of(), Map.of(), _ -> true)
-                .evaluation()
-                .results()
-                .stream()
-                .filter(result -> result.requirement().spansSites())
-                .toList();
-        return trial.suffices(order) && across.stream().allMatch(result -> result.state() == VerdictState.NOT_MET)
+        List<RequirementResult> across =
+                DesignPlanner.withinBudget(evaluator, order.installed()).resolve(architecture).results().stream()
+                        .filter(result -> result.requirement().spansSites())
+                        .toList();
+        return order.suffices() && across.stream().allMatch(result -> result.state() == VerdictState.NOT_MET)
                 ? across
                 : List.of();
     }
 
     /// Returns a plan that orders nothing and leaves every requirement unmet, for the reasons that the rules give.
-    private SizedPlan refuse(HardwareOrder order) {
+    private DesignPlan refuse(HardwareOrder order) {
         List<RequirementResult> results = evaluator
                 .evaluate(order.scenario(), architecture, order.changes())
                 .results();
@@ -143,24 +122,24 @@ final class HardwareSizer {
         if (limits.isEmpty()) {
             return judge(order);
         }
-        var plan = new DesignPlan(
-                evaluator.evaluate(
-                        order.scenario().withActual(order.scenario().actual().withClusterStorage(ClusterStorage.NONE)),
+        Scenario given = order.scenario();
+        return evaluator
+                .evaluate(
+                        given.withActual(given.actual().withClusterStorage(ClusterStorage.NONE)),
                         new Architecture(Map.of(), false),
-                        List.of()),
-                List.of(),
-                Map.of(),
-                results.stream()
+                        List.of())
+                .withRejected(results.stream()
                         .map(result -> new RequirementResult(result.requirement(), result.estimate(), limits))
-                        .toList());
-        return new SizedPlan(this, order, RankedPlan.of(plan, evaluator.advice(baseline.owned())));
+                        .toList())
+                .on(order);
     }
 
-    SizedPlan judge(HardwareOrder order) {
+    /// Returns the plan that confirms or rejects some hardware.
+    DesignPlan judge(HardwareOrder order) {
         Scenario installed = order.installed();
         DesignPlanner planner = DesignPlanner.withinBudget(evaluator, installed);
         DesignPlan plan = planner.plan(architecture);
-        boolean lacksCapacity = !trial.suffices(order);
+        boolean lacksCapacity = !order.suffices();
         boolean tooSmall = failures(plan)
                 .filter(check -> check.topic() != DesignTopic.RPO && check.topic() != DesignTopic.RTO)
                 .anyMatch(check -> lacksCapacity
@@ -174,10 +153,7 @@ final class HardwareSizer {
                     .plan(architecture);
         } else if (baseline.target().is(Strategy.KEEP) || (trial.hasSecondSite() && !baseline.newSecondSite())) {
             // Existing hosts can be upgraded in several ways.
-            Advice advice = evaluator.advice(baseline.owned());
-            plan = new PlanOptimizer(evaluator, planner, advice)
-                    .optimize(RankedPlan.of(plan, advice))
-                    .plan();
+            plan = planner.optimize(plan);
         }
         List<Change> changes = new ArrayList<>(order.changes());
         Map<String, Set<Need>> needs = new HashMap<>(plan.needsByTopic());
@@ -204,15 +180,14 @@ final class HardwareSizer {
                 needs.put(DOMAIN.key(), EnumSet.of(Need.SITE_DISASTER, Need.PLANNED_SITE_MOVE));
             }
         }
-        DesignEvaluation evaluation = evaluator.evaluate(
-                order.scenario(), showsFailure ? architecture : plan.design().architecture(), changes);
-        var whole = new DesignPlan(evaluation, List.copyOf(changes), needs, showsFailure ? List.of() : plan.rejected());
-        return new SizedPlan(
-                this,
-                order,
-                RankedPlan.of(
-                        withEvidence(withWitness(whole, order)).withRejected(rejected),
-                        evaluator.advice(baseline.owned())));
+        DesignPlan whole = evaluator
+                .evaluate(
+                        order.scenario(),
+                        showsFailure ? architecture : plan.design().architecture(),
+                        changes)
+                .serving(needs)
+                .withRejected(showsFailure ? List.of() : plan.rejected());
+        return withEvidence(withWitness(whole, order)).withRejected(rejected).on(order);
     }
 
     /// Microsoft recommends a witness for every cluster, so a new one gets it even if no requirement depends on it.
@@ -223,44 +198,25 @@ final class HardwareSizer {
                 || design.witness().isPresent()) {
             return plan;
         }
-        List<Change> changes = Stream.concat(
-                        plan.changes().stream(),
-                        WitnessChanges.alternatives(new CheckContext(design, evaluator.limits())).stream()
-                                .limit(1))
-                .toList();
-        return new DesignPlan(
-                evaluator.evaluate(order.scenario(), design.architecture(), changes),
-                changes,
-                plan.needsByTopic(),
-                plan.rejected());
+        Stream<Change> witness =
+                WitnessChanges.alternatives(plan.context()).stream().limit(1);
+        return plan.withChanges(
+                order.scenario(),
+                Stream.concat(plan.changes().stream(), witness).toList());
     }
 
     /// No failed check asked for the ordered items, so they cite the checks that confirm them.
     private static DesignPlan withEvidence(DesignPlan plan) {
-        List<Change> changes = new ArrayList<>();
-        for (Change change : plan.changes()) {
-            Map<String, Check> byRule = new LinkedHashMap<>();
-            plan.evaluation().checks().stream()
-                    .filter(check -> check.is(CheckOutcome.PASSED) && EVIDENCE.get(check.topic()) == change.piece())
-                    .forEach(check -> byRule.putIfAbsent(check.check().rule(), check.check()));
-            changes.add(
-                    change.causes().isEmpty()
-                            ? new Change(
-                                    change.piece(),
-                                    change.text(),
-                                    List.copyOf(byRule.values()),
-                                    change.subject(),
-                                    change.values(),
-                                    change.replicatedWorkloads())
-                            : change);
-        }
-        return new DesignPlan(plan.evaluation(), List.copyOf(changes), plan.needsByTopic(), plan.rejected());
+        return plan.withCauses(change -> !change.causes().isEmpty()
+                ? change.causes()
+                : Check.firstOfEachRule(plan.checks().stream()
+                        .filter(check -> check.is(CheckOutcome.PASSED) && EVIDENCE.get(check.topic()) == change.piece())
+                        .map(RemediableCheck::check)));
     }
 
     private Stream<RemediableCheck> failures(DesignPlan plan) {
         return Stream.concat(
-                        plan.rejected().stream().filter(result -> !rejected.contains(result)),
-                        plan.evaluation().results().stream())
+                        plan.rejected().stream().filter(result -> !rejected.contains(result)), plan.results().stream())
                 .flatMap(RequirementResult::all)
                 .filter(check -> check.is(CheckOutcome.FAILED));
     }

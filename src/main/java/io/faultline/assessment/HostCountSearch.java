@@ -40,7 +40,6 @@ import io.faultline.result.verdict.Check;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +74,6 @@ final class HostCountSearch {
             List<?> use,
             List<Holdings> firstPurchases) {}
 
-    private final DesignEvaluator evaluator;
     private final DesignPlanner planner;
     private final DesignPlan first;
     private final DesignValues values;
@@ -85,8 +83,8 @@ final class HostCountSearch {
     private final List<Change> kept;
     private final List<Change> resized;
 
-    HostCountSearch(DesignEvaluator evaluator, DesignPlanner planner, DesignPlan first, boolean primary) {
-        this.evaluator = evaluator;
+    HostCountSearch(DesignPlanner planner, DesignPlan first, boolean primary) {
+
         this.planner = planner;
         this.first = first;
         this.primary = primary;
@@ -124,7 +122,7 @@ final class HostCountSearch {
         }
         int owned = (int) InputBounds.of(values.given(), count).least();
         int planned = values.get(count);
-        CheckContext base = new CheckContext(build(kept), evaluator.limits());
+        CheckContext base = new CheckContext(build(kept), first.context().limits);
         DesignPlan best = first;
         var site = new Site(
                 primary,
@@ -149,9 +147,9 @@ final class HostCountSearch {
             if (planned > owned || total > owned) {
                 DesignPlan trial = complete(start, total);
                 if (isCheaper(trial.design(), trial.changes(), best)
-                        && trial.evaluation().isAsGoodAs(first.evaluation())
+                        && trial.isAsGoodAs(first)
                         && (!newSite || keepsHeadroom(trial))) {
-                    best = trial.withRejected(first.rejected());
+                    best = trial.inPlaceOf(first);
                 }
             }
         }
@@ -162,7 +160,7 @@ final class HostCountSearch {
     /// The hosts of a new site get headroom even if the policy requires none.
     private boolean keepsHeadroom(DesignPlan plan) {
         int headroom = planner.scenario().policy().newHardwareHeadroomPercent();
-        return plan.evaluation().facts().stream()
+        return plan.facts().stream()
                 .noneMatch(fact -> fact instanceof MemoryCapacity memory
                         && memory.situation() == CapacityCase.PRIMARY_SITE_DOWN
                         && memory.freePercent() < headroom);
@@ -186,10 +184,8 @@ final class HostCountSearch {
                 && base.design.memory(_ -> true).complete()) {
             hosts = hosts.and(enough, true);
         }
-        Map<String, Check> causes = new LinkedHashMap<>();
-        resized.forEach(change -> change.causes().forEach(cause -> causes.putIfAbsent(cause.rule(), cause)));
-        return new Change(
-                hosts.piece(), hosts.text(), List.copyOf(causes.values()), hosts.subject(), hosts.values(), List.of());
+
+        return hosts.withCauses(Check.firstOfEachRule(resized.stream().flatMap(change -> change.causes().stream())));
     }
 
     private DesignPlan complete(List<Change> start, int total) {
@@ -209,12 +205,10 @@ final class HostCountSearch {
                 values.given(),
                 Change.applyAll(planner.scenario(), changes),
                 first.design().architecture(),
-                evaluator.limits());
+                first.context().limits);
     }
 
     private static boolean isCheaper(InfrastructureDesign design, List<Change> changes, DesignPlan than) {
-        return PurchaseOrder.CHEAPEST_FIRST.compare(
-                        Purchases.of(design, changes), Purchases.of(than.design(), than.changes()))
-                < 0;
+        return PurchaseOrder.CHEAPEST_FIRST.compare(Purchases.of(design, changes), than.purchases()) < 0;
     }
 }

@@ -7,10 +7,8 @@ import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
 import io.faultline.advisor.Piece;
-import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.assessment.purchase.CurrentProcessors;
 import io.faultline.design.InfrastructureDesign;
@@ -18,20 +16,20 @@ import io.faultline.fabric.Witness;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.ChangeKind;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Adds to a shortlisted plan what no requirement asks for, but every order needs: current processors in added hosts,
 /// and a quorum witness. It runs after the ranking, and drops an addition that would make a check worse.
-record PlanCompletion(DesignEvaluator evaluator) {
+final class PlanCompletion {
 
-    DesignPlan complete(DesignPlan plan) {
+    private PlanCompletion() {}
+
+    static DesignPlan complete(DesignPlan plan) {
         return plan.design().technologies().isEmpty() ? plan : withWitness(withCurrentProcessors(plan));
     }
 
     /// An existing Hyper-V cluster may have a witness that nobody stated, which a runbook must not replace.
-    private DesignPlan withWitness(DesignPlan plan) {
+    private static DesignPlan withWitness(DesignPlan plan) {
         InfrastructureDesign design = plan.design();
         boolean certain = design.values().isNo(WITNESS)
                 || design.layout().esxi()
@@ -43,48 +41,31 @@ record PlanCompletion(DesignEvaluator evaluator) {
             return plan;
         }
         // Advice that nobody asked for should not bring an Azure subscription with it.
-        return WitnessChanges.alternatives(new CheckContext(design, evaluator.limits())).stream()
+        return WitnessChanges.alternatives(plan.context()).stream()
                 .sorted(Comparator.comparing(change -> !design.values().isYes(AZURE)
                         && change.values().get(WITNESS_KIND).equals(Optional.of(Witness.Kind.CLOUD))))
-                .map(change -> add(plan, change))
-                .filter(other -> other.evaluation().isAsGoodAs(plan.evaluation()))
+                .map(plan::with)
+                .filter(other -> other.isAsGoodAs(plan))
                 .findFirst()
                 .orElse(plan);
     }
 
-    private DesignPlan withCurrentProcessors(DesignPlan plan) {
+    private static DesignPlan withCurrentProcessors(DesignPlan plan) {
         return CurrentProcessors.forAddedHosts(plan.design(), plan.changes())
                 .map(name -> Change.of(
                         Piece.SETTING, "Order the added hosts with " + name.display() + " processors", NEW_HOSTS, name))
-                .map(change -> withCompatibilityMode(add(plan, change)))
-                .filter(other -> other.evaluation().isAsGoodAs(plan.evaluation()))
+                .map(change -> withCompatibilityMode(plan.with(change)))
+                .filter(other -> other.isAsGoodAs(plan))
                 .orElse(plan);
     }
 
-    private DesignPlan withCompatibilityMode(DesignPlan plan) {
-        return plan.evaluation().checks().stream()
+    private static DesignPlan withCompatibilityMode(DesignPlan plan) {
+        return plan.checks().stream()
                 .filter(check -> check.topic() == DesignTopic.CPU_COMPATIBILITY && check.isUnresolved())
                 .flatMap(check -> check.remedies().stream())
                 .filter(change -> change.kind() == ChangeKind.PROCESSOR_COMPATIBILITY)
                 .findFirst()
-                .map(change -> add(plan, change))
+                .map(plan::with)
                 .orElse(plan);
-    }
-
-    private DesignPlan add(DesignPlan plan, Change change) {
-        return add(plan, plan.design().scenario(), change);
-    }
-
-    /// Returns the plan with one more change.
-    ///
-    /// @param built the scenario with the plan's changes applied
-    DesignPlan add(DesignPlan plan, Scenario built, Change change) {
-        InfrastructureDesign design = plan.design();
-        return new DesignPlan(
-                evaluator.evaluate(
-                        design.values().given(), Change.applyAll(built, List.of(change)), design.architecture()),
-                Stream.concat(plan.changes().stream(), Stream.of(change)).toList(),
-                plan.needsByTopic(),
-                plan.rejected());
     }
 }

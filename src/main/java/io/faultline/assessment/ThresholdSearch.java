@@ -235,9 +235,9 @@ public final class ThresholdSearch {
         long direction = Long.signum(axis.end() - axis.start());
         long distance = Math.abs(axis.end() - axis.start());
         LongPredicate holds = steps -> {
-            DesignEvaluation evaluation = evaluate(axis.scenario().apply(axis.start() + direction * steps));
-            return evaluation.design().conflicts().size() <= design.conflicts().size()
-                    && lost(evaluation).isEmpty();
+            DesignPlan plan = evaluate(axis.scenario().apply(axis.start() + direction * steps));
+            return plan.design().conflicts().size() <= design.conflicts().size()
+                    && lost(plan).isEmpty();
         };
         long safe = 0;
         long unsafe = Math.min(distance, Math.max(1, axis.start() / 8));
@@ -304,12 +304,12 @@ public final class ThresholdSearch {
                         evaluate(axis.scenario().apply(boundary)).design(), design, evaluator.limits());
     }
 
-    private DesignEvaluation evaluate(Scenario scenario) {
+    private DesignPlan evaluate(Scenario scenario) {
         return evaluator.evaluate(design.values().given(), scenario, design.architecture());
     }
 
-    private List<RequirementResult> lost(DesignEvaluation evaluation) {
-        return evaluation.results().stream()
+    private List<RequirementResult> lost(DesignPlan plan) {
+        return plan.results().stream()
                 .filter(result -> result.state() == VerdictState.NOT_MET
                         && holding.contains(result.requirement().key()))
                 .toList();

@@ -34,9 +34,8 @@ final class TopicVerdicts {
             return new TopicVerdict(
                     Optional.empty(), "No requirement that the design meets uses a failover cluster.", List.of());
         }
-        List<RemediableCheck> checks = plan.evaluation().checks().stream()
-                .filter(check -> check.topic() == topic)
-                .toList();
+        List<RemediableCheck> checks =
+                plan.checks().stream().filter(check -> check.topic() == topic).toList();
         List<Change> changes = plan.changes().stream()
                 .filter(change -> change.causes().stream().anyMatch(cause -> cause.topic() == topic))
                 .toList();

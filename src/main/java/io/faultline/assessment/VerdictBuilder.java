@@ -58,26 +58,16 @@ final class VerdictBuilder {
         }
     }
 
-    /// The values of the target that the user chose, and what the user has.
-    record Chosen(Holdings target, Holdings have) {}
-
     /// Builds the result of a design outside the shortlist.
     ///
     /// @param asGiven whether the rules' explanations are to be about the scenario without the changes
-    DesignResult build(RankedPlan ranked, boolean asGiven) {
-        return build(ranked, asGiven, List.of(), Optional.empty(), Optional.empty());
+    DesignResult build(DesignPlan plan, boolean asGiven) {
+        return build(plan, asGiven, List.of(), Optional.empty());
     }
 
     /// Builds the result of a design that is offered as an option.
-    ///
-    /// @param chosen for a sized design, the scenario that the user gave and the values that the user chose
-    DesignResult build(
-            RankedPlan ranked,
-            boolean asGiven,
-            List<DesignAim> aims,
-            Optional<ArchitectureChoice> choice,
-            Optional<Chosen> chosen) {
-        DesignPlan plan = ranked.plan();
+    DesignResult build(DesignPlan plan, boolean asGiven, List<DesignAim> aims, Optional<ArchitectureChoice> choice) {
+
         InfrastructureDesign design = plan.design();
         Map<Architecture.WorkloadNeed, RequirementVerdict> covered = coveredVerdicts(plan);
         List<RequirementVerdict> verdicts = new ArrayList<>();
@@ -92,10 +82,12 @@ final class VerdictBuilder {
         }
         Advice advice = options.applyTo(
                 evaluator.advice(design.withChosenResiliency(asGiven ? given : design.scenario())), plan);
-        InfrastructureDesign marked = chosen.map(values -> design.withChosen(values.target(), values.have()))
+        Scenario stated = evaluator.scenario();
+        InfrastructureDesign marked = plan.order()
+                .map(order -> design.withChosen(order.baseline().chosen(stated.target()), stated.have()))
                 .orElse(design);
-        List<Change> changes = chosen.map(values -> explain(plan.changes(), marked, values.have()))
-                .orElse(plan.changes());
+        List<Change> changes =
+                plan.order().isPresent() ? explain(plan.changes(), marked, stated.have()) : plan.changes();
         return DesignResults.of(
                 aims,
                 marked,
@@ -103,9 +95,9 @@ final class VerdictBuilder {
                 List.copyOf(verdicts),
                 TopicVerdicts.of(DesignTopic.CPU_COMPATIBILITY, plan, verdicts),
                 TopicVerdicts.of(DesignTopic.QUORUM, plan, verdicts),
-                plan.evaluation().findings(),
-                plan.evaluation().facts(),
-                ranked.cost(),
+                plan.findings(),
+                plan.facts(),
+                plan.cost(),
                 advice,
                 choice);
     }
@@ -123,7 +115,7 @@ final class VerdictBuilder {
     }
 
     private Map<Architecture.WorkloadNeed, RequirementVerdict> coveredVerdicts(DesignPlan plan) {
-        List<RequirementResult> results = plan.evaluation().results();
+        List<RequirementResult> results = plan.results();
         List<RequirementResult> unchanged = resultsWith(plan, List.of());
         // A need that is met without any change can still require one because of the changes for other needs.
         Set<Need> changedByOtherNeeds = EnumSet.noneOf(Need.class);
@@ -169,11 +161,7 @@ final class VerdictBuilder {
     }
 
     private List<RequirementResult> resultsWith(DesignPlan plan, List<Change> changes) {
-        return changes.size() == plan.changes().size()
-                ? plan.evaluation().results()
-                : evaluator
-                        .evaluate(given, plan.design().architecture(), changes)
-                        .results();
+        return (changes.size() == plan.changes().size() ? plan : plan.withChanges(given, changes)).results();
     }
 
     private static boolean isAsGood(RequirementResult result, RequirementResult reference) {
@@ -188,12 +176,8 @@ final class VerdictBuilder {
         if (plan.changes().stream().anyMatch(change -> change.values().has(ScenarioField.STRETCHED))) {
             return plan.changes();
         }
-        List<Change> own = plan.changes().stream()
-                .filter(change -> plan.needsByTopic()
-                        .getOrDefault(change.topic(), Set.of())
-                        .contains(need))
-                .toList();
-        List<RequirementResult> withAll = plan.evaluation().results();
+        List<Change> own = plan.changesFor(need);
+        List<RequirementResult> withAll = plan.results();
         List<RequirementResult> withOwn = resultsWith(plan, own);
         boolean suffice = IntStream.range(0, withAll.size())
                 .filter(i -> withAll.get(i).requirement().need() == need)

@@ -157,14 +157,14 @@ class LeastCostSearchTest {
         String description = advised.title() + Assessments.changes(advised);
         assertThat(advised.state()).as(description).isIn(VerdictState.MET, VerdictState.MET_IF);
 
-        DesignEvaluator rules = new DesignEvaluator(Advisor.shipped());
+        DesignEvaluator rules = new DesignEvaluator(Advisor.shipped(), scenario);
         boolean matched = false;
         for (List<Change> changes : combinations(dimensions)) {
             Scenario changed = Change.applyAll(scenario, changes);
             for (Architecture architecture : architectures) {
                 var design = InfrastructureDesign.build(scenario.have(), changed, architecture, rules.limits());
                 int order = PurchaseOrder.CHEAPEST_FIRST.compare(Purchases.of(design, changes), least);
-                if (order <= 0 && isMet(new DesignEvaluation(design, rules))) {
+                if (order <= 0 && isMet(rules.evaluate(design))) {
                     assertThat(order)
                             .as(
                                     "%s against %s",
@@ -177,9 +177,9 @@ class LeastCostSearchTest {
         assertThat(matched).as("the grid reaches %s", description).isTrue();
     }
 
-    private static boolean isMet(DesignEvaluation evaluation) {
-        return evaluation.designResults().stream().allMatch(result -> result.state() == VerdictState.MET)
-                && evaluation.count(VerdictState.MET) == evaluation.results().size();
+    private static boolean isMet(DesignPlan plan) {
+        return plan.designResults().stream().allMatch(result -> result.state() == VerdictState.MET)
+                && plan.count(VerdictState.MET) == plan.results().size();
     }
 
     /// Returns every choice of at most one change from each dimension.

@@ -75,7 +75,7 @@ class ThresholdSearchTest {
     }
 
     private static long unmet(DesignResult design, Scenario scenario) {
-        return new DesignEvaluator(Advisor.shipped())
+        return new DesignEvaluator(Advisor.shipped(), scenario)
                 .evaluate(
                         design.design().values().given(),
                         scenario,

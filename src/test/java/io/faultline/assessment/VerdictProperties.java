@@ -113,7 +113,7 @@ public final class VerdictProperties {
     }
 
     private void checkMonotonicity(String context, InfrastructureDesign design) {
-        DesignEvaluator evaluator = new DesignEvaluator(Advisor.shipped());
+        DesignEvaluator evaluator = new DesignEvaluator(Advisor.shipped(), design.scenario());
         Function<Scenario, List<RequirementResult>> judge = scenario -> evaluator
                 .evaluate(design.values().given(), scenario, design.architecture())
                 .results();

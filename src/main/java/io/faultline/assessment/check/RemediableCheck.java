@@ -79,11 +79,18 @@ public final class RemediableCheck {
         return is(CheckOutcome.OPEN) || is(CheckOutcome.FAILED);
     }
 
+    /// Returns whether one of some other checks already fails or asks about the same thing to buy or configure.
+    public boolean repeats(List<RemediableCheck> others) {
+        return isUnresolved()
+                && piece != Piece.OTHER
+                && others.stream().anyMatch(other -> other.piece == piece && other.outcome.compareTo(outcome) >= 0);
+    }
+
     public List<Change> remedies() {
         if (remedies == null) {
             remedies = isUnresolved()
                     ? finder.get().stream()
-                            .map(change -> change.because(check()))
+                            .map(change -> change.withCauses(List.of(check())))
                             .toList()
                     : List.of();
         }

@@ -1,6 +1,5 @@
 package io.faultline.assessment.check;
 
-import io.faultline.advisor.Piece;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
@@ -48,16 +47,7 @@ public final class RequirementResult {
 
     /// Adds what the scenario rules report, except a prerequisite about which a design rule already fails or asks.
     void addReported(List<RemediableCheck> checks) {
-        for (RemediableCheck check : checks) {
-            boolean repeated = check.isUnresolved()
-                    && check.piece() != Piece.OTHER
-                    && designChecks.stream()
-                            .anyMatch(other -> other.piece() == check.piece()
-                                    && other.outcome().compareTo(check.outcome()) >= 0);
-            if (!repeated) {
-                reported.add(check);
-            }
-        }
+        checks.stream().filter(check -> !check.repeats(designChecks)).forEach(reported::add);
     }
 
     public boolean missesTarget() {

@@ -45,10 +45,22 @@ import java.util.stream.Stream;
 /// One choice of hardware, as required changes to a baseline.
 ///
 /// @param hardware values of [TargetHardware#FIELDS]; those that cannot be sized are missing
-/// @param clustered whether the hosts form a cluster
-public record HardwareOrder(TargetBaseline baseline, Holdings hardware, boolean clustered) {
+public record HardwareOrder(HardwareTrial trial, Holdings hardware) {
 
     private static final long RDMA_SPEED = 25_000_000_000L;
+
+    public TargetBaseline baseline() {
+        return trial.baseline;
+    }
+
+    public boolean clustered() {
+        return trial.outline.topology().clustered();
+    }
+
+    /// Returns whether no rule asks for more of the ordered hardware.
+    public boolean suffices() {
+        return trial.suffices(hardware, true) && (!trial.ordersSecondSite() || trial.suffices(hardware, false));
+    }
 
     public int hosts() {
         return hardware.get(HOSTS).orElseThrow();
@@ -56,8 +68,8 @@ public record HardwareOrder(TargetBaseline baseline, Holdings hardware, boolean 
 
     /// Returns the scenario to which the changes apply. Its target states this hardware.
     public Scenario scenario() {
-        Scenario owned = baseline.owned();
-        TargetHardware target = baseline.target();
+        Scenario owned = baseline().owned();
+        TargetHardware target = baseline().target();
         Scenario scenario = owned.withTarget(target.withValues(hardware.only(target::accepts)));
         Holdings present = presentModel(owned);
         if (!target.is(Strategy.EXTEND)
@@ -87,9 +99,9 @@ public record HardwareOrder(TargetBaseline baseline, Holdings hardware, boolean 
     }
 
     public List<Change> changes() {
-        Holdings owned = baseline.owned().have();
+        Holdings owned = baseline().owned().have();
         List<Change> changes =
-                new ArrayList<>(baseline.target().is(Strategy.REPLACE) ? List.of(newHosts()) : upgrades());
+                new ArrayList<>(baseline().target().is(Strategy.REPLACE) ? List.of(newHosts()) : upgrades());
         Holdings pool = hardware.only(TargetHardware.POOL_FIELDS::contains);
         Holdings drives = pool.without(RESILIENCY).without(MIRROR_PERCENT);
         if (!owned.overriddenBy(drives).equals(owned)) {
@@ -109,7 +121,7 @@ public record HardwareOrder(TargetBaseline baseline, Holdings hardware, boolean 
                         "Mirror " + share + "% of each mirror-accelerated parity volume",
                         MIRROR_PERCENT,
                         share)));
-        if (baseline.target().storage().equals(Optional.of(Storage.SHARED)) && owned.sharedStorage() != Told.YES) {
+        if (baseline().target().storage().equals(Optional.of(Storage.SHARED)) && owned.sharedStorage() != Told.YES) {
             changes.add(Change.of(Piece.SHARED_STORAGE, "Add shared storage (SAN or SMB 3)", SHARED_STORAGE, true));
         }
         hardware.get(SECOND_SITE_HOSTS)
@@ -141,14 +153,14 @@ public record HardwareOrder(TargetBaseline baseline, Holdings hardware, boolean 
     }
 
     int addedHosts() {
-        return hosts() - (int) InputBounds.of(baseline.owned().have(), HOSTS).least();
+        return hosts() - (int) InputBounds.of(baseline().owned().have(), HOSTS).least();
     }
 
     private Change newHosts() {
         Holdings values = hardware.only(TargetHardware.HOST_FIELDS::contains)
                 .without(NEW_HOSTS)
                 .with(PROCESSORS, hardware.get(NEW_HOSTS).stream().toList())
-                .with(ONE_CLUSTER, clustered);
+                .with(ONE_CLUSTER, clustered());
         if (hardware.has(RESILIENCY)
                 && InputBounds.of(hardware, STORAGE_NETWORK).least() >= RDMA_SPEED) {
             values = values.with(RDMA, true);
@@ -165,7 +177,7 @@ public record HardwareOrder(TargetBaseline baseline, Holdings hardware, boolean 
         if (addedHosts() > 0) {
             Holdings values = hardware.only(List.of(HOSTS, NEW_HOSTS)::contains);
             // A shortage that the scenario states is that of the present hosts.
-            boolean wasShort = baseline.owned().have().spareMemoryForOneHost() == Told.NO;
+            boolean wasShort = baseline().owned().have().spareMemoryForOneHost() == Told.NO;
             changes.add(change(
                     Piece.HOSTS,
                     "Add " + HardwareText.hosts(addedHosts(), hardware) + " (" + hosts() + " in total)",
@@ -173,7 +185,7 @@ public record HardwareOrder(TargetBaseline baseline, Holdings hardware, boolean 
                     wasShort ? values.with(SPARE_MEMORY_FOR_ONE_HOST, true) : values));
         }
         changed(HOST_MEMORY)
-                .filter(_ -> baseline.target().is(Strategy.KEEP))
+                .filter(_ -> baseline().target().is(Strategy.KEEP))
                 .ifPresent(bytes -> changes.add(Change.of(
                         Piece.MEMORY,
                         "Equip each host with " + Phrases.size(bytes) + " of memory",
@@ -198,7 +210,7 @@ public record HardwareOrder(TargetBaseline baseline, Holdings hardware, boolean 
     private <T> Optional<T> changed(ScenarioField<T> field) {
         return hardware.get(field)
                 .filter(value ->
-                        !Optional.of(value).equals(baseline.owned().have().get(field)));
+                        !Optional.of(value).equals(baseline().owned().have().get(field)));
     }
 
     private static Change change(Piece piece, String text, ScenarioField<?> topic, Holdings values) {

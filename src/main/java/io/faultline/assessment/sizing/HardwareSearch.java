@@ -105,7 +105,7 @@ public final class HardwareSearch {
                 .filter(_ -> order.clustered())
                 .map(this::size)
                 .filter(other -> other.hosts() > order.hosts() && other.hosts() <= 2 * order.hosts())
-                .filter(trial::suffices)
+                .filter(HardwareOrder::suffices)
                 .findFirst();
     }
 

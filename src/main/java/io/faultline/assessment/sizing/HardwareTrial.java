@@ -76,14 +76,15 @@ public final class HardwareTrial {
 
     private record TrialInput(Holdings hardware, boolean primarySite, boolean withHeadroom) {}
 
-    final TargetBaseline baseline;
+    public final TargetBaseline baseline;
+    public final Architecture architecture;
     final ProductLimits limits;
 
     /// The architecture on an arbitrary number of hosts, which shows its topology and what is known about the VMs.
     public final InfrastructureDesign outline;
 
     private final Map<TrialInput, Set<Piece>> tried = new HashMap<>();
-    private final Architecture architecture;
+
     private final Function<List<DesignFact>, List<RuleResult>> rules;
 
     public HardwareTrial(
@@ -113,11 +114,6 @@ public final class HardwareTrial {
 
     public boolean hasSecondSite() {
         return outline.topology().secondaryHosts() > 0;
-    }
-
-    /// Returns whether no rule asks for more of the ordered hardware.
-    public boolean suffices(HardwareOrder order) {
-        return suffices(order.hardware(), true) && (!ordersSecondSite() || suffices(order.hardware(), false));
     }
 
     boolean suffices(Holdings hardware, boolean primarySite) {
@@ -233,7 +229,7 @@ public final class HardwareTrial {
         Holdings used = usual.overriddenBy(sized)
                 .only(field -> (isPooled() || !TargetHardware.POOL_FIELDS.contains(field))
                         && (hasSecondSite() || !TargetHardware.SECOND_SITE_FIELDS.contains(field)));
-        return new HardwareOrder(baseline, used, outline.topology().clustered());
+        return new HardwareOrder(this, used);
     }
 
     private boolean suitsStandardEdition(Holdings sized, int mostVms) {

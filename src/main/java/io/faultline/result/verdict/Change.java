@@ -84,7 +84,7 @@ public record Change(
                                 cause.source())
                         : cause)
                 .toList();
-        return new Change(piece, text, reworded, subject, values, replicatedWorkloads);
+        return withCauses(reworded);
     }
 
     public ChangeKind kind() {
@@ -125,8 +125,8 @@ public record Change(
         return new Change(piece, text, causes, subject, values.with(field, value), replicatedWorkloads);
     }
 
-    public Change because(Check cause) {
-        return new Change(piece, text, List.of(cause), subject, values, replicatedWorkloads);
+    public Change withCauses(List<Check> checks) {
+        return new Change(piece, text, checks, subject, values, replicatedWorkloads);
     }
 
     /// Returns the failures that it resolves; empty if it only settles a question.

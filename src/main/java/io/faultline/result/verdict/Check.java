@@ -66,4 +66,9 @@ public record Check(
     public Check withText(String other) {
         return new Check(result, topic, piece, other, rule, inputs, source, condition, fields);
     }
+
+    public static List<Check> firstOfEachRule(Stream<Check> checks) {
+        Set<String> rules = new HashSet<>();
+        return checks.filter(check -> rules.add(check.rule)).toList();
+    }
 }

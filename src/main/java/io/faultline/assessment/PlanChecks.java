@@ -1,6 +1,5 @@
 package io.faultline.assessment;
 
-import io.faultline.advisor.Piece;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.Remedy;
@@ -17,7 +16,6 @@ import io.faultline.assessment.remedy.RemedySizer;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.DesignFinding;
-import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -27,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// All checks on one design: the design rules at once, and custom scenario rules when the results are first asked for.
-final class DesignEvaluation {
+/// The checks of a [DesignPlan]: the design rules at once, and custom scenario rules when the results are first read.
+final class PlanChecks {
 
     /// Several rules often ask for the same remedy, and then try the same changes.
     private record Recheck(BitSet calculations, Remedy remedy, Change change) {}
@@ -42,11 +40,7 @@ final class DesignEvaluation {
     private final List<RequirementResult> results = new ArrayList<>();
     private @Nullable RuleChecks scenarioRules;
 
-    DesignEvaluation(InfrastructureDesign design, DesignEvaluator evaluator) {
-        this(design, evaluator, _ -> true);
-    }
-
-    DesignEvaluation(InfrastructureDesign design, DesignEvaluator evaluator, Predicate<Change> accepted) {
+    PlanChecks(InfrastructureDesign design, DesignEvaluator evaluator, Predicate<Change> accepted) {
         this.evaluator = evaluator;
         context = new CheckContext(design, evaluator.limits());
         figures = DesignFigures.of(context);
@@ -55,11 +49,10 @@ final class DesignEvaluation {
         context.requirements.forEach(_ -> byRequirement.add(new ArrayList<>()));
         for (RuleResult result : ruleResults) {
             BitSet affected = figures.affectedBy(result);
-            RemediableCheck check = new RemediableCheck(
-                    result, name -> evaluator.reads(result.rule(), name), () -> remedies(result, affected, accepted));
+            RemediableCheck check = evaluator.toCheck(result, () -> remedies(result, affected, accepted));
             checks.add(check);
             for (int index = affected.nextSetBit(0); index >= 0; index = affected.nextSetBit(index + 1)) {
-                if (!isPrerequisite(result) || !repeats(check, byRequirement.get(index))) {
+                if (!isPrerequisite(result) || check.piece().isFree() || !check.repeats(byRequirement.get(index))) {
                     byRequirement.get(index).add(check);
                 }
             }
@@ -76,16 +69,6 @@ final class DesignEvaluation {
 
     static boolean isPrerequisite(RuleResult result) {
         return result.rule().startsWith("DPR-");
-    }
-
-    /// Returns whether an earlier check already fails or asks about the same purchase.
-    private static boolean repeats(RemediableCheck check, List<RemediableCheck> earlier) {
-        return check.isUnresolved()
-                && check.piece() != Piece.OTHER
-                && !check.piece().isFree()
-                && earlier.stream()
-                        .anyMatch(other -> other.piece() == check.piece()
-                                && other.outcome().compareTo(check.outcome()) >= 0);
     }
 
     /// Returns the expected checks of a requirement for which no custom rule has a result.
@@ -117,34 +100,27 @@ final class DesignEvaluation {
     }
 
     private List<RuleResult> recheck(RuleResult result, Change change) {
-
         return rechecks.computeIfAbsent(new Recheck(figures.calculationsOf(result), result.remedy(), change), trial -> {
             DesignFigures after = DesignFigures.partOf(context.after(change), trial.calculations());
-            return evaluator.check(after.facts(), design().scenario().off()).stream()
+            return evaluator.check(after.facts(), context.design.scenario().off()).stream()
                     .filter(other -> other.remedy() == trial.remedy()
                             && !after.affectedBy(other).isEmpty())
                     .toList();
         });
     }
 
-    InfrastructureDesign design() {
-        return context.design;
+    CheckContext context() {
+        return context;
     }
 
     List<DesignFact> facts() {
         return figures.facts();
     }
 
-    /// Returns everything that the design rules report, also where no requirement depends on it.
-    List<RemediableCheck> checks() {
+    List<RemediableCheck> all() {
         return checks;
     }
 
-    boolean hasResultOf(String rule) {
-        return ruleResults.stream().anyMatch(result -> result.rule().equals(rule));
-    }
-
-    /// Returns the results without running custom scenario rules.
     List<RequirementResult> designResults() {
         return results;
     }
@@ -156,7 +132,10 @@ final class DesignEvaluation {
         return results;
     }
 
-    /// Runs all scenario rules, which is too slow for a trial design.
+    boolean hasResultOf(String rule) {
+        return ruleResults.stream().anyMatch(result -> result.rule().equals(rule));
+    }
+
     List<DesignFinding> findings() {
         return review().findings(rule -> ruleResults.stream()
                 .anyMatch(result -> result.rule().equals(rule)
@@ -167,31 +146,24 @@ final class DesignEvaluation {
         if (scenarioRules == null) {
             scenarioRules = new RuleChecks(
                     context, evaluator::review, evaluator.advisor().customScenarioRules());
-            scenarioRules.addTo(results, evaluator.findings(design().withChosenResiliency(design().scenario())));
+            scenarioRules.addTo(
+                    results, evaluator.findings(context.design.withChosenResiliency(context.design.scenario())));
         }
         return scenarioRules;
     }
 
-    /// Returns whether no requirement has a worse verdict or more objections than in another evaluation of the
-    /// same architecture. Custom scenario rules run only if the design rules leave that possible.
-    boolean isAsGoodAs(DesignEvaluation other) {
+    /// Custom scenario rules run only if the design rules leave the answer open.
+    boolean isAsGoodAs(PlanChecks other) {
         return isAsGood(results, other.results()) && isAsGood(results(), other.results());
     }
 
     private static boolean isAsGood(List<RequirementResult> results, List<RequirementResult> others) {
         return IntStream.range(0, others.size())
                 .allMatch(i -> results.get(i).state().compareTo(others.get(i).state()) <= 0
-                        && results.get(i)
-                                        .all()
-                                        .filter(RemediableCheck::isUnresolved)
-                                        .count()
-                                <= others.get(i)
-                                        .all()
-                                        .filter(RemediableCheck::isUnresolved)
-                                        .count());
+                        && unresolved(results.get(i)) <= unresolved(others.get(i)));
     }
 
-    long count(VerdictState state) {
-        return results().stream().filter(result -> result.state() == state).count();
+    private static long unresolved(RequirementResult result) {
+        return result.all().filter(RemediableCheck::isUnresolved).count();
     }
 }

@@ -3,7 +3,6 @@ package io.faultline.assessment;
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
 
 import io.faultline.advisor.Advice;
-import io.faultline.advisor.Cost;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Piece;
@@ -16,7 +15,6 @@ import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseOrder;
-import io.faultline.assessment.purchase.Purchases;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.DesignAim;
 import io.faultline.result.verdict.VerdictState;
@@ -26,14 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A plan with the figures by which plans are compared.
+/// The figures by which plans are compared.
 ///
 /// @param exposure   the cost class of the purchases if every open question has the expensive answer; keeps a
 ///                   design from winning merely because little is known about it
 /// @param preference how the rules rank its technologies; lower is better
-record RankedPlan(
-        DesignPlan plan,
-        Cost cost,
+record PlanRank(
         long unmet,
         int exposure,
         List<Purchase> purchases,
@@ -46,21 +42,18 @@ record RankedPlan(
     /// In the order of preference among equally good answers.
     private static final List<Technology> TECHNOLOGIES = List.of(Technology.values());
 
-    private static final Comparator<RankedPlan> CHEAPEST = Comparator.comparingInt(RankedPlan::exposure)
-            .thenComparing(RankedPlan::purchases, PurchaseOrder.CHEAPEST_FIRST)
-            .thenComparingLong(RankedPlan::unknown)
-            .thenComparingLong(RankedPlan::manualRecoveries)
-            .thenComparingInt(RankedPlan::preference)
-            .thenComparingInt(ranked -> ranked.cost.sum())
-            .thenComparingInt(ranked -> ranked.plan.changes().size());
-
-    static RankedPlan of(DesignPlan plan, Advice advice) {
-        return of(plan, advice, Purchases.of(plan.design(), plan.changes()));
-    }
+    private static final Comparator<DesignPlan> CHEAPEST = Comparator.comparing(
+                    DesignPlan::rank,
+                    Comparator.comparingInt(PlanRank::exposure)
+                            .thenComparing(PlanRank::purchases, PurchaseOrder.CHEAPEST_FIRST)
+                            .thenComparingLong(PlanRank::unknown)
+                            .thenComparingLong(PlanRank::manualRecoveries)
+                            .thenComparingInt(PlanRank::preference))
+            .thenComparingInt(plan -> plan.cost().sum())
+            .thenComparingInt(plan -> plan.changes().size());
 
     /// Ranks a plan as if it needed these purchases.
-    static RankedPlan of(DesignPlan plan, Advice advice, List<Purchase> purchases) {
-        Cost cost = CostClasses.of(plan.design(), plan.changes());
+    static PlanRank of(DesignPlan plan, Advice advice, List<Purchase> purchases) {
         int exposure = PurchaseOrder.costClass(purchases);
         int preference = 0;
         long rpo = 0;
@@ -69,7 +62,7 @@ record RankedPlan(
         Map<Technology, Option> options = new EnumMap<>(Technology.class);
         Stream.concat(advice.options().stream(), advice.further().stream())
                 .forEach(option -> options.put(option.technology(), option));
-        for (RequirementResult result : plan.evaluation().results()) {
+        for (RequirementResult result : plan.results()) {
             Requirement requirement = result.requirement();
             for (RemediableCheck open :
                     result.all().filter(check -> check.is(CheckOutcome.OPEN)).toList()) {
@@ -84,17 +77,8 @@ record RankedPlan(
             manual += result.estimate().isManual() ? 1 : 0;
             rto += result.estimate().rto().toSeconds();
         }
-        return new RankedPlan(
-                plan,
-                cost,
-                plan.unmetCount(),
-                exposure,
-                purchases,
-                plan.evaluation().count(VerdictState.UNKNOWN),
-                preference,
-                rpo,
-                manual,
-                rto);
+        return new PlanRank(
+                plan.unmet(), exposure, purchases, plan.count(VerdictState.UNKNOWN), preference, rpo, manual, rto);
     }
 
     /// A campus cluster needs no replication, so it comes before a stretch cluster.
@@ -113,32 +97,26 @@ record RankedPlan(
     }
 
     /// Replacing the volume replication that exists is a change too, although it needs no purchase.
-    private boolean abandonsVolumeReplication() {
-        InfrastructureDesign design = plan.design();
+    private static boolean abandonsVolumeReplication(InfrastructureDesign design) {
         return design.values().given().told(COPIED_DISKS) == Told.YES
                 && !design.technologies().contains(Technology.STORAGE_REPLICA)
                 && (!design.topology().stretched() || design.topology().campus());
     }
 
     /// Every aim first meets as many requirements as possible.
-    static Comparator<RankedPlan> orderFor(DesignAim aim) {
-        Comparator<RankedPlan> fewestUnmet = Comparator.comparingLong(RankedPlan::unmet);
-        Comparator<RankedPlan> byAim = switch (aim) {
-            case LEAST_COST, FEWEST_HOSTS, SMALLER_HOSTS, SMALLEST_HOSTS, MATCHING_HOSTS, OTHER_STORAGE, AS_SPECIFIED ->
-                fewestUnmet;
-            case BEST_RECOVERY ->
-                fewestUnmet
-                        .thenComparingLong(RankedPlan::rpoSeconds)
-                        .thenComparingLong(RankedPlan::manualRecoveries)
-                        .thenComparingLong(RankedPlan::rtoSeconds);
-            case LEAST_CHANGE ->
-                fewestUnmet
-                        .thenComparingLong(ranked -> ranked.plan.changes().stream()
-                                .filter(change -> !change.piece().isFree())
-                                .count())
-                        .thenComparing(RankedPlan::abandonsVolumeReplication)
-                        .thenComparing(ranked -> !ranked.plan.changes().isEmpty());
-        };
-        return byAim.thenComparing(CHEAPEST);
+    static Comparator<DesignPlan> orderFor(DesignAim aim) {
+        Comparator<DesignPlan> order = Comparator.comparingLong(plan -> plan.rank().unmet);
+        if (aim == DesignAim.BEST_RECOVERY) {
+            order = order.thenComparingLong(plan -> plan.rank().rpoSeconds)
+                    .thenComparingLong(plan -> plan.rank().manualRecoveries)
+                    .thenComparingLong(plan -> plan.rank().rtoSeconds);
+        } else if (aim == DesignAim.LEAST_CHANGE) {
+            order = order.thenComparingLong(plan -> plan.changes().stream()
+                            .filter(change -> !change.piece().isFree())
+                            .count())
+                    .thenComparing(plan -> abandonsVolumeReplication(plan.design()))
+                    .thenComparing(plan -> !plan.changes().isEmpty());
+        }
+        return order.thenComparing(CHEAPEST);
     }
 }
