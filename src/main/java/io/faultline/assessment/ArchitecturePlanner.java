@@ -10,7 +10,7 @@ import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.assessment.architecture.ArchitectureRating;
-import io.faultline.assessment.purchase.PurchaseKind;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.assessment.sizing.HardwareTrial;
 import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.Architecture;

@@ -1,8 +1,8 @@
 package io.faultline.assessment;
+import io.faultline.result.bill.PurchaseNote;
+import io.faultline.result.bill.Bill;
 
 import io.faultline.advisor.facts.DesignFact;
-import io.faultline.assessment.purchase.HostPurchaseNotes;
-import io.faultline.assessment.purchase.PurchaseNotes;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
@@ -21,9 +21,9 @@ final class DesignConditions {
 
     /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
     static List<DesignCondition> of(
-            InfrastructureDesign design, List<Change> changes, List<DesignFact> facts, List<Check> limits) {
+            InfrastructureDesign design, List<Change> changes, Bill bill, List<Check> limits) {
         return Stream.of(
-                        HostPurchaseNotes.of(design, changes).stream()
+                        bill.notes(PurchaseNote.Kind.HOSTS).stream()
                                 .map(note -> new DesignCondition(note.summary(), note.text(), List.of())),
                         limits.stream()
                                 .map(limit -> new DesignCondition(
@@ -34,8 +34,7 @@ final class DesignConditions {
                                 .flatMap(change -> DesignCondition.of(change).stream()),
                         DesignCondition.missingWitness(design).stream(),
                         conversion(design),
-                        PurchaseNotes.withSummaries(design, changes, facts).stream()
-                                .filter(note -> !PurchaseNotes.isAboutQuote(note.text()))
+                        bill.notes(PurchaseNote.Kind.EQUIPMENT).stream()
                                 .map(note -> new DesignCondition(note.summary(), note.text(), List.of())))
                 .flatMap(Function.identity())
                 .collect(Collectors.toMap(

@@ -14,7 +14,7 @@ import io.faultline.assessment.architecture.ArchitectureFigures;
 import io.faultline.assessment.architecture.ArchitectureRating;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RemediableCheck;
-import io.faultline.assessment.purchase.Purchase;
+import io.faultline.result.bill.BillLine;
 import io.faultline.assessment.sizing.HardwareTrial;
 import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.Architecture;
@@ -134,7 +134,7 @@ final class DesignEvaluator {
     /// Runs the architecture rules.
     ///
     /// @param confirmed whether no requirement has an open question
-    ArchitectureRating rate(CheckContext context, List<Purchase> purchases, boolean confirmed) {
+    ArchitectureRating rate(CheckContext context, List<BillLine> purchases, boolean confirmed) {
         DesignFact option = new ArchitectureFigures(scenario, context).option(purchases, confirmed);
         return new ArchitectureRating(check(List.of(option), scenario.off()).stream()
                 .filter(result -> result.firing().facts().contains(option))

@@ -11,7 +11,7 @@ import io.faultline.assessment.architecture.ArchitectureRating;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.RequirementResult;
-import io.faultline.assessment.purchase.Purchase;
+import io.faultline.result.bill.BillLine;
 import io.faultline.assessment.purchase.Purchases;
 import io.faultline.assessment.sizing.HardwareOrder;
 import io.faultline.design.InfrastructureDesign;
@@ -149,7 +149,7 @@ final class DesignPlan {
                 && design().topology().secondaryHosts() == 0;
     }
 
-    List<Purchase> purchases() {
+    List<BillLine> purchases() {
         return Purchases.of(design(), changes);
     }
 
@@ -164,7 +164,7 @@ final class DesignPlan {
         return rank;
     }
 
-    private PlanRank rankWith(List<Purchase> purchases) {
+    private PlanRank rankWith(List<BillLine> purchases) {
         Scenario owned = order.map(sized -> sized.baseline().owned()).orElse(evaluator.scenario());
         return PlanRank.of(this, evaluator.advice(owned), purchases);
     }
@@ -178,7 +178,7 @@ final class DesignPlan {
     }
 
     /// Returns a copy that ranks as if only some of its purchases were needed.
-    DesignPlan rankedByOnly(Predicate<Purchase> counted) {
+    DesignPlan rankedByOnly(Predicate<BillLine> counted) {
         DesignPlan copy = inPlaceOf(this);
         copy.rank = rankWith(rank().purchases().stream().filter(counted).toList());
         copy.rating = rating;

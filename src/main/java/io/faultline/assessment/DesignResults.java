@@ -1,4 +1,6 @@
 package io.faultline.assessment;
+import io.faultline.result.bill.Bill;
+import io.faultline.assessment.purchase.PurchaseList;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
@@ -37,7 +39,8 @@ public final class DesignResults {
             Cost cost,
             Advice advice,
             Optional<ArchitectureChoice> choice) {
-        return new DesignResult(
+        Bill bill = PurchaseList.bill(design, changes, facts);
+return new DesignResult(
                 DesignResult.label(design, choice),
                 aims,
                 design,
@@ -51,12 +54,11 @@ public final class DesignResults {
                 VerdictAdvice.about(advice, requirements),
                 choice,
                 choice.flatMap(_ -> HostConfigurationBuilder.of(design, changes, facts)),
-                AssumedHeadroom.percentOf(design),
+                bill,
+AssumedHeadroom.percentOf(design),
                 DesignConditions.of(
                         design,
-                        changes,
-                        facts,
-                        Check.select(
+                        changes, bill, Check.select(
                                 requirements.stream().flatMap(verdict -> verdict.limits().stream()),
                                 CheckOutcome.PASSED)),
                 List.of());

@@ -13,7 +13,7 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
-import io.faultline.assessment.purchase.Purchase;
+import io.faultline.result.bill.BillLine;
 import io.faultline.assessment.purchase.PurchaseOrder;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.DesignAim;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 record PlanRank(
         long unmet,
         int exposure,
-        List<Purchase> purchases,
+        List<BillLine> purchases,
         long unknown,
         int preference,
         long rpoSeconds,
@@ -53,7 +53,7 @@ record PlanRank(
             .thenComparingInt(plan -> plan.changes().size());
 
     /// Ranks a plan as if it needed these purchases.
-    static PlanRank of(DesignPlan plan, Advice advice, List<Purchase> purchases) {
+    static PlanRank of(DesignPlan plan, Advice advice, List<BillLine> purchases) {
         int exposure = PurchaseOrder.costClass(purchases);
         int preference = 0;
         long rpo = 0;

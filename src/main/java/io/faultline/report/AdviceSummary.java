@@ -1,4 +1,5 @@
 package io.faultline.report;
+import io.faultline.report.summary.PurchaseSummary;
 
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
@@ -7,9 +8,6 @@ import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.PurchaseKind;
-import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.ArchitectureText.Alternative;
 import io.faultline.report.text.EvidenceText;
@@ -106,9 +104,7 @@ public final class AdviceSummary {
                 design.changes().stream()
                         .sorted(Comparator.comparing(change -> !change.values().has(SECOND_SITE)))
                         .map(change -> change.text() + "."));
-        String further = PurchaseList.of(design.design(), design.changes()).stream()
-                .flatMap(this::impliedPurchase)
-                .collect(Collectors.joining("; "));
+        String further = PurchaseSummary.implied(design);
         if (!further.isEmpty()) {
             paragraph("Also buy: " + further + ".");
         }
@@ -145,38 +141,6 @@ public final class AdviceSummary {
                 + (unchecked > 0 ? Plural.of(unchecked, "item") + " not checked. " : "")
                 + "For details, use --format text.");
         return lines;
-    }
-
-    /// Describes a purchase that no change names.
-    private Stream<String> impliedPurchase(Purchase purchase) {
-        boolean license =
-                purchase.kind() == PurchaseKind.STANDARD_LICENSE || purchase.kind() == PurchaseKind.DATACENTER_LICENSE;
-        String where = purchase.primarySite() ? "" : " at the second site";
-        if (license) {
-            return Stream.of(
-                    purchase.disputed()
-                            ? "ask your reseller about the replica hosts"
-                            : purchase.kind().title()
-                                    + (purchase.isQuantified() ? " (" + purchase.quantity() + " × 2 cores)" : "")
-                                    + where);
-        }
-        if (purchase.kind() == PurchaseKind.AZURE_PROTECTION) {
-            return Stream.of("Site Recovery"
-                    + (purchase.isQuantified() ? " for " + Plural.of(purchase.quantity(), "VM") : "") + ", monthly");
-        }
-        if (purchase.kind() == PurchaseKind.STORAGE
-                && purchase.isQuantified()
-                && (purchase.primarySite() || !design.design().values().isProposed(SECOND_SITE_STORAGE))) {
-            return Stream.of(
-                    purchase.rankedQuantity() == 0
-                            ? purchase.specification()
-                            : purchase.quantity() + " TB of storage" + where);
-        }
-        return purchase.kind() == PurchaseKind.SHARED_STORAGE
-                        && !design.design().values().isProposed(SECOND_SITE_STORAGE)
-                        && !purchase.primarySite()
-                ? Stream.of((purchase.isQuantified() ? purchase.quantity() + " TB of " : "") + "shared storage" + where)
-                : Stream.empty();
     }
 
     /// Workloads with the same result share a line.

@@ -1,6 +1,17 @@
 package io.faultline.report;
 
-import java.util.Optional;
+import io.faultline.advisor.UnitPrices;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.BillLine.Flag;
+import io.faultline.result.bill.PurchaseKind;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -19,16 +30,16 @@ public final class BillOfMaterialsJson {
                 .put("currency", bill.currency())
                 .put("reservation", bill.reservation());
         ArrayNode items = root.putArray("items");
-        for (BillOfMaterials.Item item : bill.items()) {
+        for (BillLine item : bill.items()) {
             ObjectNode node = items.addObject()
                     .put("item", item.title())
-                    .put("site", item.site())
+                    .put("site", item.site().title())
                     .put("specification", item.specification())
-                    .put("unit", item.unit())
-                    .put("note", item.note())
-                    .put("priceKey", item.priceKey())
+                    .put("unit", item.kind().unit())
+                    .put("note", BillOfMaterialsText.note(bill, item))
+                    .put("priceKey", item.kind().priceKey())
                     .put("itemKey", item.itemKey())
-                    .put("fallbackPrice", item.fallbackPrice())
+                    .put("fallbackPrice", bill.hasFallbackPrice(item))
                     .put("disputed", item.disputed());
             if (item.recurring()) {
                 node.put("recurring", true);
@@ -36,8 +47,8 @@ public final class BillOfMaterialsJson {
             if (item.quantity() > 0) {
                 node.put("quantity", item.quantity());
             }
-            item.unitPrice().ifPresent(price -> node.put("unitPrice", price));
-            item.amount().ifPresent(amount -> node.put("amount", amount));
+            bill.unitPrice(item).ifPresent(price -> node.put("unitPrice", price));
+            bill.amount(item).ifPresent(amount -> node.put("amount", amount));
         }
         writeTotal(root, bill);
         if (!bill.recurring().items().isEmpty()) {
@@ -51,35 +62,61 @@ public final class BillOfMaterialsJson {
     }
 
     private static void writeTotal(ObjectNode node, BillOfMaterials bill) {
-        bill.total().ifPresent(sum -> node.put(bill.lacking().isEmpty() ? "total" : "partialTotal", sum));
-        bill.lacking().forEach(node.putArray("lacking")::add);
+        bill.total().ifPresent(sum -> node.put(bill.omitted().isEmpty() ? "total" : "partialTotal", sum));
+        BillOfMaterialsText.lacking(bill).forEach(node.putArray("lacking")::add);
     }
 
+    /// Reads a frozen bill. Its lines have no sizes, and it has only the prices that it uses.
     static BillOfMaterials read(JsonNode root) {
+        List<BillLine> lines = new ArrayList<>();
+        Map<String, BigDecimal> ofKinds = new HashMap<>();
+        Map<String, BigDecimal> ofItems = new HashMap<>();
+        for (JsonNode node : root.path("items")) {
+            BillLine line = readLine(node);
+            lines.add(line);
+            boolean own =
+                    !line.pricedAs().isEmpty() && !node.path("fallbackPrice").asBoolean(false);
+            if (node.has("unitPrice")) {
+                String key = own ? line.itemKey() : line.kind().priceKey();
+                (own ? ofItems : ofKinds).put(key, node.get("unitPrice").decimalValue());
+            }
+        }
         return new BillOfMaterials(
                 root.path("design").asString(""),
-                root.path("currency").asString(""),
-                root.path("items")
-                        .valueStream()
-                        .map(BillOfMaterialsJson::readItem)
-                        .toList(),
+                new UnitPrices(root.path("currency").asString(""), ofKinds, ofItems),
+                List.copyOf(lines),
                 root.path("reservation").asString(""),
                 root.path("notes").valueStream().map(JsonNode::asString).toList());
     }
 
-    private static BillOfMaterials.Item readItem(JsonNode node) {
-        return new BillOfMaterials.Item(
-                node.path("item").asString(""),
-                node.path("site").asString(""),
-                node.path("specification").asString(""),
+    private static BillLine readLine(JsonNode node) {
+        String title = node.path("item").asString("").replace(" (to confirm)", "");
+        return new BillLine(
+                byTitle(PurchaseKind.values(), PurchaseKind::title, title),
+                byTitle(
+                        BillLine.Site.values(),
+                        BillLine.Site::title,
+                        node.path("site").asString("")),
                 node.path("quantity").asLong(0),
-                node.path("unit").asString(""),
-                node.path("note").asString(""),
-                node.path("priceKey").asString(""),
-                Optional.ofNullable(node.get("unitPrice")).map(JsonNode::decimalValue),
-                node.path("disputed").asBoolean(false),
-                node.path("itemKey").asString(""),
-                node.path("fallbackPrice").asBoolean(false),
-                node.path("recurring").asBoolean(false));
+                0,
+                BillLine.Sizes.NONE,
+                node.path("specification").asString(""),
+                node.path("note")
+                        .asString("")
+                        .replace(BillOfMaterialsText.FALLBACK_NOTE, "")
+                        .strip(),
+                "",
+                Stream.of(Flag.DISPUTED, Flag.RECURRING)
+                        .filter(flag -> node.path(flag == Flag.DISPUTED ? "disputed" : "recurring")
+                                .asBoolean(false))
+                        .collect(Collectors.toUnmodifiableSet()),
+                node.path("itemKey").asString(""));
+    }
+
+    private static <T> T byTitle(T[] values, Function<T, String> title, String stored) {
+        return Stream.of(values)
+                .filter(value -> title.apply(value).equals(stored))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("The stored bill has an unknown item or site."));
     }
 }

@@ -1,91 +1,77 @@
 package io.faultline.report;
 
-import io.faultline.report.BillOfMaterials.Item;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.bill.BillLine;
 import io.faultline.units.Plural;
-import io.faultline.units.Units;
 import java.math.BigDecimal;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The table and the total of a bill of materials, as the record and the pages word them.
 public final class BillOfMaterialsText {
+
+    static final String FALLBACK_NOTE = "Fallback price: none was entered for this specification.";
 
     private BillOfMaterialsText() {}
 
     /// Returns every item with its note. Without prices, the table has no columns for them.
     public static ReportBlock.Table table(BillOfMaterials bill) {
-        return new ReportBlock.Table(
-                columns(bill),
-                bill.items().stream()
-                        .map(item -> row(
-                                bill,
-                                item,
-                                name(item),
-                                item.note()
-                                        .replace(BillOfMaterials.FALLBACK_NOTE, "")
-                                        .strip()))
-                        .toList());
+        List<TableRow> rows = bill.items().stream()
+                .map(item -> new TableRow(cells(bill, item, name(item)), Optional.empty(), note(item)))
+                .toList();
+        return new ReportBlock.Table(columns(bill), rows);
     }
 
     static List<String> columns(BillOfMaterials bill) {
-        return hasPrices(bill)
-                ? List.of("Item", "Site", "Quantity", "Unit price", "Amount")
-                : List.of("Item", "Site", "Quantity");
+        return List.of("Item", "Site", "Quantity", "Unit price", "Amount").subList(0, hasPrices(bill) ? 5 : 3);
     }
 
     private static boolean hasPrices(BillOfMaterials bill) {
-        return bill.items().stream().anyMatch(item -> item.unitPrice().isPresent());
+        return bill.items().stream().anyMatch(item -> bill.unitPrice(item).isPresent());
     }
 
-    static String name(Item item) {
+    static String name(BillLine item) {
         return item.title()
                 + (item.recurring() ? " (recurring)" : "")
                 + (item.specification().isEmpty() ? "" : ": " + item.specification());
     }
 
-    /// Names an item that the total leaves out, so that it is not taken for a similar one that is included.
-    static String omission(BillOfMaterials bill, Item item) {
-        String site = " at the " + item.site().toLowerCase(Locale.ROOT);
-        if (item.disputed()) {
-            return item.title()
-                    + site
-                    + item.amount()
-                            .map(sum -> (" for " + number(sum) + " " + bill.currency()).stripTrailing())
-                            .orElse("");
-        }
-        boolean includedElsewhere = bill.items().stream()
-                .anyMatch(other -> other.title().equals(item.title())
-                        && !other.site().equals(item.site())
-                        && other.amount().isPresent());
-        return item.title()
-                + (includedElsewhere ? site : "")
-                + (item.quantity() > 0 ? " (no price)" : " (quantity unknown)");
+    private static String note(BillLine item) {
+        return (item.note() + " " + item.priceHint()).strip();
     }
 
-    static TableRow row(BillOfMaterials bill, Item item, String name, String note) {
+    /// Returns the note of an item with the remarks on its price.
+    static String note(BillOfMaterials bill, BillLine item) {
+        return (note(item) + (bill.hasFallbackPrice(item) ? " " + FALLBACK_NOTE : "")).strip();
+    }
+
+    static List<String> cells(BillOfMaterials bill, BillLine item, String name) {
+        String quantity = item.kind()
+                .measure(item.quantity())
+                .orElse(Plural.of(item.quantity(), item.kind().unit()));
         List<String> cells = List.of(
                 name,
-                item.site(),
-                quantity(item),
-                item.unitPrice().map(BillOfMaterialsText::number).orElse("No price"),
-                item.amount().map(BillOfMaterialsText::number).orElse("–"));
-        return new TableRow(cells.subList(0, columns(bill).size()), Optional.empty(), note);
+                item.site().title(),
+                item.isQuantified() ? quantity : DecisionReport.UNKNOWN,
+                bill.unitPrice(item).map(BillOfMaterialsText::number).orElse("No price"),
+                bill.amount(item).map(BillOfMaterialsText::number).orElse("–"));
+        return cells.subList(0, columns(bill).size());
     }
 
-    private static String quantity(Item item) {
-        if (item.quantity() == 0) {
-            return DecisionReport.UNKNOWN;
-        }
-        if (Character.isDigit(item.unit().charAt(0))) {
-            return Units.count(item.quantity()) + " x " + item.unit();
-        }
-        return List.of("GB", "TB").contains(item.unit())
-                ? Units.count(item.quantity()) + " " + item.unit()
-                : Plural.of(item.quantity(), item.unit());
+    /// Names the items that the total leaves out, each with the reason.
+    static List<String> lacking(BillOfMaterials bill) {
+        return bill.omitted().stream()
+                .map(item -> item.title() + reason(item))
+                .distinct()
+                .toList();
+    }
+
+    static String reason(BillLine omitted) {
+        return omitted.disputed() ? "" : omitted.isQuantified() ? " (no price)" : " (quantity unknown)";
     }
 
     /// Returns the total with what it lacks, or says why there is none.
@@ -98,11 +84,11 @@ public final class BillOfMaterialsText {
         if (recurring.items().isEmpty() || !hasPrices(bill)) {
             return sum(bill, "Total");
         }
-        String lacking = String.join(", ", recurring.lacking());
+        String lacking = String.join(", ", lacking(recurring));
         String charges = recurring
                 .total()
-                .map(sum -> (lacking.isEmpty() ? "" : "at least ") + (number(sum) + " " + bill.currency()).strip()
-                        + " per billing period" + (lacking.isEmpty() ? "" : ", without " + lacking))
+                .map(sum -> (lacking.isEmpty() ? "" : "at least ") + money(bill, sum) + " per billing period"
+                        + (lacking.isEmpty() ? "" : ", without " + lacking))
                 .orElse(lacking);
         return (bill.oneTime().items().isEmpty() ? "No one-time purchases." : sum(bill.oneTime(), "One-time total"))
                 + " Recurring charges: " + charges + ".";
@@ -110,33 +96,43 @@ public final class BillOfMaterialsText {
 
     private static String sum(BillOfMaterials bill, String label) {
         String name = label.toLowerCase(Locale.ROOT);
+        String lacking = String.join(", ", lacking(bill));
         if (bill.items().isEmpty()) {
             return "No purchases.";
         }
-        if (bill.total().isEmpty()) {
-            return hasPrices(bill)
-                    ? "No " + name + ". It would lack every item: " + String.join(", ", bill.lacking()) + "."
-                    : "No " + name + ": no unit prices were entered for these items.";
-        }
-        String sum = (number(bill.total().orElseThrow()) + " " + bill.currency()).strip()
-                + ", from the unit prices entered.";
-        return bill.lacking().isEmpty()
-                ? label + ": " + sum
-                : "Partial " + name + ": " + sum + " Not included: " + String.join(", ", bill.lacking()) + ".";
+        return bill.total()
+                .map(sum -> label(bill, label) + ": " + money(bill, sum) + ", from the unit prices entered."
+                        + (lacking.isEmpty() ? "" : " Not included: " + lacking + "."))
+                .orElse(
+                        hasPrices(bill)
+                                ? "No " + name + ". It would lack every item: " + lacking + "."
+                                : "No " + name + ": no unit prices were entered for these items.");
+    }
+
+    /// Marks the label of a total that leaves out items.
+    static String label(BillOfMaterials bill, String label) {
+        return bill.omitted().isEmpty() ? label : "Partial " + label.toLowerCase(Locale.ROOT);
     }
 
     static String fallbackPrices(BillOfMaterials bill) {
-        List<String> titles = bill.items().stream()
-                .filter(item -> item.fallbackPrice() && item.amount().isPresent())
-                .map(Item::title)
+        String titles = bill.items().stream()
+                .filter(item -> bill.hasFallbackPrice(item) && item.isQuantified())
+                .map(BillLine::title)
                 .distinct()
-                .toList();
-        return titles.isEmpty()
-                ? ""
-                : " Fallback prices, which ignore the specification: " + String.join(", ", titles) + ".";
+                .collect(Collectors.joining(", "));
+        return titles.isEmpty() ? "" : " Fallback prices, which ignore the specification: " + titles + ".";
     }
 
-    public static String number(BigDecimal amount) {
+    static String money(BillOfMaterials bill, BigDecimal amount) {
+        return (number(amount) + " " + bill.currency()).strip();
+    }
+
+    static String number(BigDecimal amount) {
         return new DecimalFormat("#,##0.00##", DecimalFormatSymbols.getInstance(Locale.ROOT)).format(amount);
+    }
+
+    /// Formats an amount without rounding it, and without decimals if it is whole.
+    public static String shortNumber(BigDecimal amount) {
+        return number(amount).replaceFirst("\\.00$", "");
     }
 }

@@ -1,11 +1,11 @@
 package io.faultline.report;
 
+import io.faultline.result.bill.BillLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
@@ -50,32 +50,32 @@ public final class BillOfMaterialsWorkbook {
     /// Writes the items and their total, and returns the next free row.
     private static int writePart(Worksheet sheet, int firstRow, BillOfMaterials part, String label) {
         int row = firstRow;
-        for (BillOfMaterials.Item item : part.items()) {
-            writeItem(sheet, row, item);
-            writeAmount(sheet, row++, item.amount().filter(_ -> !item.disputed()), part.currency());
+        for (BillLine item : part.items()) {
+            writeItem(sheet, row, part, item);
+            writeAmount(sheet, row++, part.amount(item).filter(_ -> !item.disputed()), part.currency());
         }
         if (part.total().isPresent()) {
-            sheet.value(row, 0, part.lacking().isEmpty() ? label : "Partial " + label.toLowerCase(Locale.ROOT));
+            sheet.value(row, 0, BillOfMaterialsText.label(part, label));
             sheet.style(row, 0).bold().set();
             writeAmount(sheet, row++, part.total(), part.currency());
         }
         return row;
     }
 
-    private static void writeItem(Worksheet sheet, int row, BillOfMaterials.Item item) {
+    private static void writeItem(Worksheet sheet, int row, BillOfMaterials bill, BillLine item) {
         writeText(sheet, row, "Item", item.title());
         writeText(sheet, row, "Specification", item.specification());
-        writeText(sheet, row, "Site", item.site());
-        writeText(sheet, row, "Unit", item.unit());
-        String excluded = item.amount()
+        writeText(sheet, row, "Site", item.site().title());
+        writeText(sheet, row, "Unit", item.kind().unit());
+        String excluded = bill.amount(item)
                 .filter(_ -> item.disputed())
                 .map(amount -> "Not in the total: " + BillOfMaterialsText.number(amount) + ". ")
                 .orElse("");
-        writeText(sheet, row, "Note", excluded + item.note());
+        writeText(sheet, row, "Note", excluded + BillOfMaterialsText.note(bill, item));
         if (item.quantity() > 0) {
             sheet.value(row, COLUMNS.indexOf("Quantity"), item.quantity());
         }
-        item.unitPrice().ifPresent(price -> writeMoney(sheet, row, "Unit price", price));
+        bill.unitPrice(item).ifPresent(price -> writeMoney(sheet, row, "Unit price", price));
     }
 
     private static void writeAmount(Worksheet sheet, int row, Optional<BigDecimal> amount, String currency) {

@@ -1,6 +1,6 @@
 package io.faultline.report;
+import io.faultline.result.bill.PurchaseNote;
 
-import io.faultline.assessment.purchase.PurchaseNotes;
 import io.faultline.environment.Environment;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
@@ -50,7 +50,7 @@ record SummaryPages(
         out.bullets(Stream.concat(
                         weakPoints.ofDesign().stream(), migration.flatMap(SummaryPages::unsupportedGuests).stream())
                 .toList());
-        new PurchaseSections(bill, out).lines();
+        new PurchaseSections(bill, out).lines(design.bill().notes(PurchaseNote.Kind.QUOTE));
         new BasisSection(design, findings).write(out);
         out.section("Approval");
         out.prose(subject + ": " + design.title());
@@ -121,7 +121,7 @@ record SummaryPages(
                                 .map(DesignCondition::detail),
                         DesignCondition.missingWitness(design.design()).map(DesignCondition::detail).stream(),
                         migration.map(this::conversion).stream(),
-                        bill.notes().stream().filter(note -> !PurchaseNotes.isAboutQuote(note)),
+                        design.bill().notes(PurchaseNote.Kind.HOSTS, PurchaseNote.Kind.EQUIPMENT).stream().map(PurchaseNote::text),
                         design.limits().stream().map(Check::text))
                 .flatMap(Function.identity())
                 .toList();

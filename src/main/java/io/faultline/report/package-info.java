@@ -14,7 +14,6 @@
             "assessment",
             "assessment :: architecture",
             "assessment :: check",
-            "assessment :: purchase",
             "assessment :: sizing",
             "design",
             "environment",

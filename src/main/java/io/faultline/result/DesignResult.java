@@ -1,4 +1,5 @@
 package io.faultline.result;
+import io.faultline.result.bill.Bill;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
@@ -61,6 +62,7 @@ public record DesignResult(
         Advice advice,
         Optional<ArchitectureChoice> choice,
         Optional<HostConfiguration> configuration,
+ Bill bill,
         Optional<Integer> assumedHeadroom,
         List<DesignCondition> conditions,
         List<FailureResult> failures) {
@@ -318,6 +320,7 @@ public record DesignResult(
                 VerdictAdvice.about(advice, verdicts),
                 choice,
                 configuration,
+                bill,
                 assumedHeadroom,
                 conditions,
                 sweep);

@@ -8,10 +8,10 @@ import io.faultline.Sweep;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.Purchases;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.VerdictState;
 import java.util.Arrays;
 import java.util.List;
@@ -66,7 +66,7 @@ class ArchitecturePropertiesTest {
         };
         DesignResult proposal = ASSESSOR.assess(scenario(targets, have)).recommended();
         Scenario built = proposal.design().scenario().withTarget(TargetHardware.NONE);
-        for (Purchase purchase : Purchases.of(proposal.design(), proposal.changes())) {
+        for (BillLine purchase : Purchases.of(proposal.design(), proposal.changes())) {
             // Only the bill has the size of the volumes for existing hosts at the second site.
             if (!purchase.primarySite()
                     && purchase.kind().unit().equals("TB")

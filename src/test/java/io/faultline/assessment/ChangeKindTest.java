@@ -6,11 +6,11 @@ import io.faultline.Sweep;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.proof.RandomScenarios;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.ChangeKind;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ class ChangeKindTest {
                     .assess(Scenario.of("test.yaml", RandomScenarios.small(seed)))
                     .designs()) {
                 List<PurchaseKind> billed = PurchaseList.of(design.design(), design.changes()).stream()
-                        .map(Purchase::kind)
+                        .map(BillLine::kind)
                         .toList();
                 for (Change change : design.changes()) {
                     assertThat(change.kind()).as(change.text()).isNotEqualTo(ChangeKind.OTHER_SETTING);

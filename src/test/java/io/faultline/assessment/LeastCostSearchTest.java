@@ -21,13 +21,13 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.assessment.check.OrderableSizes;
-import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseOrder;
 import io.faultline.assessment.purchase.Purchases;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
@@ -153,7 +153,7 @@ class LeastCostSearchTest {
     /// The grid must also reach the advisor's own purchases, so that a grid without solutions cannot pass.
     private static void compare(Scenario scenario, List<Architecture> architectures, List<List<Change>> dimensions) {
         DesignResult advised = Assessments.designFor(Assessments.ASSESSOR.assess(scenario), DesignAim.LEAST_COST);
-        List<Purchase> least = Purchases.of(advised.design(), advised.changes());
+        List<BillLine> least = Purchases.of(advised.design(), advised.changes());
         String description = advised.title() + Assessments.changes(advised);
         assertThat(advised.state()).as(description).isIn(VerdictState.MET, VerdictState.MET_IF);
 

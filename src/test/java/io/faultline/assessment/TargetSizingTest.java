@@ -14,12 +14,12 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.Purchases;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.result.Assessment;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.hardware.HostConfiguration;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.VerdictState;
@@ -221,7 +221,7 @@ class TargetSizingTest {
     private static long boughtHosts(DesignResult design) {
         return Purchases.of(design.design(), design.changes()).stream()
                 .filter(purchase -> purchase.kind() == PurchaseKind.HOST)
-                .mapToLong(Purchase::quantity)
+                .mapToLong(BillLine::quantity)
                 .sum();
     }
 

@@ -8,6 +8,7 @@ import io.faultline.assessment.Assessor;
 import io.faultline.environment.TestInventories;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventorySource;
+import io.faultline.result.bill.BillLine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +58,8 @@ class BillOfMaterialsTest {
         assertThat(BillOfMaterialsText.total(large)).startsWith("Total: 912.00").doesNotContain("Fallback");
         assertThat(BillOfMaterialsText.total(small)).contains("Total: 112.00", "ignore the specification: Host.");
         assertThat(BillOfMaterialsText.table(small).rows().getFirst().cells()).contains("100.00");
-        assertThat(BillOfMaterialsJson.read(BillOfMaterialsJson.write(small))).isEqualTo(small);
+        var frozen = BillOfMaterialsJson.write(small);
+        assertThat(BillOfMaterialsJson.write(BillOfMaterialsJson.read(frozen))).isEqualTo(frozen);
     }
 
     @ParameterizedTest
@@ -85,9 +87,9 @@ class BillOfMaterialsTest {
         assertThat(licenses(table, "target: keep")).isEmpty();
     }
 
-    private static List<BillOfMaterials.Item> licenses(Inventory inventory, String scenario) {
+    private static List<BillLine> licenses(Inventory inventory, String scenario) {
         return bill(TestInventories.environment(inventory, NEEDS + scenario).scenario()).items().stream()
-                .filter(item -> item.priceKey().endsWith("CorePack"))
+                .filter(item -> item.kind().isLicense())
                 .toList();
     }
 

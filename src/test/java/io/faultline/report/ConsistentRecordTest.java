@@ -112,7 +112,7 @@ class ConsistentRecordTest {
     void theAmountsOfTheWorkbookAddUp() throws IOException {
         BillOfMaterials bill = TWO_SITES.billOfMaterials().orElseThrow();
         assertThat(bill.items())
-                .anyMatch(item -> item.disputed() && item.amount().isPresent());
+                .anyMatch(item -> item.disputed() && bill.amount(item).isPresent());
         try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(BillOfMaterialsWorkbook.write(bill)))) {
             assertThat(workbook.getFirstSheet().read().stream()
                             .skip(1)

@@ -13,6 +13,7 @@ import io.faultline.fabric.storage.Volume;
 import io.faultline.precondition.VolumeSpace;
 import io.faultline.proof.DesignBlueprint;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
 import io.faultline.spaces.Resiliency;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -99,7 +100,7 @@ class OrderableBillTest {
 
         // 24 of 47 VMs: 17.5 TiB x 1.2 / 0.8 = 28.8 TB. The link needs 175 Mbit/s today and 210 after growth.
         assertThat(bill.items())
-                .extracting(BillOfMaterials.Item::specification)
+                .extracting(BillLine::specification)
                 .contains("30 TB usable, local RAID, in each of DR01 and DR02", "300 Mbit/s between the sites");
         assertThat(BillOfMaterialsText.total(bill))
                 .contains(
@@ -110,7 +111,7 @@ class OrderableBillTest {
         assertThat(json.at("/oneTime/partialTotal").decimalValue()).isEqualByComparingTo("5600");
         assertThat(json.at("/recurring/total").decimalValue()).isEqualByComparingTo("100");
         assertThat(json.at("/partialTotal").decimalValue()).isEqualByComparingTo("5700");
-        assertThat(BillOfMaterialsJson.read(json)).isEqualTo(bill);
+        assertThat(BillOfMaterialsJson.write(BillOfMaterialsJson.read(json))).isEqualTo(json);
         try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(BillOfMaterialsWorkbook.write(bill)))) {
             assertThat(workbook.getFirstSheet().read())
                     .extracting(row -> row.getCellText(0))
@@ -180,7 +181,7 @@ class OrderableBillTest {
     static List<Long> quantities(BillOfMaterials bill, String title) {
         return bill.items().stream()
                 .filter(item -> item.title().equals(title))
-                .map(BillOfMaterials.Item::quantity)
+                .map(BillLine::quantity)
                 .toList();
     }
 }

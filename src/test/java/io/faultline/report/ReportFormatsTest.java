@@ -10,7 +10,6 @@ import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.result.verdict.VerdictState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +40,11 @@ class ReportFormatsTest {
 
     @Test
     void aFrozenReportIsReadBackUnchanged() {
-        assertThat(ReportJson.read(ReportJson.write(REPORT))).isEqualTo(REPORT);
+        Report read = ReportJson.read(ReportJson.write(REPORT));
+
+        // A frozen bill keeps what it prints, but not the sizes of its lines.
+        assertThat(read).usingRecursiveComparison().ignoringFields("billOfMaterials").isEqualTo(REPORT);
+        assertThat(ReportJson.write(read)).isEqualTo(ReportJson.write(REPORT));
     }
 
     /// Stored decisions have this form. Do not change the text.
@@ -177,33 +180,38 @@ class ReportFormatsTest {
 
     @Test
     void aFrozenBillKeepsEveryDigitAndDoesNotSumUncertainItems() {
-        Optional<BigDecimal> price = Optional.of(new BigDecimal("999999999999.0003"));
-        var bill = new BillOfMaterials(
-                "D",
-                "EUR",
-                List.of(
-                        new BillOfMaterials.Item(
-                                "Host", "Primary site", "", 1, "host", "", "host", price, false, "", false),
-                        new BillOfMaterials.Item(
-                                "License",
-                                "Second site",
-                                "",
-                                8,
-                                "pack",
-                                "",
-                                "standardCorePack",
-                                price,
-                                true,
-                                "",
-                                false),
-                        new BillOfMaterials.Item(
-                                "Memory", "Primary site", "", 0, "GB", "", "memoryPerGb", price, false, "", false)),
-                "");
-        Report report = new Report("T", "S", "", List.of(), List.of(), Optional.empty(), Optional.of(bill));
+        Report report = frozen("""
+                {"item": "Host", "site": "Primary site", "quantity": 1, "priceKey": "host", "unitPrice": %1$s},
+                {"item": "Windows Server Standard (to confirm)", "site": "Second site", "quantity": 8,
+                 "priceKey": "standardCorePack", "unitPrice": %1$s, "disputed": true},
+                {"item": "Memory", "site": "Primary site", "priceKey": "memoryPerGb", "unitPrice": %1$s}
+                """.formatted("999999999999.0003"));
 
         assertThat(ReportJson.read(ReportJson.write(report))).isEqualTo(report);
-        assertThat(BillOfMaterialsText.total(bill))
+        assertThat(BillOfMaterialsText.total(report.billOfMaterials().orElseThrow()))
                 .startsWith("Partial total: 999,999,999,999.0003 EUR")
-                .endsWith("License, Memory (quantity unknown).");
+                .endsWith("Windows Server Standard (to confirm), Memory (quantity unknown).");
+    }
+
+    @Test
+    void aFrozenBillOpensWithEveryReleasedTitleAndKeepsItsOneTimeItems() {
+        String titles = "Second site,Azure subscription,Host,Boot drive,Processor,Memory,Capacity drive,Cache drive,"
+                + "Network adapter,Network switch,Shared storage,Storage capacity,Conversion storage,WAN link,"
+                + "Windows Server Datacenter,Windows Server Standard,Second application instance,Azure Site Recovery,"
+                + "Off-site backup,Project work,Witness";
+        for (String site : List.of("Primary site", "Second site", "Third location", "Azure")) {
+            for (String title : titles.split(",", -1)) {
+                Report report = frozen("{\"item\": \"" + title + "\", \"site\": \"" + site + "\"}");
+
+                assertThat(report.billOfMaterials().orElseThrow().oneTime().items())
+                        .extracting(line -> line.title() + " at " + line.site().title())
+                        .containsExactly(title + " at " + site);
+            }
+        }
+    }
+
+    private static Report frozen(String items) {
+        return ReportJson.read(
+                "{\"version\": 1, \"billOfMaterials\": {\"currency\": \"EUR\", \"items\": [" + items + "]}}");
     }
 }

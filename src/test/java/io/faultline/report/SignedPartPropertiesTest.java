@@ -10,6 +10,7 @@ import io.faultline.assessment.Assessor;
 import io.faultline.proof.RandomScenarios;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import java.math.BigDecimal;
@@ -68,9 +69,9 @@ class SignedPartPropertiesTest {
     private static UnitPrices prices(DesignResult design, long seed) {
         var random = new Random(seed);
         Map<String, BigDecimal> prices = new TreeMap<>();
-        for (BillOfMaterials.Item item : BillOfMaterials.of(design).items()) {
-            if (!item.priceKey().isEmpty() && (seed % 2 == 0 || random.nextBoolean())) {
-                prices.put(item.priceKey(), BigDecimal.valueOf(random.nextLong(1, 2_000_000), 2));
+        for (BillLine item : BillOfMaterials.of(design).items()) {
+            if (!item.kind().priceKey().isEmpty() && (seed % 2 == 0 || random.nextBoolean())) {
+                prices.put(item.kind().priceKey(), BigDecimal.valueOf(random.nextLong(1, 2_000_000), 2));
             }
         }
         return new UnitPrices("EUR", prices, Map.of());
@@ -81,13 +82,13 @@ class SignedPartPropertiesTest {
         Optional<String> printedTotal =
                 bill.total().map(_ -> rows.removeLast().cells().getLast());
         assertThat(rows).hasSameSizeAs(bill.items());
-        for (BillOfMaterials.Item item : bill.items()) {
+        for (BillLine item : bill.items()) {
             assertThat(rows)
                     .anySatisfy(row -> assertThat(String.join("|", row.cells()))
                             .contains(
                                     item.title(),
                                     item.title().equals("Witness") ? "see Conditions" : item.specification(),
-                                    item.site()));
+                                    item.site().title()));
         }
         Optional<BigDecimal> sum = rows.stream()
                 .map(row -> row.cells().getLast().replace(",", ""))

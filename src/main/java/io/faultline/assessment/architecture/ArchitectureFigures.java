@@ -27,13 +27,13 @@ import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.ArchitectureFact.ArchitectureOption;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.Requirement;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.ExistingPool;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.hardware.ArchitectureName;
 import io.faultline.result.verdict.Phrases;
 import java.time.Duration;
@@ -49,7 +49,7 @@ public record ArchitectureFigures(Scenario given, CheckContext context) {
     /// Returns the fact.
     ///
     /// @param confirmed whether the design is planned and has no open question
-    public ArchitectureOption option(List<Purchase> purchases, boolean confirmed) {
+    public ArchitectureOption option(List<BillLine> purchases, boolean confirmed) {
         InfrastructureDesign design = context.design;
         Holdings have = given.have();
         StandardArchitecture type = ArchitectureName.of(design).type();
@@ -68,7 +68,7 @@ public record ArchitectureFigures(Scenario given, CheckContext context) {
                 !preferred.isEmpty() && !preferred.contains(type),
                 givesUp(),
                 Phrases.list(purchases.stream()
-                        .map(Purchase::kind)
+                        .map(BillLine::kind)
                         .sorted()
                         .map(ArchitectureFigures::category)
                         .filter(name -> !name.isEmpty())

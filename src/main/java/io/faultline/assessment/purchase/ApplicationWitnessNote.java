@@ -7,6 +7,7 @@ import io.faultline.advisor.Workload;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.RecoveryEstimate.Phase;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -30,6 +31,7 @@ final class ApplicationWitnessNote {
                         .noneMatch(part -> part.phase() == Phase.FAILOVER_DECISION));
         return automatic
                 ? Optional.of(new PurchaseNote(
+                        PurchaseNote.Kind.EQUIPMENT,
                         "Put the application's witness in a third location.",
                         "Give each application cluster that spans the sites its own witness in a third location. "
                                 + "Without it, a site failover is manual and takes longer than shown."))

@@ -14,6 +14,8 @@ import io.faultline.advisor.Technology;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
 import io.faultline.design.InputBounds;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +36,7 @@ public final class CoreLicenses {
 
     /// Returns the licenses for new hosts, for added cores, for reused ESXi hosts, and for owned hosts that change
     /// edition or version.
-    static Optional<Purchase> of(SiteHosts site) {
+    static Optional<BillLine> of(SiteHosts site) {
         DesignValues values = site.design().values();
         boolean replicatesVolumes = site.design().technologies().contains(Technology.STORAGE_REPLICA);
         boolean relicensed = isRelicensed(site);
@@ -97,18 +99,15 @@ public final class CoreLicenses {
             notes.add(
                     "Sources disagree on whether a host that only receives replicas needs a license. Ask your reseller.");
         }
-        return Optional.of(new Purchase(
+        BillLine line = site.line(
                 standard ? PurchaseKind.STANDARD_LICENSE : PurchaseKind.DATACENTER_LICENSE,
-                site.primary(),
                 site.ifCounted(packs),
-                0,
+                BillLine.Sizes.NONE,
                 (converted ? describeHosts(site) + ": " : "")
                         + describeCores(site, hosts, sets)
                         + describeVersion(site),
-                String.join(" ", notes),
-                disputed,
-                disputed ? 0 : ranked,
-                ""));
+                String.join(" ", notes));
+        return Optional.of(disputed ? line.withRanked(0).with(BillLine.Flag.DISPUTED) : line.withRanked(ranked));
     }
 
     private static boolean isRelicensed(SiteHosts site) {

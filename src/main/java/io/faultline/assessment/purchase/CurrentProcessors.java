@@ -10,7 +10,6 @@ import io.faultline.result.verdict.Change;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Finds a current processor for hosts that would otherwise be bought like old ones.
 public final class CurrentProcessors {
@@ -44,8 +43,7 @@ public final class CurrentProcessors {
         if (design.values().isStated(ScenarioField.NEW_HOSTS) || design.values().isProposed(ScenarioField.PROCESSORS)) {
             return Optional.empty();
         }
-        return Stream.of(true, false)
-                .map(primary -> SiteHosts.of(design, changes, primary))
+        return SiteHosts.both(design, changes).stream()
                 .filter(SiteHosts::runsProduction)
                 .flatMap(site -> site.bought().stream()
                         .flatMap(host -> new HostSpecification(site, host).plannedProcessor().stream()))

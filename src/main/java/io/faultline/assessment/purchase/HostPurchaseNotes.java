@@ -8,6 +8,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.Change;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +33,7 @@ public final class HostPurchaseNotes {
 
     private static Stream<PurchaseNote> discontinued(InfrastructureDesign design, List<Change> changes) {
         boolean replaced = design.scenario().target().is(TargetHardware.Strategy.REPLACE);
-        return Stream.of(true, false)
-                .map(primary -> SiteHosts.of(design, changes, primary))
+        return SiteHosts.both(design, changes).stream()
                 .flatMap(site ->
                         site.bought().stream().flatMap(host -> new HostSpecification(site, host).processor().stream()))
                 .filter(CurrentProcessors::isDiscontinued)
@@ -41,6 +41,7 @@ public final class HostPurchaseNotes {
                 .distinct()
                 .map(
                         generation -> new PurchaseNote(
+                                PurchaseNote.Kind.HOSTS,
                                 generation + " is no longer sold: "
                                         + (replaced ? "choose a current processor." : "consider Hardware > Replace."),
                                 "The hosts to buy have " + generation
@@ -51,8 +52,7 @@ public final class HostPurchaseNotes {
     }
 
     private static Stream<PurchaseNote> mixedGenerations(InfrastructureDesign design, List<Change> changes) {
-        return Stream.of(true, false)
-                .map(primary -> SiteHosts.of(design, changes, primary))
+        return SiteHosts.both(design, changes).stream()
                 .filter(site -> !site.owned().isEmpty())
                 .flatMap(site -> site.bought().stream().map(host -> new HostSpecification(site, host)))
                 .filter(host -> !host.processor().equals(host.plannedProcessor()))
@@ -62,6 +62,7 @@ public final class HostPurchaseNotes {
                 .limit(1)
                 .map(
                         generation -> new PurchaseNote(
+                                PurchaseNote.Kind.HOSTS,
                                 generation + " is no longer sold: consider Hardware > Replace.",
                                 generation
                                         + " is no longer sold, so the added hosts have current processors. Live migration between the generations needs compatibility mode. Before ordering, compare with replacing all hosts."));
@@ -87,6 +88,7 @@ public final class HostPurchaseNotes {
         int load = design.layout().readings().cpuLoadPercent();
         return Optional.of(
                 new PurchaseNote(
+                        PurchaseNote.Kind.HOSTS,
                         assumption + (load == 0 ? "." : "; measured load is " + load + "%."),
                         assumption + ", a planning value and not a Hyper-V limit. "
                                 + (load == 0

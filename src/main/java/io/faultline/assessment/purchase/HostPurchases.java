@@ -22,11 +22,17 @@ import io.faultline.design.DesignValues;
 import io.faultline.design.InputBounds;
 import io.faultline.design.PlanningValues;
 import io.faultline.design.StorageLayout;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.BillLine.Sizes;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Change;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Lists the hosts of one site that must be bought, and the parts for those that are owned.
 final class HostPurchases {
@@ -38,7 +44,7 @@ final class HostPurchases {
     private final List<Change> changes;
     private final DesignValues values;
     private final ScenarioField<Long> memory;
-    private final List<Purchase> list = new ArrayList<>();
+    private final List<BillLine> list = new ArrayList<>();
 
     HostPurchases(SiteHosts site, List<Change> changes) {
         this.site = site;
@@ -47,7 +53,7 @@ final class HostPurchases {
         memory = site.primary() ? HOST_MEMORY : SECOND_SITE_HOST_MEMORY;
     }
 
-    List<Purchase> list() {
+    List<BillLine> list() {
         addHosts();
         if (!site.owned().isEmpty()) {
             addUpgrades();
@@ -77,18 +83,9 @@ final class HostPurchases {
                 ? "Assumes that the stated processors are equally common."
                 : "";
         models.forEach((model, hosts) -> {
-            long count = site.ifCounted(hosts.size());
-            DesignHost host = hosts.getFirst();
-            list.add(new Purchase(
-                    PurchaseKind.HOST,
-                    site.primary(),
-                    count,
-                    site.memory(host),
-                    model,
-                    note,
-                    false,
-                    Math.max(1, count),
-                    new HostSpecification(site, host).pricedAs()));
+            var host = new HostSpecification(site, hosts.getFirst());
+            list.add(site.line(PurchaseKind.HOST, site.ifCounted(hosts.size()), host.sizes(), model, note)
+                    .withPricedAs(host.pricedAs()));
         });
     }
 
@@ -98,13 +95,18 @@ final class HostPurchases {
         for (Change change : changes) {
             if (change.piece() == Piece.MEMORY && change.values().has(SECOND_SITE_HOST_MEMORY) != site.primary()) {
                 long gigabytes = change.values().has(memory) ? Math.round((double) site.addedMemory() / 0x1p30) : 0;
-                add(PurchaseKind.MEMORY, gigabytes, 0, change.text(), "Assumes that the present modules stay in use.");
+                add(
+                        PurchaseKind.MEMORY,
+                        gigabytes,
+                        Sizes.NONE,
+                        change.text(),
+                        "Assumes that the present modules stay in use.");
             } else if (change.piece() == Piece.PROCESSORS
                     && change.values().has(site.primary() ? HOST_CORES : SECOND_SITE_HOST_CORES)) {
                 add(
                         PurchaseKind.PROCESSOR,
                         PlanningValues.sockets(values) * owned,
-                        0,
+                        Sizes.NONE,
                         change.text(),
                         (values.isStated(HOST_SOCKETS) ? "" : "Assumes two sockets per host. ")
                                 + "Hosts that do not support these processors must be replaced.");
@@ -116,7 +118,7 @@ final class HostPurchases {
             add(
                     PurchaseKind.NETWORK_ADAPTER,
                     ADAPTERS * owned,
-                    values.get(STORAGE_NETWORK),
+                    Sizes.ofSpeed(values.get(STORAGE_NETWORK)),
                     String.join(". ", networks),
                     "Two per host.");
         }
@@ -142,24 +144,22 @@ final class HostPurchases {
         long drives = each * site.bought().size()
                 + Math.max(0, each - kept) * site.owned().size();
         if (drives > 0) {
-            String media = capacity
-                    ? values.stated()
-                            .display(CAPACITY_MEDIA)
-                            .map(name -> ", " + name)
-                            .orElse("")
-                    : "";
+            Optional<String> media = values.stated().display(CAPACITY_MEDIA).filter(_ -> capacity);
+            Optional<String> sold = values.stated().display(size);
+            String drive = Stream.concat(sold.stream(), media.stream()).collect(Collectors.joining(", "));
             add(
                     kind,
                     values.isStated(count) ? drives : 0,
-                    values.bounds(size).figure(),
-                    values.stated().display(size).orElse("Size not specified") + media,
+                    Sizes.ofDrive(values.bounds(size).figure(), drive),
+                    sold.orElse("Size not specified")
+                            + media.map(name -> ", " + name).orElse(""),
                     site.design().storage().kind() == StorageLayout.Kind.POOL
                             ? "Storage Spaces Direct requires power-loss protection on SSDs, and a pass-through HBA (no RAID) for SAS and SATA drives."
                             : "");
         }
     }
 
-    private void add(PurchaseKind kind, long quantity, long size, String specification, String note) {
-        list.add(new Purchase(kind, site.primary(), site.ifCounted(quantity), size, specification, note));
+    private void add(PurchaseKind kind, long quantity, Sizes sizes, String specification, String note) {
+        list.add(site.line(kind, site.ifCounted(quantity), sizes, specification, note));
     }
 }

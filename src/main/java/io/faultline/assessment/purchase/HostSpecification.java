@@ -13,6 +13,8 @@ import io.faultline.advisor.TargetHardware;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import java.util.List;
@@ -22,8 +24,17 @@ import java.util.stream.Stream;
 /// Describes a new host for an order, and names each part that the design leaves open.
 record HostSpecification(SiteHosts site, DesignHost host) {
 
+    BillLine.Sizes sizes() {
+        int cores = site.cores(host);
+        return new BillLine.Sizes(cores == 0 ? 0 : socketCount(sockets(), cores), cores, site.memory(host), 0, "");
+    }
+
+    private Optional<Integer> sockets() {
+        return site.sockets(host).or(this::listedSockets);
+    }
+
     String text() {
-        Optional<Integer> sockets = site.sockets(host).or(this::listedSockets);
+        Optional<Integer> sockets = sockets();
         return describe(
                 sockets,
                 processor()
@@ -63,7 +74,9 @@ record HostSpecification(SiteHosts site, DesignHost host) {
     /// Returns the text in the key of the price. Stored prices do not depend on the sockets of an inventory,
     /// or on the successor of a discontinued processor.
     String pricedAs() {
-        return describe(site.sockets(host), plannedProcessor());
+        // Hosts of unknown size may differ between the sites.
+        String where = site.memory(host) == 0 && !site.primary() ? " (second site)" : "";
+        return PurchaseKind.HOST.priceName(describe(site.sockets(host), plannedProcessor()) + where);
     }
 
     /// Returns the sockets of the owned hosts if this one is like them and the bill has the licenses for them.

@@ -6,6 +6,7 @@ import io.faultline.design.DesignValues;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.InputBounds;
+import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Units;
 import java.util.ArrayList;
@@ -43,10 +44,12 @@ record LocalStorageNote(StoragePurchases storage) {
                 Units.size(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
         if (!primary && design.layout().stoppedDiskBytes() > 0) {
             return Optional.of(new PurchaseNote(
+                    PurchaseNote.Kind.EQUIPMENT,
                     "Confirm " + total + " of second-site storage for the running VMs.",
                     detail + " This is for the running VMs; those that are off are not replicated."));
         }
         return Optional.of(new PurchaseNote(
+                PurchaseNote.Kind.EQUIPMENT,
                 "Confirm " + total + " of local storage at the " + (primary ? "primary" : "second") + " site.",
                 detail));
     }

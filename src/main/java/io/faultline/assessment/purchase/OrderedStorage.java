@@ -4,6 +4,7 @@ import io.faultline.design.DesignVolume;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.VendorUnits;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Change;
 import java.util.List;
 import java.util.Map;

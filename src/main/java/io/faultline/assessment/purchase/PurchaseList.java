@@ -3,10 +3,15 @@ package io.faultline.assessment.purchase;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.DesignFact;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VendorUnits;
+import io.faultline.result.bill.Bill;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.BillLine.Sizes;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Change;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
@@ -17,59 +22,80 @@ import java.util.stream.Stream;
 /// Completes the ranked [Purchases] for an order: storage per host, boot drives, switches and conversion space.
 public final class PurchaseList {
 
+    /// Storage keeps one price per TB, whatever a host needs.
+    private static final String LOCAL_RAID = PurchaseKind.STORAGE.priceName("Local RAID, usable capacity");
+
     private PurchaseList() {}
 
-    /// Returns everything that must be bought, by site and kind.
+    /// Returns the bill of a design.
     ///
     /// @param changes the required changes that the design was built with
-    public static List<Purchase> of(InfrastructureDesign design, List<Change> changes) {
-        List<Purchase> list = new ArrayList<>(Purchases.of(design, changes));
+    /// @param facts the figures that the design rules judged
+    public static Bill bill(InfrastructureDesign design, List<Change> changes, List<DesignFact> facts) {
+        List<BillLine> lines = of(design, changes).stream()
+                .map(line -> isImplied(line, design) ? line.with(BillLine.Flag.IMPLIED) : line)
+                .toList();
+        return new Bill(lines, PurchaseNotes.of(design, changes, facts, lines));
+    }
+
+    private static boolean isImplied(BillLine line, InfrastructureDesign design) {
+        boolean named = !line.primarySite() && design.values().isProposed(ScenarioField.SECOND_SITE_STORAGE);
+        return switch (line.kind()) {
+            case DATACENTER_LICENSE, STANDARD_LICENSE, AZURE_PROTECTION -> true;
+            case STORAGE -> line.isQuantified() && !named;
+            case SHARED_STORAGE -> !line.primarySite() && !named;
+            default -> false;
+        };
+    }
+
+    /// Returns everything that must be bought, by site and kind.
+    public static List<BillLine> of(InfrastructureDesign design, List<Change> changes) {
+        List<BillLine> list = new ArrayList<>(Purchases.of(design, changes));
         List<HostStorage> storage = design.hostStorage();
-        for (boolean primary : List.of(true, false)) {
-            SiteHosts site = SiteHosts.of(design, changes, primary);
+        for (SiteHosts site : SiteHosts.both(design, changes)) {
             addHostStorage(list, new StoragePurchases(site, storage));
             if (!site.bought().isEmpty()) {
-                list.add(unranked(
-                        PurchaseKind.BOOT_DRIVE,
-                        primary,
-                        site.ifCounted(2L * site.bought().size()),
-                        "480 GB SSD, a mirrored pair per host",
-                        "Enter a price of 0 if the price of the host includes them."));
+                long drives = site.ifCounted(2L * site.bought().size());
+                Sizes sizes = Sizes.ofDrive(480_000_000_000L, "480 GB, SSD");
+                list.add(site.line(PurchaseKind.BOOT_DRIVE, drives, sizes, "480 GB SSD, a mirrored pair per host", "")
+                        .withRanked(0)
+                        .withPriceHint("Enter a price of 0 if the price of the host includes them."));
             }
             addSwitches(list, site);
+            if (site.primary() && design.conversionBytes() > 0) {
+                list.add(conversionStorage(site));
+            }
         }
-        if (design.conversionBytes() > 0) {
-            long terabytes = design.values().isStated(ScenarioField.VM_STORAGE)
-                    ? VendorUnits.terabytes(design.conversionBytes())
-                    : 0;
-            list.add(unranked(
-                    PurchaseKind.CONVERSION_STORAGE,
-                    true,
-                    terabytes,
-                    "Temporary space for the disks converted from VMware",
-                    "Hyper-V cannot use the present datastores. Unallocated or borrowed space will do, and converting one datastore at a time needs less. "
-                            + StoragePurchases.unitNote(terabytes)));
-        }
-        list.sort(Purchase.BY_SITE_AND_KIND);
+        list.sort(Purchases.BY_SITE_AND_KIND);
         return List.copyOf(list);
     }
 
+    private static BillLine conversionStorage(SiteHosts site) {
+        boolean known = site.design().values().isStated(ScenarioField.VM_STORAGE);
+        long terabytes = known ? VendorUnits.terabytes(site.design().conversionBytes()) : 0;
+        String text = "Temporary space for the disks converted from VMware";
+        String note = "Hyper-V cannot use the present datastores. Unallocated or borrowed space will do, and "
+                + "converting one datastore at a time needs less. " + StoragePurchases.unitNote(terabytes);
+        return site.line(PurchaseKind.CONVERSION_STORAGE, terabytes, Sizes.NONE, text, note)
+                .withRanked(0);
+    }
+
     /// Returns the lines that order a known usable capacity.
-    public static Stream<Purchase> storage(InfrastructureDesign design, List<Change> changes) {
+    public static Stream<BillLine> storage(InfrastructureDesign design, List<Change> changes) {
         return of(design, changes).stream()
-                .filter(Purchase::isQuantified)
+                .filter(BillLine::isQuantified)
                 .filter(line -> line.kind() == PurchaseKind.STORAGE || line.kind() == PurchaseKind.SHARED_STORAGE);
     }
 
     /// Replaces the total of the second site with the share of each host. Replicated volumes remain one line.
-    private static void addHostStorage(List<Purchase> list, StoragePurchases storage) {
+    private static void addHostStorage(List<BillLine> list, StoragePurchases storage) {
         if (storage.site().primary()) {
-            list.addAll(storage.list("Local RAID, usable capacity"));
+            list.addAll(storage.list(LOCAL_RAID));
         } else if (!storage.site().design().technologies().contains(Technology.STORAGE_REPLICA)) {
-            Optional<Purchase> total = list.stream()
+            Optional<BillLine> total = list.stream()
                     .filter(line -> line.kind() == PurchaseKind.STORAGE && !line.primarySite())
                     .findFirst();
-            List<Purchase> shares = storage.list(total.map(Purchase::pricedAs).orElse("Local RAID, usable capacity"));
+            List<BillLine> shares = storage.list(total.map(BillLine::pricedAs).orElse(LOCAL_RAID));
             if (!shares.isEmpty()) {
                 total.ifPresent(list::remove);
                 list.addAll(shares);
@@ -78,7 +104,7 @@ public final class PurchaseList {
     }
 
     /// A new cluster, a new site and a faster host network need switches. Other hosts use the present ones.
-    private static void addSwitches(List<Purchase> list, SiteHosts site) {
+    private static void addSwitches(List<BillLine> list, SiteHosts site) {
         InfrastructureDesign design = site.design();
         boolean cluster = site.runsProduction()
                 ? design.topology().clustered()
@@ -97,21 +123,14 @@ public final class PurchaseList {
                 && site.all().size() == 2;
         int switches = cluster || site.all().size() > 1 ? 2 : 1;
         int ports = site.all().size() * HostPurchases.ADAPTERS / switches;
-        list.add(unranked(
-                PurchaseKind.SWITCH,
-                site.primary(),
-                switches,
-                LinkSizing.format(design.get(ScenarioField.STORAGE_NETWORK))
-                        + (design.values().isYes(ScenarioField.RDMA) ? ", for RDMA" : "") + ", "
-                        + Plural.of(ports, "host port") + " plus uplinks",
-                (switchless
-                                ? "Two nodes can instead be cabled directly for storage (switchless), with further adapters for VM traffic. "
-                                : "")
-                        + (newSite ? "" : "Enter a price of 0 if your switches have these ports free.")));
-    }
-
-    private static Purchase unranked(
-            PurchaseKind kind, boolean primarySite, long quantity, String specification, String note) {
-        return new Purchase(kind, primarySite, quantity, 0, specification, note.strip(), false, 0, specification);
+        long speed = design.get(ScenarioField.STORAGE_NETWORK);
+        String text = LinkSizing.format(speed) + (design.values().isYes(ScenarioField.RDMA) ? ", for RDMA" : "") + ", "
+                + Plural.of(ports, "host port") + " plus uplinks";
+        String note = switchless
+                ? "Two nodes can instead be cabled directly for storage (switchless), with further adapters for VM traffic."
+                : "";
+        list.add(site.line(PurchaseKind.SWITCH, switches, Sizes.ofSpeed(speed), text, note)
+                .withRanked(0)
+                .withPriceHint(newSite ? "" : "Enter a price of 0 if your switches have these ports free."));
     }
 }

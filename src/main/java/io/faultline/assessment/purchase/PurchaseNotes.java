@@ -15,17 +15,17 @@ import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageDemand;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VendorUnits;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
+import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.Change;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Says what a purchase list expects of the owned equipment, and what a quote adds.
-public final class PurchaseNotes {
-
-    private static final String QUOTE = "A quote adds";
+final class PurchaseNotes {
 
     /// A link that needs more than this share after growth has no room for other traffic.
     private static final double NEARLY_FULL = 0.9;
@@ -37,23 +37,14 @@ public final class PurchaseNotes {
         this.design = design;
     }
 
-    /// Returns the notes as sentences. The one on a quote is last, and only there if hosts or an array are bought.
-    public static List<String> of(InfrastructureDesign design, List<Change> changes) {
-        return of(design, changes, List.of());
-    }
-
-    /// Returns the same notes, preceded by one on the media for each initial replication that exceeds its window.
-    public static List<String> of(InfrastructureDesign design, List<Change> changes, List<DesignFact> facts) {
-        List<PurchaseNote> all = withSummaries(design, changes, facts);
-        return all.stream().map(PurchaseNote::text).toList();
-    }
-
-    private static List<PurchaseNote> onEquipment(InfrastructureDesign design, List<Change> changes) {
+    /// Returns the notes on a bill. The one on a quote is last, and only there if hosts or an array are bought.
+    static List<PurchaseNote> of(
+            InfrastructureDesign design, List<Change> changes, List<DesignFact> facts, List<BillLine> lines) {
         var result = new PurchaseNotes(design);
         List<HostStorage> storage = design.hostStorage();
-        List<SiteHosts> sites = Stream.of(true, false)
-                .map(primary -> SiteHosts.of(design, changes, primary))
-                .toList();
+        List<SiteHosts> sites = SiteHosts.both(design, changes);
+        result.notes.addAll(HostPurchaseNotes.of(design, changes));
+        result.addSeedingMedia(facts);
         ApplicationWitnessNote.of(design).ifPresent(result.notes::add);
         result.addVolumes();
         sites.forEach(site -> new LocalStorageNote(new StoragePurchases(site, storage))
@@ -62,24 +53,23 @@ public final class PurchaseNotes {
         result.addLicenses(sites.getFirst());
         result.addUnlicensedSite(sites.getFirst(), sites.getLast());
         result.addLinks();
-        result.addSwitchPorts(sites.getLast(), changes);
+        result.addSwitchPorts(sites.getLast(), lines);
         if (new StorageDemand(design).hasNewArray()
                 || sites.stream().anyMatch(site -> !site.bought().isEmpty())) {
-            result.add(
+            result.notes.add(new PurchaseNote(
+                    PurchaseNote.Kind.QUOTE,
                     "A quote adds further items.",
-                    QUOTE + " " + (design.storage().kind() == StorageLayout.Kind.SAN ? "SAN adapters, " : "")
+                    "A quote adds " + (design.storage().kind() == StorageLayout.Kind.SAN ? "SAN adapters, " : "")
                             + "storage controllers, " + (design.topology().clustered() ? "" : "switch ports, ")
                             + "cables, optics, racks, UPS, "
                             + (design.values().isProposed(ScenarioField.SECOND_SITE) ? "a firewall, " : "")
-                            + "backup, client access licenses, support, installation and tax.");
+                            + "backup, client access licenses, support, installation and tax."));
         }
         return List.copyOf(result.notes);
     }
 
-    /// Returns all notes, each with its short form.
-    public static List<PurchaseNote> withSummaries(
-            InfrastructureDesign design, List<Change> changes, List<DesignFact> facts) {
-        Stream<PurchaseNote> media = facts.stream()
+    private void addSeedingMedia(List<DesignFact> facts) {
+        facts.stream()
                 .filter(InitialReplication.class::isInstance)
                 .map(InitialReplication.class::cast)
                 .filter(copy -> !copy.azure() && copy.copySeconds() > copy.windowSeconds())
@@ -87,15 +77,7 @@ public final class PurchaseNotes {
                         + " of replicas: at least " + VendorUnits.terabytes(copy.dataBytes())
                         + " TB as drives are sold (decimal). They are not on the bill.")
                 .distinct()
-                .map(text -> new PurchaseNote("Provide encrypted media for seeding.", text));
-        return Stream.of(HostPurchaseNotes.of(design, changes).stream(), media, onEquipment(design, changes).stream())
-                .flatMap(some -> some)
-                .toList();
-    }
-
-    /// Returns whether a note says what a quote adds. The others are conditions of the design.
-    public static boolean isAboutQuote(String note) {
-        return note.startsWith(QUOTE);
+                .forEach(text -> add("Provide encrypted media for seeding.", text));
     }
 
     private void addVolumes() {
@@ -178,10 +160,9 @@ public final class PurchaseNotes {
         }
     }
 
-    private void addSwitchPorts(SiteHosts second, List<Change> changes) {
+    private void addSwitchPorts(SiteHosts second, List<BillLine> lines) {
         if (!second.bought().isEmpty()
-                && PurchaseList.of(design, changes).stream()
-                        .noneMatch(line -> line.kind() == PurchaseKind.SWITCH && !line.primarySite())) {
+                && lines.stream().noneMatch(line -> line.kind() == PurchaseKind.SWITCH && !line.primarySite())) {
             add(
                     "Check for free switch ports at the second site.",
                     "Check that the second site has " + HostPurchases.ADAPTERS + " free switch ports of "
@@ -190,6 +171,6 @@ public final class PurchaseNotes {
     }
 
     private void add(String summary, String text) {
-        notes.add(new PurchaseNote(summary, text));
+        notes.add(new PurchaseNote(PurchaseNote.Kind.EQUIPMENT, summary, text));
     }
 }

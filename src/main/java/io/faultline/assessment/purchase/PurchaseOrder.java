@@ -1,5 +1,6 @@
 package io.faultline.assessment.purchase;
 
+import io.faultline.result.bill.BillLine;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 /// quantity that is not known counts as one. Witnesses and disputed licenses do not count.
 public final class PurchaseOrder {
 
-    public static final Comparator<List<Purchase>> CHEAPEST_FIRST =
+    public static final Comparator<List<BillLine>> CHEAPEST_FIRST =
             Comparator.comparing(PurchaseOrder::amounts, Arrays::compare);
 
     private static final long MEMORY_GB_PER_SERVER = 1024;
@@ -47,7 +48,7 @@ public final class PurchaseOrder {
     private PurchaseOrder() {}
 
     /// Returns the cost class of the most expensive item, or 0. A cheaper list never has a higher class.
-    public static int costClass(List<Purchase> purchases) {
+    public static int costClass(List<BillLine> purchases) {
         Map<Measure, Long> amounts = measure(purchases);
         return amounts.entrySet().stream()
                 .filter(amount -> amount.getValue() > 0)
@@ -56,19 +57,19 @@ public final class PurchaseOrder {
                 .orElse(0);
     }
 
-    private static long[] amounts(List<Purchase> purchases) {
+    private static long[] amounts(List<BillLine> purchases) {
         Map<Measure, Long> amounts = measure(purchases);
         return Stream.of(Measure.values())
                 .mapToLong(measure -> amounts.getOrDefault(measure, 0L))
                 .toArray();
     }
 
-    private static Map<Measure, Long> measure(List<Purchase> purchases) {
+    private static Map<Measure, Long> measure(List<BillLine> purchases) {
         Map<Measure, Long> total = new EnumMap<>(Measure.class);
         for (boolean primary : List.of(true, false)) {
             Map<Measure, Long> site = new EnumMap<>(Measure.class);
             purchases.stream()
-                    .filter(purchase -> purchase.primarySite() == primary && purchase.rankedQuantity() > 0)
+                    .filter(purchase -> purchase.primarySite() == primary && purchase.ranked() > 0)
                     .forEach(purchase -> addTo(site, measure(purchase)));
             long bulk = site.getOrDefault(Measure.MEMORY_GB, 0L) / MEMORY_GB_PER_SERVER
                     + site.getOrDefault(Measure.STORAGE_GB, 0L) / STORAGE_GB_PER_SERVER
@@ -80,10 +81,10 @@ public final class PurchaseOrder {
         return total;
     }
 
-    private static Map<Measure, Long> measure(Purchase purchase) {
-        long count = purchase.rankedQuantity();
-        long gigabytes = count * Math.max(1, purchase.size() >> 30);
-        long speed = count * Math.max(1, purchase.size() / 1_000);
+    private static Map<Measure, Long> measure(BillLine purchase) {
+        long count = purchase.ranked();
+        long gigabytes = count * Math.max(1, purchase.sizes().bytes() >> 30);
+        long speed = count * Math.max(1, purchase.sizes().bitsPerSecond() / 1_000);
         return switch (purchase.kind()) {
             case SECOND_SITE -> Map.of(Measure.SITES, count);
             case AZURE_ADOPTION -> Map.of(Measure.AZURE_ADOPTIONS, count);

@@ -26,20 +26,30 @@ import io.faultline.design.StorageDemand;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VendorUnits;
 import io.faultline.design.VmGroup;
+import io.faultline.fabric.Witness;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.BillLine.Site;
+import io.faultline.result.bill.BillLine.Sizes;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.ChangeSite;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// Lists what must be bought for a design: the difference between what is owned and what the design has.
 /// Designs are ranked by this list; [PurchaseList] completes it for an order.
 public final class Purchases {
 
+    static final Comparator<BillLine> BY_SITE_AND_KIND =
+            Comparator.comparing((BillLine line) -> !line.primarySite()).thenComparing(BillLine::kind);
+
     private static final long TB = 1L << 40;
 
     private final InfrastructureDesign design;
     private final DesignValues values;
-    private final List<Purchase> list = new ArrayList<>();
+    private final List<BillLine> list = new ArrayList<>();
 
     private Purchases(InfrastructureDesign design) {
         this.design = design;
@@ -49,15 +59,15 @@ public final class Purchases {
     /// Returns the purchases of the primary site and then of the second, each in the order of their kinds.
     ///
     /// @param changes the required changes that the design was built with
-    public static List<Purchase> of(InfrastructureDesign design, List<Change> changes) {
+    public static List<BillLine> of(InfrastructureDesign design, List<Change> changes) {
         Purchases purchases = new Purchases(design);
-        for (boolean primary : List.of(true, false)) {
-            purchases.list.addAll(new HostPurchases(SiteHosts.of(design, changes, primary), changes).list());
+        for (SiteHosts site : SiteHosts.both(design, changes)) {
+            purchases.list.addAll(new HostPurchases(site, changes).list());
         }
         purchases.addSitesAndLinks();
         purchases.addStorage();
         purchases.addServices(changes);
-        purchases.list.sort(Purchase.BY_SITE_AND_KIND);
+        purchases.list.sort(BY_SITE_AND_KIND);
         return List.copyOf(purchases.list);
     }
 
@@ -72,11 +82,11 @@ public final class Purchases {
     }
 
     private void addLink(DesignLink link) {
-        list.add(new Purchase(
+        list.add(BillLine.of(
                 PurchaseKind.WAN_LINK,
-                !link.field().equals(BETWEEN_SITES),
+                Site.of(!link.field().equals(BETWEEN_SITES)),
                 1,
-                link.bitsPerSecond(),
+                Sizes.ofSpeed(link.bitsPerSecond()),
                 LinkSizing.format(link.bitsPerSecond()) + " " + link.route(),
                 LinkPurchaseNote.of(design, link)));
     }
@@ -129,16 +139,9 @@ public final class Purchases {
     /// @param bytes 0 if they are not known
     private void addCapacity(PurchaseKind kind, boolean primarySite, long bytes, String specification) {
         long terabytes = VendorUnits.terabytes(bytes);
-        list.add(new Purchase(
-                kind,
-                primarySite,
-                terabytes,
-                0,
-                specification,
-                StoragePurchases.unitNote(terabytes),
-                false,
-                Math.max(1, Math.ceilDiv(bytes, TB)),
-                specification));
+        String note = StoragePurchases.unitNote(terabytes);
+        list.add(BillLine.of(kind, Site.of(primarySite), terabytes, Sizes.NONE, specification, note)
+                .withRanked(Math.max(1, Math.ceilDiv(bytes, TB))));
     }
 
     private void addServices(List<Change> changes) {
@@ -178,12 +181,15 @@ public final class Purchases {
                         .map(kind -> WitnessChanges.instruction(
                                 kind, design.topology().stretched()))
                         .orElse(change.text());
-                add(PurchaseKind.WITNESS, true, 1, specification);
+                Site site = design.witness().equals(Optional.of(Witness.Kind.CLOUD))
+                        ? Site.AZURE
+                        : design.topology().stretched() ? Site.THIRD : Site.PRIMARY;
+                list.add(BillLine.of(PurchaseKind.WITNESS, site, 1, Sizes.NONE, specification, ""));
             }
         }
     }
 
     private void add(PurchaseKind kind, boolean primarySite, long quantity, String specification) {
-        list.add(new Purchase(kind, primarySite, quantity, 0, specification, ""));
+        list.add(BillLine.of(kind, Site.of(primarySite), quantity, Sizes.NONE, specification, ""));
     }
 }

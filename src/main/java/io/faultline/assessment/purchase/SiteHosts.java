@@ -23,6 +23,8 @@ import io.faultline.design.DesignValues;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.InputBounds;
 import io.faultline.design.VmGroup;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Change;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +55,16 @@ record SiteHosts(InfrastructureDesign design, boolean primary, List<DesignHost> 
             (index < present && !changesVendor(design, host) ? owned : bought).add(host);
         }
         return new SiteHosts(design, primary, owned, bought);
+    }
+
+    /// Returns the primary site and then the second.
+    static List<SiteHosts> both(InfrastructureDesign design, List<Change> changes) {
+        return List.of(of(design, changes, true), of(design, changes, false));
+    }
+
+    /// Creates a line of the bill for this site.
+    BillLine line(PurchaseKind kind, long quantity, BillLine.Sizes sizes, String specification, String note) {
+        return BillLine.of(kind, BillLine.Site.of(primary), quantity, sizes, specification, note.strip());
     }
 
     /// Tells a complete set of hosts from an addition to the present ones, which sets only their number.

@@ -6,6 +6,8 @@ import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageDemand;
 import io.faultline.design.VendorUnits;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Units;
 import java.util.ArrayList;
@@ -47,7 +49,7 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
     }
 
     /// Returns the lines, whose price per TB has the given key.
-    List<Purchase> list(String pricedAs) {
+    List<BillLine> list(String pricedAs) {
         boolean shared =
                 !site.primary() && !site.design().layout().second().cluster().isEmpty();
         return hosts()
@@ -66,7 +68,7 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
         return host.known() || isSiteOrdered() ? VendorUnits.terabytes(host.sizeBytes() - host.statedBytes()) : 0;
     }
 
-    private Purchase line(List<HostStorage> alike, boolean shared, String pricedAs) {
+    private BillLine line(List<HostStorage> alike, boolean shared, String pricedAs) {
         long total = alike.stream().mapToLong(this::terabytes).sum();
         long each = terabytes(alike.getFirst());
         String more = alike.getFirst().statedBytes() > 0 ? " more" : "";
@@ -82,16 +84,10 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
                                 : "A host stores up to " + HostStorage.formatRequired(required.getMax()))
                         + contents() + ". "
                 : "The size of these VMs' disks is not specified. ";
-        return new Purchase(
-                PurchaseKind.STORAGE,
-                site.primary(),
-                total,
-                0,
-                specification,
-                (content + unitNote(total) + siteTotal() + (shared ? "" : assumedShares())).strip(),
-                false,
-                0,
-                pricedAs);
+        String note = content + unitNote(total) + siteTotal() + (shared ? "" : assumedShares());
+        return site.line(PurchaseKind.STORAGE, total, BillLine.Sizes.NONE, specification, note)
+                .withRanked(0)
+                .withPricedAs(pricedAs);
     }
 
     private String assumedShares() {

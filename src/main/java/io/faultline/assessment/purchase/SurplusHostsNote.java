@@ -9,6 +9,8 @@ import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Technology;
 import io.faultline.assessment.check.CheckContext;
+import io.faultline.result.bill.PurchaseKind;
+import io.faultline.result.bill.PurchaseNote;
 import java.util.Optional;
 
 /// Warns when licenses are bought for at least twice as many reused hosts as the VMs need. It sizes nothing.
@@ -53,6 +55,7 @@ final class SurplusHostsNote {
 
     private static PurchaseNote create(long licensed, long needed, boolean standard) {
         return new PurchaseNote(
+                PurchaseNote.Kind.HOSTS,
                 "Licenses for " + licensed + " hosts: consider " + needed + (standard ? ", or Standard." : " hosts."),
                 "The bill licenses all " + licensed + " reused hosts, but by memory and processors about " + needed
                         + " may suffice for the running VMs in scope. Before ordering, compare with fewer hosts"

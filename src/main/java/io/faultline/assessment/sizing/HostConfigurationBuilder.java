@@ -206,7 +206,7 @@ public record HostConfigurationBuilder(
     private Optional<String> orderedStorage(boolean primary) {
         List<String> lines = PurchaseList.storage(design, changes)
                 .filter(line -> line.primarySite() == primary)
-                .map(line -> line.rankedQuantity() == 0 ? line.specification() : line.quantity() + " TB usable")
+                .map(line -> line.ranked() == 0 ? line.specification() : line.quantity() + " TB usable")
                 .toList();
         return Optional.of(String.join("; ", lines) + " (new)").filter(_ -> !lines.isEmpty());
     }

@@ -2,7 +2,7 @@ package io.faultline.report.price;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
-import io.faultline.report.BillOfMaterials;
+import io.faultline.result.bill.BillLine;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +13,12 @@ import java.util.TreeMap;
 /// @param specific whether it is the price of one specification, and not of a kind of item
 public record PriceKey(String name, boolean specific) {
 
-    public static PriceKey of(BillOfMaterials.Item item) {
-        return item.itemKey().isEmpty() ? new PriceKey(item.priceKey(), false) : new PriceKey(item.itemKey(), true);
+    public static PriceKey of(BillLine item) {
+        return item.pricedAs().isEmpty() ? ofKind(item) : new PriceKey(item.itemKey(), true);
+    }
+
+    public static PriceKey ofKind(BillLine item) {
+        return new PriceKey(item.kind().priceKey(), false);
     }
 
     public Optional<BigDecimal> read(Scenario scenario) {

@@ -1,12 +1,13 @@
 package io.faultline.report.price;
 
-import io.faultline.assessment.purchase.PurchaseKind;
+import io.faultline.advisor.LinkSizing;
 import io.faultline.report.BillOfMaterials;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.math.BigDecimal;
-import java.text.DecimalFormat;
-import java.text.DecimalFormatSymbols;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,39 +16,41 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The lines of a bill that share one unit price, such as identical hosts at two sites.
 ///
 /// @param name distinct within the bill
-/// @param items at least one
-public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> items) {
+/// @param part has at least one line
+public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
 
     private static final int LONGEST_SPECIFICATION = 80;
-    private static final Pattern SIZE = Pattern.compile("(\\d+ × )?\\d[\\d.,]* (cores|[GT]B|[MG]bit/s)|SSD|HDD|NVMe");
 
     /// Returns the rows of a bill, with the recurring ones last.
     public static List<PriceRow> of(BillOfMaterials bill) {
-        List<String> kinds =
-                bill.items().stream().map(BillOfMaterials.Item::title).toList();
-        Map<PriceKey, List<BillOfMaterials.Item>> groups = bill.items().stream()
-                .sorted(Comparator.comparing(BillOfMaterials.Item::recurring)
-                        .thenComparingInt(item -> kinds.indexOf(item.title())))
-                .collect(Collectors.groupingBy(PriceKey::of, LinkedHashMap::new, Collectors.toList()));
-        List<PriceRow> rows = groups.entrySet().stream()
-                .map(group ->
-                        new PriceRow(group.getKey(), shortName(group.getValue().getFirst()), group.getValue()))
+        List<PurchaseKind> kinds = bill.items().stream().map(BillLine::kind).toList();
+        List<PriceRow> rows = bill.items().stream()
+                .sorted(Comparator.comparing(BillLine::recurring).thenComparingInt(item -> kinds.indexOf(item.kind())))
+                .map(PriceKey::of)
+                .distinct()
+                .map(key -> bill.part(item -> PriceKey.of(item).equals(key)))
+                .map(part -> new PriceRow(PriceKey.of(first(part)), shortName(first(part)), part))
                 .toList();
-        return distinguish(
-                distinguish(
-                        rows,
-                        row -> row.items.size() > 1
-                                ? row.name
-                                : row.name + ", " + row.items.getFirst().site().toLowerCase(Locale.ROOT)),
-                row -> row.key.name());
+        return distinguish(distinguish(rows, PriceRow::nameWithSite), row -> row.key.name());
+    }
+
+    private static BillLine first(BillOfMaterials part) {
+        return part.items().getFirst();
+    }
+
+    private String nameWithSite() {
+        return part.items().size() > 1 ? name : name + ", " + site(first(part));
+    }
+
+    private static String site(BillLine item) {
+        String title = item.site().title();
+        return item.site() == BillLine.Site.AZURE ? title : title.toLowerCase(Locale.ROOT);
     }
 
     private static List<PriceRow> distinguish(List<PriceRow> rows, Function<PriceRow, String> longerName) {
@@ -55,43 +58,31 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
         return rows.stream()
                 .map(row -> Collections.frequency(names, row.name) == 1
                         ? row
-                        : new PriceRow(row.key, longerName.apply(row), row.items))
+                        : new PriceRow(row.key, longerName.apply(row), row.part))
                 .toList();
     }
 
-    /// Keeps the part of the specification on which a price mostly depends.
-    private static String shortName(BillOfMaterials.Item item) {
-        String title = item.title().replace(" (to confirm)", "");
-        if (Character.isDigit(item.unit().charAt(0))) {
-            return title + ", " + item.unit();
-        }
-        if (title.equals(PurchaseKind.PROJECT.title())
-                || title.equals(PurchaseKind.APPLICATION_INSTANCE.title())
-                || title.equals(PurchaseKind.PROCESSOR.title())) {
-            return title + ": " + item.specification();
-        }
-        if (isCapacity(item)) {
-            return title + ", per " + (item.unit().equals("TB") && item.note().contains("decimal TB") ? "decimal " : "")
-                    + item.unit();
-        }
-        return title
-                + SIZE.matcher(item.specification().replaceAll(" sockets?[^,×]* ×", " ×"))
-                        .results()
-                        .map(MatchResult::group)
-                        .filter(size -> !(title.equals(PurchaseKind.HOST.title()) && size.endsWith("bit/s")))
-                        .distinct()
-                        .map(size -> ", " + size)
-                        .collect(Collectors.joining());
-    }
-
-    private static boolean isCapacity(BillOfMaterials.Item item) {
-        return List.of("GB", "TB").contains(item.unit());
+    /// Names what a price mostly depends on.
+    private static String shortName(BillLine item) {
+        BillLine.Sizes sizes = item.sizes();
+        String detail = switch (item.kind()) {
+            case PROJECT, APPLICATION_INSTANCE, PROCESSOR -> ": " + item.specification();
+            case DATACENTER_LICENSE, STANDARD_LICENSE -> ", " + item.kind().unit();
+            case MEMORY -> ", per GB";
+            case SHARED_STORAGE, STORAGE, CONVERSION_STORAGE -> item.isQuantified() ? ", per decimal TB" : ", per TB";
+            case HOST ->
+                (sizes.cores() > 0 ? ", " + sizes.sockets() + " × " + sizes.cores() / sizes.sockets() + " cores" : "")
+                        + (sizes.bytes() > 0 ? ", " + Phrases.size(sizes.bytes()) : "");
+            case BOOT_DRIVE, CAPACITY_DRIVE, CACHE_DRIVE -> sizes.drive().isEmpty() ? "" : ", " + sizes.drive();
+            default -> sizes.bitsPerSecond() > 0 ? ", " + LinkSizing.format(sizes.bitsPerSecond()) : "";
+        };
+        return item.kind().title() + detail;
     }
 
     /// Returns the full specifications that the name does not already give; empty if they are too long for a row.
     public String specification() {
-        String all = items.stream()
-                .map(BillOfMaterials.Item::specification)
+        String all = part.items().stream()
+                .map(BillLine::specification)
                 .filter(text -> !name.contains(text))
                 .distinct()
                 .collect(Collectors.joining("; "));
@@ -101,14 +92,10 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
     /// Returns where the quantity goes, such as `2 primary, 1 second site`; empty if the name says so.
     private String sites() {
         boolean counted = count(false) > 0;
-        Map<String, Long> bySite = items.stream()
+        Map<String, Long> bySite = part.items().stream()
                 .filter(item -> !counted || (!item.disputed() && item.quantity() > 0))
                 .collect(Collectors.groupingBy(
-                        item -> item.site().equals("Azure")
-                                ? item.site()
-                                : item.site().toLowerCase(Locale.ROOT),
-                        LinkedHashMap::new,
-                        Collectors.summingLong(BillOfMaterials.Item::quantity)));
+                        PriceRow::site, LinkedHashMap::new, Collectors.summingLong(BillLine::quantity)));
         String text = bySite.entrySet().stream()
                 .map(site -> (counted && bySite.size() > 1 ? Units.count(site.getValue()) + " " : "") + site.getKey())
                 .collect(Collectors.joining(", "))
@@ -118,63 +105,46 @@ public record PriceRow(PriceKey key, String name, List<BillOfMaterials.Item> ite
 
     /// Returns the remarks beside the name; may be empty.
     public String remarks(boolean withSites) {
-        return Stream.of(withSites ? sites() : "", isRecurring() ? "recurring" : "", omission())
+        return Stream.of(withSites ? sites() : "", first(part).recurring() ? "recurring" : "", omission())
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
     }
 
-    public boolean isRecurring() {
-        return items.getFirst().recurring();
-    }
-
     /// Returns the price of the kind of item if it applies for lack of one for this specification.
     public Optional<BigDecimal> fallbackPrice() {
-        return items.getFirst().unitPrice().filter(_ -> items.getFirst().fallbackPrice());
+        return part.unitPrice(first(part)).filter(_ -> part.hasFallbackPrice(first(part)));
     }
 
     /// Returns the quantity that counts toward the total.
     public String quantity() {
-        long count = count(false);
-        return count == 0
-                ? "–"
-                : Units.count(count)
-                        + (isCapacity(items.getFirst()) ? " " + items.getFirst().unit() : "");
+        PurchaseKind kind = first(part).kind();
+        return count(false) == 0 ? "–" : Units.count(count(false)) + (kind.isCapacity() ? " " + kind.unit() : "");
     }
 
     /// Says what the quantity and the amount leave out; may be empty.
     public String omission() {
         String more = count(false) > 0 ? " more" : "";
-        if (items.stream().anyMatch(item -> item.quantity() == 0)) {
+        if (part.items().stream().anyMatch(item -> item.quantity() == 0)) {
             return more.isEmpty() ? "quantity unknown" : "plus an unknown quantity";
         }
         return count(true) == 0 ? "" : Units.count(count(true)) + more + " to confirm, not in the total";
     }
 
     private long count(boolean disputed) {
-        return items.stream()
+        return part.items().stream()
                 .filter(item -> item.disputed() == disputed)
-                .mapToLong(BillOfMaterials.Item::quantity)
+                .mapToLong(BillLine::quantity)
                 .sum();
-    }
-
-    public Optional<BigDecimal> amount() {
-        return new BillOfMaterials("", "", items, "").total();
     }
 
     /// Says why the total of a bill is partial, such as `2 items not priced`; empty if it is complete.
     public static String gaps(BillOfMaterials bill) {
         long unpriced = of(bill).stream()
-                .filter(row -> row.items.getFirst().unitPrice().isEmpty())
+                .filter(row -> bill.unitPrice(first(row.part)).isEmpty())
                 .count();
         if (unpriced > 0) {
             return Plural.of(unpriced, "item") + " not priced";
         }
-        return bill.lacking().isEmpty() ? "" : "partial";
-    }
-
-    /// Formats an amount without rounding it, and without decimals if it is whole.
-    public static String format(BigDecimal amount) {
-        String pattern = amount.stripTrailingZeros().scale() > 0 ? "#,##0.00##" : "#,##0";
-        return new DecimalFormat(pattern, DecimalFormatSymbols.getInstance(Locale.ROOT)).format(amount);
+        return bill.omitted().isEmpty() ? "" : "partial";
     }
 }

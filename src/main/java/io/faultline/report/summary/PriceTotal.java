@@ -21,15 +21,13 @@ public record PriceTotal(String amount, String note) {
         Optional<String> recurring = format(bill.recurring());
         List<String> notes = new ArrayList<>();
         recurring.ifPresent(charges -> notes.add(oneTime.isPresent() ? "plus " + charges + " recurring" : "recurring"));
-        if (!bill.lacking().isEmpty()) {
+        if (!bill.omitted().isEmpty()) {
             notes.add("partial");
         }
         return oneTime.or(() -> recurring).map(sum -> new PriceTotal(sum, String.join("; ", notes)));
     }
 
     private static Optional<String> format(BillOfMaterials part) {
-        return part.total()
-                .map(sum ->
-                        (BillOfMaterialsText.number(sum).replaceFirst("\\.00$", "") + " " + part.currency()).strip());
+        return part.total().map(sum -> (BillOfMaterialsText.shortNumber(sum) + " " + part.currency()).strip());
     }
 }

@@ -1,108 +1,96 @@
 package io.faultline.report.summary;
 
 import io.faultline.advisor.LinkSizing;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.PurchaseKind;
-import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.BillLine.Sizes;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the purchases of a design in one line. Boot drives count as part of their hosts.
+/// Writes the purchases of a design in one line.
 public final class PurchaseSummary {
-
-    private static final Pattern CORES = Pattern.compile("(?:(\\d+) (?:sockets?[^,×]* )?× )?(\\d+) cores");
 
     private PurchaseSummary() {}
 
+    /// Names every kind of purchase, such as `3 hosts (16 cores, 192 GB), licenses`.
     public static String of(DesignResult design, boolean withSizes) {
-        List<Purchase> purchases = PurchaseList.of(design.design(), design.changes()).stream()
-                .filter(purchase -> !purchase.disputed())
-                .sorted(Comparator.comparing(Purchase::kind))
+        List<BillLine> lines = design.bill().lines().stream()
+                .filter(line -> !line.disputed() && line.kind() != PurchaseKind.BOOT_DRIVE)
+                .sorted(Comparator.comparing(BillLine::kind))
                 .toList();
-        String line = purchases.stream()
-                .map(purchase -> describe(purchase, purchases)
-                        + (withSizes && purchase.kind() == PurchaseKind.HOST ? hostSizes(purchases) : ""))
-                .filter(text -> !text.isEmpty())
+        String text = lines.stream()
+                .map(line -> describe(line, lines, withSizes))
                 .distinct()
                 .collect(Collectors.joining(", "));
-        if (line.isEmpty()) {
+        if (text.isEmpty()) {
             return design.questions().isEmpty() ? "No purchases" : "No purchases so far";
         }
-        return Character.toUpperCase(line.charAt(0)) + line.substring(1);
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
-    private static String describe(Purchase purchase, List<Purchase> all) {
-        return switch (purchase.kind()) {
-            case SECOND_SITE -> "second site";
-            case AZURE_ADOPTION, AZURE_PROTECTION -> "Site Recovery";
-            case HOST -> count("host", all, PurchaseKind.HOST);
-            case BOOT_DRIVE -> "";
-            case PROCESSOR -> "processors";
-            case MEMORY -> {
-                long gigabytes = sum(all, PurchaseKind.MEMORY);
-                yield (gigabytes > 0 ? Units.count(gigabytes) + " GB " : "") + "memory";
-            }
-            case CAPACITY_DRIVE, CACHE_DRIVE ->
-                count("S2D drive", all, PurchaseKind.CAPACITY_DRIVE, PurchaseKind.CACHE_DRIVE);
-            case NETWORK_ADAPTER -> "adapters";
-            case SWITCH -> "switches";
-            case SHARED_STORAGE, STORAGE -> "storage";
-            case CONVERSION_STORAGE -> "conversion storage";
-            case WAN_LINK -> purchase.size() > 0 ? LinkSizing.format(purchase.size()) + " link" : "WAN link";
-            case DATACENTER_LICENSE, STANDARD_LICENSE -> "licenses";
-            case APPLICATION_INSTANCE -> "second instance";
-            case BACKUP -> "off-site backup";
-            case PROJECT -> "project work";
-            case WITNESS -> "witness";
+    /// Names the purchases that no required change names; empty if there are none.
+    public static String implied(DesignResult design) {
+        return design.bill().lines().stream()
+                .filter(line -> line.flags().contains(BillLine.Flag.IMPLIED))
+                .map(PurchaseSummary::implied)
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String implied(BillLine line) {
+        String where = line.primarySite() ? "" : " at the second site";
+        long count = line.quantity();
+        return switch (line.kind()) {
+            case AZURE_PROTECTION ->
+                "Site Recovery" + (count > 0 ? " for " + Plural.of(count, "VM") : "") + ", monthly";
+            case STORAGE -> line.ranked() == 0 ? line.specification() : count + " TB of storage" + where;
+            case SHARED_STORAGE -> (count > 0 ? count + " TB of " : "") + "shared storage" + where;
+            default ->
+                line.disputed()
+                        ? "ask your reseller about the replica hosts"
+                        : line.title() + (count > 0 ? " (" + count + " × 2 cores)" : "") + where;
         };
     }
 
-    private static String count(String noun, List<Purchase> all, PurchaseKind... kinds) {
-        long quantity = sum(all, kinds);
-        return quantity > 0 ? Plural.of(quantity, noun) : noun + "s";
+    private static String describe(BillLine line, List<BillLine> all, boolean withSizes) {
+        String noun = line.kind().noun();
+        List<BillLine> alike = all.stream()
+                .filter(other -> other.kind() == line.kind() || (isDrive(other) && isDrive(line)))
+                .toList();
+        long sum = alike.stream().allMatch(BillLine::isQuantified)
+                ? alike.stream().mapToLong(BillLine::quantity).sum()
+                : 0;
+        String counted = sum > 0 ? Plural.of(sum, noun) : noun + "s";
+        long speed = line.sizes().bitsPerSecond();
+        return switch (line.kind()) {
+            case HOST -> counted + (withSizes ? hostSizes(alike) : "");
+            case CAPACITY_DRIVE, CACHE_DRIVE -> counted;
+            case MEMORY -> (sum > 0 ? Units.count(sum) + " GB " : "") + noun;
+            case WAN_LINK -> speed > 0 ? LinkSizing.format(speed) + " link" : noun;
+            default -> noun;
+        };
     }
 
-    /// Returns the quantity of these kinds at all sites; 0 if a part of it is not known.
-    private static long sum(List<Purchase> all, PurchaseKind... kinds) {
-        List<Purchase> lines = all.stream()
-                .filter(purchase -> List.of(kinds).contains(purchase.kind()))
-                .toList();
-        return lines.stream().allMatch(Purchase::isQuantified)
-                ? lines.stream().mapToLong(Purchase::quantity).sum()
-                : 0;
+    private static boolean isDrive(BillLine line) {
+        return line.kind() == PurchaseKind.CAPACITY_DRIVE || line.kind() == PurchaseKind.CACHE_DRIVE;
     }
 
     /// Returns the cores and memory of one host, as ranges if the hosts differ.
-    private static String hostSizes(List<Purchase> all) {
-        List<Purchase> hosts = all.stream()
-                .filter(purchase -> purchase.kind() == PurchaseKind.HOST)
-                .toList();
-        String sizes = Stream.of(
-                        range(hosts, PurchaseSummary::cores, "cores"), range(hosts, host -> host.size() >> 30, "GB"))
+    private static String hostSizes(List<BillLine> hosts) {
+        String sizes = Stream.of(range(hosts, Sizes::cores, "cores"), range(hosts, size -> size.bytes() >> 30, "GB"))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", "));
         return sizes.isEmpty() ? "" : " (" + sizes + ")";
     }
 
-    private static long cores(Purchase host) {
-        Matcher found = CORES.matcher(host.specification());
-        return found.find()
-                ? Long.parseLong(Objects.requireNonNullElse(found.group(1), "1")) * Long.parseLong(found.group(2))
-                : 0;
-    }
-
-    private static Optional<String> range(List<Purchase> hosts, ToLongFunction<Purchase> figure, String unit) {
-        var values = hosts.stream().mapToLong(figure).summaryStatistics();
+    private static Optional<String> range(List<BillLine> hosts, ToLongFunction<Sizes> figure, String unit) {
+        var values = hosts.stream().map(BillLine::sizes).mapToLong(figure).summaryStatistics();
         String upper = values.getMax() > values.getMin() ? "–" + Units.count(values.getMax()) : "";
         return values.getMin() == 0 ? Optional.empty() : Optional.of(Units.count(values.getMin()) + upper + " " + unit);
     }

@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.report.BillOfMaterials;
 import io.faultline.report.BillOfMaterialsText;
+import io.faultline.result.bill.BillLine;
 import io.faultline.ui.advisor.element.Pieces;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,14 +24,14 @@ public final class BillOfMaterialsPane extends Div {
     /// Shows a bill.
     ///
     /// @param fallbackField creates the field for the price of an item's kind
-    public BillOfMaterialsPane(BillOfMaterials bill, Function<BillOfMaterials.Item, Component> fallbackField) {
+    public BillOfMaterialsPane(BillOfMaterials bill, Function<BillLine, Component> fallbackField) {
         addClassName("bill");
         add(content);
         show(bill);
         Map<String, Component> fields = new LinkedHashMap<>();
         bill.items().stream()
-                .filter(BillOfMaterials.Item::fallbackPrice)
-                .forEach(item -> fields.computeIfAbsent(item.priceKey(), _ -> fallbackField.apply(item)));
+                .filter(bill::hasFallbackPrice)
+                .forEach(item -> fields.computeIfAbsent(item.kind().priceKey(), _ -> fallbackField.apply(item)));
         if (!fields.isEmpty()) {
             add(
                     new H3("Fallback prices"),

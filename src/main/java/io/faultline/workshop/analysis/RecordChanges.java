@@ -50,7 +50,7 @@ public final class RecordChanges {
     private static List<String> pricesOf(BillOfMaterials bill) {
         return bill.items().stream()
                 .flatMap(item ->
-                        item.unitPrice().stream().map(price -> item.title() + " " + price + " " + bill.currency()))
+                        bill.unitPrice(item).stream().map(price -> item.title() + " " + price + " " + bill.currency()))
                 .toList();
     }
 }

@@ -7,13 +7,13 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Holdings;
-import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.design.DesignVm;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Change;
 import io.faultline.source.Quantity;
 import java.util.ArrayList;
@@ -124,7 +124,8 @@ final class CustomerEnvironment {
                     .put(
                             "speed",
                             Quantity.printBits(hardware.require(PurchaseKind.WAN_LINK, false)
-                                    .size()))
+                                    .sizes()
+                                    .bitsPerSecond()))
                     .putItems("between", blueprint.select("sites"));
         }
     }

@@ -6,8 +6,6 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.console.Variables;
@@ -17,6 +15,8 @@ import io.faultline.precondition.VolumeSpace;
 import io.faultline.proof.Proof;
 import io.faultline.rehearsal.Stage;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.ChangeKind;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.VerdictState;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Carries out the bill and the setup procedures of a recommended design, and compares the result with its record.
 @NullMarked
-record CustomerProject(Scenario given, DesignResult design, List<Purchase> bill, List<StepPlan> steps) {
+record CustomerProject(Scenario given, DesignResult design, List<BillLine> bill, List<StepPlan> steps) {
     private static final int RUNS = 4;
 
     static CustomerProject of(Scenario given) {

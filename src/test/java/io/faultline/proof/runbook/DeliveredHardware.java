@@ -9,9 +9,9 @@ import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Holdings;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.PurchaseKind;
 import io.faultline.blueprint.BlueprintTree;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.source.Quantity;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The hardware that a customer has once the bill is delivered. It knows nothing of the design.
 @NullMarked
-record DeliveredHardware(Holdings owned, List<Purchase> bill) {
+record DeliveredHardware(Holdings owned, List<BillLine> bill) {
     private static final long VENDOR_TERABYTE = 1_000_000_000_000L;
 
     int ownedHosts() {
@@ -46,11 +46,11 @@ record DeliveredHardware(Holdings owned, List<Purchase> bill) {
         int kept = hosts.size();
         long datacenter = quantity(PurchaseKind.DATACENTER_LICENSE, primary);
         long licensedCores = 2 * (datacenter + quantity(PurchaseKind.STANDARD_LICENSE, primary));
-        for (Purchase line : lines(PurchaseKind.HOST, primary)) {
+        for (BillLine line : lines(PurchaseKind.HOST, primary)) {
             long cores = figure(line, "socket") * figure(line, "core");
             for (int unit = 0; unit < line.quantity(); unit++) {
                 hosts.add(new BlueprintTree()
-                        .put("memory", Quantity.print(line.size()))
+                        .put("memory", Quantity.print(line.sizes().bytes()))
                         .put("cores", cores)
                         .put(
                                 "cpu",
@@ -82,7 +82,7 @@ record DeliveredHardware(Holdings owned, List<Purchase> bill) {
     private void fitDrives(List<BlueprintTree> hosts) {
         long ownedSize = owned.get(CAPACITY_DRIVE_SIZE).orElse(0L);
         long size = lines(PurchaseKind.CAPACITY_DRIVE, true).stream()
-                .mapToLong(Purchase::size)
+                .mapToLong(line -> line.sizes().bytes())
                 .findFirst()
                 .orElse(ownedSize);
         long drives = quantity(PurchaseKind.CAPACITY_DRIVE, true)
@@ -122,22 +122,22 @@ record DeliveredHardware(Holdings owned, List<Purchase> bill) {
         return quantity(PurchaseKind.SHARED_STORAGE, true) * VENDOR_TERABYTE;
     }
 
-    Purchase require(PurchaseKind kind, boolean primary) {
+    BillLine require(PurchaseKind kind, boolean primary) {
         assertThat(lines(kind, primary)).as(kind.title()).isNotEmpty();
         return lines(kind, primary).getFirst();
     }
 
     private long quantity(PurchaseKind kind, boolean primary) {
-        return lines(kind, primary).stream().mapToLong(Purchase::quantity).sum();
+        return lines(kind, primary).stream().mapToLong(BillLine::quantity).sum();
     }
 
-    private List<Purchase> lines(PurchaseKind kind, boolean primary) {
+    private List<BillLine> lines(PurchaseKind kind, boolean primary) {
         return bill.stream()
                 .filter(line -> line.kind() == kind && line.primarySite() == primary)
                 .toList();
     }
 
-    private static long figure(Purchase line, String unit) {
+    private static long figure(BillLine line, String unit) {
         return Long.parseLong(Pattern.compile("(\\d+) " + unit)
                 .matcher(line.specification())
                 .results()

@@ -6,7 +6,7 @@ import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.purchase.Purchase;
+import io.faultline.result.bill.BillLine;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.environment.TestInventories;
 import io.faultline.inventory.Inventory;
@@ -46,9 +46,9 @@ class PurchaseAdviceTest {
                 .contains("Configure a file share witness.", "Enable processor compatibility mode.")
                 .doesNotContain("Add a quorum witness.")
                 .anyMatch(text -> text.endsWith("TB of shared storage at the primary site."));
-        Purchase host = PurchaseList.of(design.design(), design.changes()).getFirst();
+        BillLine host = PurchaseList.of(design.design(), design.changes()).getFirst();
         assertThat(host.specification()).startsWith("2 sockets × 8 cores").doesNotContain("E5-2680", "Sandy");
-        assertThat(host.pricedAs()).startsWith("2 sockets (assumed) × 8 cores").containsAnyOf("E5-2680", "Sandy");
+        assertThat(host.pricedAs()).startsWith("Host: 2 sockets (assumed) × 8 cores").containsAnyOf("E5-2680", "Sandy");
     }
 
     @Test

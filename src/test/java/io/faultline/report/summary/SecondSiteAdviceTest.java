@@ -10,11 +10,11 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.Assessor;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RecoveryEstimator;
-import io.faultline.assessment.purchase.Purchase;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.environment.TestInventories;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
 import io.faultline.result.verdict.Check;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +104,7 @@ class SecondSiteAdviceTest {
     private static List<String> bill(String yaml) {
         DesignResult design = assess(yaml).getFirst();
         return PurchaseList.of(design.design(), design.changes()).stream()
-                .map(Purchase::specification)
+                .map(BillLine::specification)
                 .toList();
     }
 

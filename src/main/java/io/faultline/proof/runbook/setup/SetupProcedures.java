@@ -1,9 +1,6 @@
 package io.faultline.proof.runbook.setup;
 
 import io.faultline.advisor.Piece;
-import io.faultline.assessment.purchase.Purchase;
-import io.faultline.assessment.purchase.PurchaseKind;
-import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.design.StorageLayout;
 import io.faultline.proof.runbook.ManualWork;
@@ -13,9 +10,10 @@ import io.faultline.proof.runbook.ReplicaSetupSteps;
 import io.faultline.proof.runbook.RunbookContext;
 import io.faultline.proof.runbook.RunbookNames;
 import io.faultline.proof.runbook.StepPlan;
+import io.faultline.result.bill.BillLine;
+import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.ChangeKind;
-import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -138,7 +136,7 @@ public final class SetupProcedures {
         List<Change> changes = context.assessed().changes();
         List<String> conditions = new ArrayList<>(List.of("You are an administrator of every host."));
         RunbookNames.renaming(context).ifPresent(conditions::add);
-        PurchaseList.of(context.design(), changes).stream()
+        context.assessed().bill().lines().stream()
                 .filter(line -> !line.disputed() && !BILLED_WORK.contains(line.kind()))
                 .map(SetupProcedures::delivery)
                 .forEach(conditions::add);
@@ -151,13 +149,8 @@ public final class SetupProcedures {
         return conditions.stream();
     }
 
-    private static String delivery(Purchase line) {
-        String unit = line.kind().unit();
-        String quantity = Set.of("GB", "TB").contains(unit)
-                ? Units.count(line.quantity()) + " " + unit
-                : Character.isDigit(unit.charAt(0))
-                        ? Units.count(line.quantity()) + " x " + unit
-                        : "quantity " + line.quantity();
+    private static String delivery(BillLine line) {
+        String quantity = line.kind().measure(line.quantity()).orElse("quantity " + line.quantity());
         return "In place at the " + (line.primarySite() ? "primary" : "second") + " site: "
                 + line.kind().title() + (line.isQuantified() ? ", " + quantity : "") + ". " + line.specification()
                 + (line.specification().isEmpty() ? "" : ".");

@@ -10,6 +10,7 @@ import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.report.BillOfMaterials;
+import io.faultline.report.BillOfMaterialsText;
 import io.faultline.report.price.PriceKey;
 import io.faultline.report.price.PriceRow;
 import io.faultline.typed.Writing;
@@ -42,7 +43,7 @@ final class PurchasesCard extends Div {
     private final NativeTable table = Controls.table("Item", "Quantity", "Unit price", "Amount");
     private final Div totals = Pieces.div("purchase-totals");
     private final TextField currency;
-    private BillOfMaterials bill = new BillOfMaterials("", "", List.of(), "");
+    private BillOfMaterials bill = BillOfMaterials.EMPTY;
 
     PurchasesCard(FlowState state) {
         this.state = state;
@@ -107,7 +108,11 @@ final class PurchasesCard extends Div {
             row.price()
                     .setPlaceholder(
                             line.fallbackPrice().map(FormField.writing()::shown).orElse(""));
-            row.amount().setText(line.amount().map(PriceRow::format).orElse("–"));
+            row.amount()
+                    .setText(line.part()
+                            .total()
+                            .map(BillOfMaterialsText::shortNumber)
+                            .orElse("–"));
         }
         table.setVisible(!lines.isEmpty());
         currency.setVisible(!lines.isEmpty());
@@ -126,7 +131,7 @@ final class PurchasesCard extends Div {
     private void addTotal(String label, BillOfMaterials part) {
         if (!part.items().isEmpty()) {
             String sum = part.total()
-                    .map(total -> PriceRow.format(total) + " " + bill.currency())
+                    .map(total -> BillOfMaterialsText.shortNumber(total) + " " + bill.currency())
                     .orElse("–");
             totals.add(new Div(new Span(label + " "), Pieces.span("dim", PriceRow.gaps(part) + " "), new Span(sum)));
         }
@@ -154,7 +159,7 @@ final class PurchasesCard extends Div {
 
     private void openDetails() {
         var pane = new BillOfMaterialsPane(
-                bill, item -> priceField(item.title() + ", per " + item.unit(), new PriceKey(item.priceKey(), false)));
+                bill, item -> priceField(item.title() + ", per " + item.kind().unit(), PriceKey.ofKind(item)));
         state.observe(pane, () -> pane.show(bill));
         new FlowDialog("Bill of materials", pane).wide().open();
     }

@@ -6,6 +6,7 @@ import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.report.BillOfMaterials;
+import io.faultline.report.BillOfMaterialsText;
 import io.faultline.report.price.PriceRow;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
@@ -39,15 +40,15 @@ class PurchasesCardTest extends FlowFixture {
         page.fill("Currency", "CHF");
 
         BillOfMaterials bill = bill(page);
-        assertThat(bill.lacking()).isEmpty();
+        assertThat(bill.omitted()).isEmpty();
         assertThat(state(page).inputs().revision()).isEqualTo(1);
         assertThat(page.text())
                 .doesNotContain("not priced")
                 .containsSubsequence(
                         "One-time total",
-                        PriceRow.format(bill.oneTime().total().orElseThrow()) + " CHF",
+                        BillOfMaterialsText.shortNumber(bill.oneTime().total().orElseThrow()) + " CHF",
                         "Recurring",
-                        PriceRow.format(bill.recurring().total().orElseThrow()) + " CHF");
+                        BillOfMaterialsText.shortNumber(bill.recurring().total().orElseThrow()) + " CHF");
         page.press("Record the decision").await(() -> assertThat(page.text()).contains("CHF per billing period"));
     }
 
@@ -105,7 +106,7 @@ class PurchasesCardTest extends FlowFixture {
                 .extracting(PriceRow::name)
                 .doesNotHaveDuplicates();
         assertThat(rows).anyMatch(row -> row.omission().contains("more to confirm"));
-        assertThat(rows.stream().flatMap(row -> row.amount().stream()).reduce(BigDecimal::add))
+        assertThat(rows.stream().flatMap(row -> row.part().total().stream()).reduce(BigDecimal::add))
                 .isEqualTo(bill.total());
     }
 
