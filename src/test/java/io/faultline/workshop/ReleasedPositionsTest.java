@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.account.AccountRoom;
 import io.faultline.account.Database;
 import io.faultline.advisor.Advisor;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.TestGates;
 import io.faultline.database.DataFolder;
 import io.faultline.workshop.analysis.AnalysisQueue;
+import io.faultline.workshop.analysis.CalculationProgress;
 import io.faultline.workshop.analysis.DesignCalculator;
 import io.faultline.workshop.analysis.DesignChoices;
 import java.io.IOException;
@@ -42,7 +42,7 @@ class ReleasedPositionsTest {
             Workshop workshop = services.workshops.find(ID, browser).orElseThrow();
             DesignChoices choices = new DesignCalculator(
                             Advisor.shipped(), new AnalysisQueue(TestGates.stepping(_ -> {})))
-                    .designs(services.workshops.inputs(ID, browser), PlanningProgress.NONE)
+                    .designs(services.workshops.inputs(ID, browser), CalculationProgress.NONE)
                     .choices();
             String decided = choices.currentLabel(
                             workshop.decisions().getFirst().design(), "")

@@ -2,7 +2,6 @@ package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.coordination.gate.SteppedWork;
 import io.faultline.coordination.gate.WorkGate;
@@ -66,7 +65,7 @@ public final class AnalysisQueue {
     ///
     /// @param progress can cancel the assessment
     /// @throws ServerBusyException if the scenario is new and the gate refuses its assessment
-    public Job open(Advisor advisor, Scenario scenario, PlanningProgress progress) {
+    public Job open(Advisor advisor, Scenario scenario, CalculationProgress progress) {
         Job job;
         synchronized (this) {
             job = jobs.computeIfAbsent(

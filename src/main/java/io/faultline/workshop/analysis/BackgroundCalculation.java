@@ -1,6 +1,5 @@
 package io.faultline.workshop.analysis;
 
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkRequest;
 import java.util.List;
@@ -20,21 +19,21 @@ public final class BackgroundCalculation {
     ///
     /// @param listener is called from another thread
     public static <T> CompletableFuture<T> start(
-            Function<PlanningProgress, T> work, PlanningProgress listener, WorkGate gate, WorkRequest request) {
+            Function<CalculationProgress, T> work, CalculationProgress listener, WorkGate gate, WorkRequest request) {
         var cancelled = new AtomicBoolean();
         Runnable stopIfCancelled = () -> {
             if (cancelled.get()) {
                 throw new CancellationException();
             }
         };
-        var progress = new QueueProgress(
+        var progress = CalculationProgress.of(
                 (done, total) -> {
                     stopIfCancelled.run();
                     listener.report(done, total);
                 },
                 position -> {
                     stopIfCancelled.run();
-                    QueueProgress.reportPosition(listener, position);
+                    listener.reportPosition(position);
                 });
         CompletableFuture<T> running = gate.submit(request, _ -> work.apply(progress));
         var _ = running.whenComplete((_, _) -> cancelled.set(true));
@@ -42,17 +41,17 @@ public final class BackgroundCalculation {
     }
 
     /// Returns a listener for one of several equal parts of a calculation.
-    static PlanningProgress part(PlanningProgress whole, int index, int parts) {
-        return new QueueProgress(
+    static CalculationProgress part(CalculationProgress whole, int index, int parts) {
+        return CalculationProgress.of(
                 (done, total) -> whole.report(100 * index + 100 * done / Math.max(1, total), 100 * parts),
-                position -> QueueProgress.reportPosition(whole, position));
+                whole::reportPosition);
     }
 
     /// Returns a listener for each of several equal parts that run at the same time.
-    static List<PlanningProgress> concurrentParts(PlanningProgress whole, int parts) {
+    static List<CalculationProgress> concurrentParts(CalculationProgress whole, int parts) {
         var percents = new AtomicIntegerArray(parts);
         return IntStream.range(0, parts)
-                .<PlanningProgress>mapToObj(index -> (done, total) -> {
+                .<CalculationProgress>mapToObj(index -> (done, total) -> {
                     percents.set(index, 100 * done / Math.max(1, total));
                     whole.report(IntStream.range(0, parts).map(percents::get).sum(), 100 * parts);
                 })

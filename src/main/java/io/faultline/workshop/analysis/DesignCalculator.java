@@ -1,7 +1,6 @@
 package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.VerdictText;
@@ -24,12 +23,12 @@ public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
     public record VerdictChange(String cluster, String subject, String before, String after) {}
 
     /// Returns the designs for the selected cluster.
-    public WorkshopDesigns designs(WorkshopInputs inputs, PlanningProgress progress) {
+    public WorkshopDesigns designs(WorkshopInputs inputs, CalculationProgress progress) {
         return WorkshopDesigns.of(inputs, advisor, analyses, progress);
     }
 
     /// Assesses each cluster with its own answers. An inventory of one cluster has an empty overview.
-    public ClusterOverview overview(WorkshopInputs inputs, PlanningProgress progress) {
+    public ClusterOverview overview(WorkshopInputs inputs, CalculationProgress progress) {
         List<String> names = inputs.clusters().size() > 1 ? inputs.clusterNames() : List.of();
         return ClusterOverview.of(IntStream.range(0, names.size())
                 .mapToObj(index -> designs(
@@ -38,7 +37,7 @@ public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
     }
 
     /// Compares the current state and the recommended design of each cluster that is in both inventories.
-    public List<VerdictChange> compare(InventoryReplacement replacement, PlanningProgress progress) {
+    public List<VerdictChange> compare(InventoryReplacement replacement, CalculationProgress progress) {
         List<String> kept = replacement.before().clusterNames().stream()
                 .filter(name -> replacement.successorOf(name).isPresent())
                 .toList();
@@ -65,7 +64,7 @@ public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
         return changes;
     }
 
-    private Map<String, String> verdicts(WorkshopInputs inputs, PlanningProgress progress) {
+    private Map<String, String> verdicts(WorkshopInputs inputs, CalculationProgress progress) {
         WorkshopDesigns designs = designs(inputs, progress);
         Map<String, String> verdicts = new LinkedHashMap<>();
         designs.current().ifPresent(current -> addVerdicts(verdicts, "Current state", current));

@@ -1,7 +1,6 @@
 package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.UnitPrices;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.WorkKind;
 import io.faultline.coordination.gate.WorkOwner;
 import io.faultline.coordination.gate.WorkRequest;
@@ -41,11 +40,11 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
     ///
     /// @param problems receives the reason for each sweep that fails, whose results are then missing
     public CompletableFuture<Optional<EnvironmentFindings>> findings(
-            WorkOwner owner, DesignCalculator calculator, Consumer<String> problems, PlanningProgress progress) {
+            WorkOwner owner, DesignCalculator calculator, Consumer<String> problems, CalculationProgress progress) {
         if (designs.inputs().environment().isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        List<PlanningProgress> parts = BackgroundCalculation.concurrentParts(
+        List<CalculationProgress> parts = BackgroundCalculation.concurrentParts(
                 progress, designs.inputs().clusters().size() > 1 ? 3 : 2);
         var current = sweep(owner, 0, parts.get(0));
         var chosen = sweep(owner, index + 1, parts.get(1));
@@ -71,7 +70,7 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
         return designs.current().map(findings::withCurrent).orElse(findings);
     }
 
-    private CompletableFuture<List<FailureResult>> sweep(WorkOwner owner, int subject, PlanningProgress progress) {
+    private CompletableFuture<List<FailureResult>> sweep(WorkOwner owner, int subject, CalculationProgress progress) {
         return sweeps.results(
                 WorkRequest.of(WorkKind.FAILURE_SWEEP, owner),
                 designs.subjects().get(subject),

@@ -3,7 +3,6 @@ package io.faultline.workshop.analysis;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.Assessor;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.assessment.ThresholdSearch;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.environment.Environment;
@@ -61,12 +60,12 @@ public final class ScenarioAnalysis {
 
     /// Does the same with progress. A listener withdraws by throwing a [CancellationException], and the calculation
     /// ends with that exception when none is left. The next call starts it again.
-    Assessment assessment(PlanningProgress listener) {
-        return assessment.get(_ -> true, listener, all -> new Assessor(advisor).assess(scenario, all));
+    Assessment assessment(CalculationProgress listener) {
+        return assessment.get(_ -> true, listener, all -> new Assessor(advisor).assess(scenario, all::report));
     }
 
     /// Judges the environment that the scenario comes from, once for all pages.
-    CurrentState currentState(Environment environment, PlanningProgress listener) {
+    CurrentState currentState(Environment environment, CalculationProgress listener) {
         return currentState.get(known -> known.subject().environment().equals(environment), listener, _ -> {
             AnalysisSubject subject = AnalysisSubject.current(environment, advisor);
             return new CurrentState(subject, SizingFigures.of(subject, advisor));

@@ -1,6 +1,5 @@
 package io.faultline.workshop.analysis;
 
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkKind;
 import java.util.List;
@@ -22,7 +21,7 @@ final class SharedCalculation<T> {
 
     private final WorkGate gate;
     private final ReentrantLock calculating = new ReentrantLock();
-    private final List<PlanningProgress> listeners = new CopyOnWriteArrayList<>();
+    private final List<CalculationProgress> listeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable T result;
 
     SharedCalculation(WorkGate gate) {
@@ -32,7 +31,7 @@ final class SharedCalculation<T> {
     /// Returns the known result if it is valid, and otherwise calculates it.
     ///
     /// @param listener withdraws by throwing a [CancellationException]; the calculation stops when none is left
-    T get(Predicate<T> valid, PlanningProgress listener, Function<PlanningProgress, T> work) {
+    T get(Predicate<T> valid, CalculationProgress listener, Function<CalculationProgress, T> work) {
         T known = result;
         if (known != null && valid.test(known)) {
             return known;
@@ -57,14 +56,14 @@ final class SharedCalculation<T> {
         }
     }
 
-    private T calculate(Predicate<T> valid, Function<PlanningProgress, T> work) {
+    private T calculate(Predicate<T> valid, Function<CalculationProgress, T> work) {
         T known = result;
         if (known == null || !valid.test(known)) {
             known = gate.call(
                     WorkGate.nestedRequest(WorkKind.ASSESSMENT),
-                    position -> report(listener -> QueueProgress.reportPosition(listener, position)),
+                    position -> report(listener -> listener.reportPosition(position)),
                     permit -> {
-                        PlanningProgress all = (done, total) -> {
+                        CalculationProgress all = (done, total) -> {
                             report(listener -> listener.report(done, total));
                             permit.checkpoint();
                         };
@@ -76,8 +75,8 @@ final class SharedCalculation<T> {
         return known;
     }
 
-    private void report(Consumer<PlanningProgress> message) {
-        for (PlanningProgress listener : List.copyOf(listeners)) {
+    private void report(Consumer<CalculationProgress> message) {
+        for (CalculationProgress listener : List.copyOf(listeners)) {
             try {
                 message.accept(listener);
             } catch (CancellationException withdrawn) {

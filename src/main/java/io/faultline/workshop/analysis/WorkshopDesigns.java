@@ -6,7 +6,6 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.library.RuleLibrary;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.result.DesignResult;
@@ -30,7 +29,7 @@ public record WorkshopDesigns(
         String problem) {
 
     public static WorkshopDesigns of(
-            WorkshopInputs inputs, Advisor advisor, AnalysisQueue analyses, PlanningProgress progress) {
+            WorkshopInputs inputs, Advisor advisor, AnalysisQueue analyses, CalculationProgress progress) {
         progress.report(0, 0);
 
         String problem = whyNone(inputs);

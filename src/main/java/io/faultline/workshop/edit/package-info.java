@@ -1,4 +1,4 @@
-/// The values of a scenario that can be edited one at a time.
+/// The values of a scenario that can be edited one at a time, and which of them to ask for.
 @NullMarked
 @NamedInterface("edit")
 package io.faultline.workshop.edit;

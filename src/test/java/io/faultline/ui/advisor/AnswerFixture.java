@@ -6,13 +6,13 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.server.VaadinSession;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.TestGates;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.record.RecordPage;
 import io.faultline.workshop.analysis.AnalysisQueue;
+import io.faultline.workshop.analysis.CalculationProgress;
 import io.faultline.workshop.analysis.ScenarioAnalysis;
 import io.faultline.workshop.link.Asking;
 import io.faultline.workshop.link.Decision;
@@ -58,7 +58,7 @@ public final class AnswerFixture {
     }
 
     public AnalysisQueue.Job open(Scenario scenario) {
-        return queue.open(Advisor.shipped(), scenario.withDefaultDate(TODAY), PlanningProgress.NONE);
+        return queue.open(Advisor.shipped(), scenario.withDefaultDate(TODAY), CalculationProgress.NONE);
     }
 
     /// Returns the scenarios that pages asked to open or to edit.

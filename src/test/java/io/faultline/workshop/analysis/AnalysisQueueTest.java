@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.TestGates;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkKind;
@@ -110,7 +109,7 @@ class AnalysisQueueTest {
     void aGateThatRefusesIsReportedAsBusy() {
         AnalysisQueue queue =
                 new AnalysisQueue(new WorkGate().withLimits(WorkKind.DESIGN_SIMULATION, WorkLimits.of(0, 0, 3)));
-        assertThat(queue.open(Advisor.shipped(), scenario(0), PlanningProgress.NONE)
+        assertThat(queue.open(Advisor.shipped(), scenario(0), CalculationProgress.NONE)
                         .subscribe(request("Ada"), () -> {})
                         .status())
                 .isEqualTo(Status.SERVER_BUSY);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.advisor.Advisor;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.LoadSignal;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.coordination.gate.TestGates;
@@ -138,7 +137,7 @@ class CancellationTest {
         return reports.getAndSet(0);
     }
 
-    private CompletableFuture<Assessment> start(PlanningProgress listener) {
+    private CompletableFuture<Assessment> start(CalculationProgress listener) {
         return BackgroundCalculation.start(
                 analysis::assessment,
                 listener,

@@ -5,7 +5,6 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.function.SerializableRunnable;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.coordination.gate.BudgetExceededException;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.coordination.gate.WorkGate;
@@ -14,7 +13,7 @@ import io.faultline.ui.shell.Later;
 import io.faultline.ui.work.BusyRetry;
 import io.faultline.ui.work.PageWork;
 import io.faultline.workshop.analysis.BackgroundCalculation;
-import io.faultline.workshop.analysis.QueueProgress;
+import io.faultline.workshop.analysis.CalculationProgress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -63,11 +62,11 @@ public final class CalculationStatus extends Div {
     /// Replaces the work in progress.
     ///
     /// @param show is called in the page's session, unless the work has been stopped
-    public <T> void start(Function<PlanningProgress, T> work, Consumer<T> show) {
+    public <T> void start(Function<CalculationProgress, T> work, Consumer<T> show) {
         start(work, show, Duration.ZERO);
     }
 
-    private <T> void start(Function<PlanningProgress, T> work, Consumer<T> show, Duration wait) {
+    private <T> void start(Function<CalculationProgress, T> work, Consumer<T> show, Duration wait) {
         stop();
         restart = () -> start(work, show);
         int started = generation;
@@ -95,7 +94,7 @@ public final class CalculationStatus extends Div {
     }
 
     /// Replaces the work in progress and waits up to a second, so that a quick result arrives with the page.
-    public <T> void startAndWaitBriefly(Function<PlanningProgress, T> work, Consumer<T> show) {
+    public <T> void startAndWaitBriefly(Function<CalculationProgress, T> work, Consumer<T> show) {
         start(work, show, BRIEF_WAIT);
     }
 
@@ -119,8 +118,8 @@ public final class CalculationStatus extends Div {
         show.accept(result.join());
     }
 
-    private QueueProgress listener(int started) {
-        PlanningProgress steps = bar.restart();
+    private CalculationProgress listener(int started) {
+        CalculationProgress steps = bar.restart();
         var latest = new AtomicInteger();
         SerializableRunnable draw = () -> {
             if (generation == started) {
@@ -133,7 +132,7 @@ public final class CalculationStatus extends Div {
                 Thread.startVirtualThread(push);
             }
         };
-        return new QueueProgress(
+        return CalculationProgress.of(
                 (done, total) -> {
                     moved.accept(0);
                     steps.report(done, total);

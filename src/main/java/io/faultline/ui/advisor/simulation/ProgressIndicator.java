@@ -3,7 +3,7 @@ package io.faultline.ui.advisor.simulation;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.function.SerializableRunnable;
-import io.faultline.assessment.PlanningProgress;
+import io.faultline.workshop.analysis.CalculationProgress;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A progress bar that another thread advances.
@@ -17,7 +17,7 @@ public final class ProgressIndicator extends HtmlComponent {
     }
 
     /// Empties the bar, and returns a listener that keeps the page's work off the calculating thread.
-    public PlanningProgress restart() {
+    public CalculationProgress restart() {
         var reached = new AtomicInteger();
         SerializableRunnable draw = () -> getElement().setAttribute("value", reached.toString());
         draw.run();

@@ -4,7 +4,6 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.Location;
-import io.faultline.assessment.PlanningProgress;
 import io.faultline.result.AssessmentSummary;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.advisor.simulation.SimulationStatus;
@@ -12,6 +11,7 @@ import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.workshop.Workshop;
 import io.faultline.workshop.WorkshopInputs;
 import io.faultline.workshop.WorkshopSelection;
+import io.faultline.workshop.analysis.CalculationProgress;
 import io.faultline.workshop.analysis.DesignCalculator;
 import io.faultline.workshop.analysis.DesignChoices;
 import io.faultline.workshop.analysis.DesignKey;
@@ -64,7 +64,7 @@ abstract class AbstractFlowState implements FlowState {
             simulation.removeAll();
             summary.stop();
             DesignCalculator calculator = services.calculator();
-            Function<PlanningProgress, WorkshopDesigns> work = progress -> calculator.designs(inputs, progress);
+            Function<CalculationProgress, WorkshopDesigns> work = progress -> calculator.designs(inputs, progress);
             if (opening) {
                 assessment.startAndWaitBriefly(work, this::show);
             } else {

@@ -7,11 +7,10 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.assessment.question.OpenQuestions;
-import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.workshop.edit.OpenQuestions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -99,7 +98,7 @@ final class KeyQuestions extends Div {
         Scenario scenario = state.inputs().scenario();
         return !askedElsewhere.test(field)
                 && !OpenQuestions.isRuledOut(field, scenario)
-                && !TargetBaseline.replaces(scenario, field);
+                && !OpenQuestions.isForNewHosts(field, scenario);
     }
 
     private boolean hasEntry(ScenarioField<?> field) {

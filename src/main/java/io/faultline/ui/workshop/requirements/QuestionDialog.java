@@ -9,13 +9,12 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.assessment.question.OpenQuestions;
-import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.result.verdict.Check;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.workshop.edit.DemandProperties;
+import io.faultline.workshop.edit.OpenQuestions;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -80,6 +79,6 @@ public final class QuestionDialog {
     }
 
     private boolean isForNewHosts(ScenarioField<?> field) {
-        return TargetBaseline.replaces(state.inputs().scenario(), field);
+        return OpenQuestions.isForNewHosts(field, state.inputs().scenario());
     }
 }

@@ -5,7 +5,6 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.question.OpenQuestions;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
@@ -14,6 +13,7 @@ import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.requirements.QuestionDialog;
+import io.faultline.workshop.edit.OpenQuestions;
 import java.util.List;
 
 /// Questions, conditions or unchecked items, with a button for each one that the viewer can answer.

@@ -1,4 +1,4 @@
-package io.faultline.assessment.question;
+package io.faultline.workshop.edit;
 
 import static io.faultline.advisor.ScenarioField.AZURE;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
@@ -112,7 +112,7 @@ public final class OpenQuestions {
                                 .flatMap(other -> missing(other.questions(), other, assessed)),
                         missing(first.checks(CheckOutcome.NOT_CHECKED), first, assessed))
                 .flatMap(fields -> fields)
-                .filter(field -> !OPTIONAL.contains(field) && !TargetBaseline.replaces(assessed, field))
+                .filter(field -> !OPTIONAL.contains(field) && !isForNewHosts(field, assessed))
                 .distinct()
                 .toList();
     }
@@ -125,6 +125,11 @@ public final class OpenQuestions {
         return check.result() == CheckOutcome.OPEN && OPTIONAL.containsAll(missing)
                 ? related(check, design, assessed).toList()
                 : missing;
+    }
+
+    /// Returns whether a field is asked about the new hosts, because the existing ones are replaced.
+    public static boolean isForNewHosts(ScenarioField<?> field, Scenario scenario) {
+        return TargetBaseline.replaces(scenario, field);
     }
 
     /// Returns whether the policy or another answer makes a question pointless.
@@ -141,7 +146,7 @@ public final class OpenQuestions {
                 .sorted(Comparator.comparing(Check::topic))
                 .flatMap(check -> related(check, design, assessed))
                 .filter(field -> !design.design().values().isStated(field))
-                .filter(field -> !known.has(field) || TargetBaseline.replaces(assessed, field));
+                .filter(field -> !known.has(field) || isForNewHosts(field, assessed));
     }
 
     private static Stream<ScenarioField<?>> related(Check check, DesignResult design, Scenario assessed) {
