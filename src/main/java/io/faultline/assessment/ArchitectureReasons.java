@@ -11,12 +11,12 @@ import io.faultline.assessment.architecture.StretchClusterLimit;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
-import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.ArchitectureChoice.BestDesign;
 import io.faultline.result.ArchitectureChoice.OtherArchitecture;
 import io.faultline.result.DesignTitle;
 import io.faultline.result.hardware.ArchitectureName;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.ReasonKind;
 import io.faultline.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,49 +36,67 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
         Optional<Check> unsuitable = first.rating().unsuitable();
         String reservation = unsuitable.map(check -> " " + check.text()).orElse("");
         if (first.isNamed()) {
-            return statement(CheckOutcome.PASSED, ArchitectureChoice.NAMED + reservation);
+            return statement(CheckOutcome.PASSED, "The scenario names this architecture." + reservation)
+                    .withKind(ReasonKind.NAMED);
         }
-        String ignored = evaluator
+        CheckOutcome outcome = unsuitable.isEmpty() ? CheckOutcome.PASSED : CheckOutcome.WARNING;
+        Check reason;
+        if (first.unmet() > 0) {
+            reason = statement(
+                    outcome,
+                    "No architecture meets more of the requirements with the stated hardware and the permitted purchases."
+                            + reservation);
+        } else if (unsuitable.isPresent()) {
+            reason = statement(outcome, "No architecture meets the requirements without a reservation." + reservation);
+        } else {
+            reason = advantage(first);
+        }
+        return evaluator
                 .scenario()
                 .target()
                 .architecture()
                 .map(named -> "The named architecture (" + named.title()
                         + ") was not judged: no requirement uses it, or it contradicts the stated hosts or storage. ")
-                .orElse("");
-        String reason;
-        if (first.unmet() > 0) {
-            reason =
-                    "No architecture meets more of the requirements with the stated hardware and the permitted purchases.";
-        } else if (unsuitable.isPresent()) {
-            reason = "No architecture meets the requirements without a reservation.";
-        } else {
-            reason = advantage(first);
-        }
-        return statement(
-                ignored.isEmpty() && unsuitable.isEmpty() ? CheckOutcome.PASSED : CheckOutcome.WARNING,
-                ignored + reason + reservation);
+                .map(ignored ->
+                        statement(CheckOutcome.WARNING, ignored + reason.text()).withKind(ReasonKind.NAMED_NOT_JUDGED))
+                .orElse(reason);
     }
 
     /// Names the rule that decided against the runner-up.
-    private String advantage(DesignPlan first) {
+    private Check advantage(DesignPlan first) {
         String meets = first.rank().unknown() > 0 ? "can meet" : "meets";
         if (evaluator.scenario().policy().preferredArchitectures().contains(first.type())) {
-            return "The policy prefers this architecture, and it " + meets + " the requirements.";
+            return statement(
+                            CheckOutcome.PASSED,
+                            "The policy prefers this architecture, and it " + meets + " the requirements.",
+                            "your policy prefers it, and it {meets}")
+                    .withKind(ReasonKind.RULE);
         }
-        return plans.stream()
+        Optional<DesignPlan> next = plans.stream()
                 .filter(other -> fits(other) && other.type() != first.type())
-                .findFirst()
-                .map(next -> next.rating()
-                        .disadvantageTo(first.rating())
-                        .map(objection -> first.rating().checks().stream()
-                                .filter(check ->
-                                        check.rule().equals(objection.rule()) && check.result() == CheckOutcome.PASSED)
-                                .map(Check::text)
-                                .findFirst()
-                                .orElse("Rule " + objection.rule() + " prefers it to "
-                                        + ArchitectureName.of(next.outline()).text() + "."))
-                        .orElse("Of the equally suitable architectures, it needs the fewest purchases."))
-                .orElse("No simpler architecture suits the requirements.");
+                .findFirst();
+        if (next.isEmpty()) {
+            return statement(
+                    CheckOutcome.PASSED,
+                    "No simpler architecture suits the requirements.",
+                    "the simplest design that {meets}");
+        }
+        return next.get()
+                .rating()
+                .disadvantageTo(first.rating())
+                .map(objection -> first.rating()
+                        .advantageBy(objection.rule())
+                        .map(check -> statement(CheckOutcome.PASSED, check.text(), check.shortText())
+                                .withKind(check.kind()))
+                        .orElse(statement(
+                                CheckOutcome.PASSED,
+                                "Rule " + objection.rule() + " prefers it to "
+                                        + ArchitectureName.of(next.get().outline())
+                                                .text() + ".")))
+                .orElse(statement(
+                        CheckOutcome.PASSED,
+                        "Of the equally suitable architectures, it needs the fewest purchases.",
+                        "it {meets} with fewer purchases than similar designs"));
     }
 
     /// Returns why a plan is not the first design.
@@ -96,11 +114,12 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                 .filter(_ -> other.unmet() > 0)
                 .or(() -> fits(other) ? Optional.empty() : obstacle(other))
                 .or(() -> other.rating().disadvantageTo(best.rating()))
-                .orElseGet(() -> statement(
-                        CheckOutcome.WARNING,
-                        other.unmet() > best.unmet()
-                                ? "It meets fewer requirements."
-                                : "It is equally suitable, but ranks lower by purchases, open questions or recovery."));
+                .orElseGet(() -> other.unmet() > best.unmet()
+                        ? statement(CheckOutcome.WARNING, "It meets fewer requirements.")
+                        : statement(
+                                CheckOutcome.WARNING,
+                                "It is equally suitable, but ranks lower by purchases, open questions or recovery.",
+                                "Also suitable."));
     }
 
     /// Prefers a requirement that the best plan meets.
@@ -117,7 +136,6 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
     }
 
     private static Stream<RequirementResult> failures(DesignPlan plan) {
-
         return Stream.concat(plan.rejected().stream(), plan.results().stream())
                 .filter(result -> result.state() == VerdictState.NOT_MET);
     }
@@ -128,7 +146,6 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
         List<OtherArchitecture> others = new ArrayList<>();
         for (DesignPlan plan : plans) {
             if (seen.add(plan.type())) {
-
                 others.add(
                         fits(plan)
                                 ? new OtherArchitecture(
@@ -153,7 +170,7 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
         boolean cluster =
                 type == StandardArchitecture.S2D_CLUSTER || type == StandardArchitecture.SHARED_STORAGE_CLUSTER;
         return new OtherArchitecture(
-                cluster ? ArchitectureName.of(outline) : new ArchitectureName(type, type.title()),
+                cluster ? ArchitectureName.of(outline) : new ArchitectureName(type, "", type.title()),
                 reason,
                 List.of(reason),
                 Optional.empty());
@@ -172,8 +189,13 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                         .isEmpty();
     }
 
+    /// Returns a reason that follows from the order of the designs, and from no rule.
     static Check statement(CheckOutcome outcome, String text) {
-        return Check.withoutRule(outcome, DesignTopic.OTHER, text);
+        return Check.withoutRule(outcome, DesignTopic.OTHER, text).withKind(ReasonKind.RANKING);
+    }
+
+    private static Check statement(CheckOutcome outcome, String text, String shortText) {
+        return statement(outcome, text).withText(text, shortText);
     }
 
     /// Rules out replicated volumes as the alternative to a single host, and a new stretch cluster that does

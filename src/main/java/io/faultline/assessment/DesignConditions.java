@@ -1,9 +1,8 @@
 package io.faultline.assessment;
-import io.faultline.result.bill.PurchaseNote;
-import io.faultline.result.bill.Bill;
 
-import io.faultline.advisor.facts.DesignFact;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.result.bill.Bill;
+import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignCondition;
@@ -20,8 +19,7 @@ final class DesignConditions {
     private DesignConditions() {}
 
     /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
-    static List<DesignCondition> of(
-            InfrastructureDesign design, List<Change> changes, Bill bill, List<Check> limits) {
+    static List<DesignCondition> of(InfrastructureDesign design, List<Change> changes, Bill bill, List<Check> limits) {
         return Stream.of(
                         bill.notes(PurchaseNote.Kind.HOSTS).stream()
                                 .map(note -> new DesignCondition(note.summary(), note.text(), List.of())),

@@ -1,17 +1,17 @@
 package io.faultline.assessment;
-import io.faultline.result.bill.Bill;
-import io.faultline.assessment.purchase.PurchaseList;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
+import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.assessment.sizing.AssumedHeadroom;
 import io.faultline.assessment.sizing.HostConfigurationBuilder;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.Bill;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignFinding;
@@ -40,7 +40,7 @@ public final class DesignResults {
             Advice advice,
             Optional<ArchitectureChoice> choice) {
         Bill bill = PurchaseList.bill(design, changes, facts);
-return new DesignResult(
+        return new DesignResult(
                 DesignResult.label(design, choice),
                 aims,
                 design,
@@ -55,10 +55,12 @@ return new DesignResult(
                 choice,
                 choice.flatMap(_ -> HostConfigurationBuilder.of(design, changes, facts)),
                 bill,
-AssumedHeadroom.percentOf(design),
+                AssumedHeadroom.percentOf(design),
                 DesignConditions.of(
                         design,
-                        changes, bill, Check.select(
+                        changes,
+                        bill,
+                        Check.select(
                                 requirements.stream().flatMap(verdict -> verdict.limits().stream()),
                                 CheckOutcome.PASSED)),
                 List.of());

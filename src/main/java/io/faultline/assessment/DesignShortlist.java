@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 final class DesignShortlist {
     private static final int MOST_DESIGNS = 3;
 
-    private record Listed(DesignPlan plan, String label, Check reason, List<DesignAim> aims) {}
+    private record Listed(DesignPlan plan, String name, String qualifier, Check reason, List<DesignAim> aims) {}
 
     private final DesignEvaluator evaluator;
     private final List<InfrastructureDesign> outlines;
@@ -59,7 +59,8 @@ final class DesignShortlist {
                 .filter(_ -> listed.size() < MOST_DESIGNS)
                 .ifPresent(variant -> listed.add(new Listed(
                         variant.plan(),
-                        name(variant.plan()) + ", " + variant.difference(),
+                        name(variant.plan()),
+                        ", " + variant.difference(),
                         ArchitectureReasons.statement(CheckOutcome.PASSED, variant.reason()),
                         variant.aims())));
         List<DesignPlan> winners = ordersHosts(first)
@@ -83,24 +84,24 @@ final class DesignShortlist {
 
     private void listRecommendation(DesignPlan first) {
         Optional<DesignPlan> fewer = FewerHosts.find(first);
-        listed.add(new Listed(fewer.orElse(first), name(first), reasons.ofRecommendation(first), aims(first)));
+        listed.add(new Listed(fewer.orElse(first), name(first), "", reasons.ofRecommendation(first), aims(first)));
         if (fewer.isPresent()) {
             Check reason = ArchitectureReasons.statement(
                     CheckOutcome.PASSED, "It also works with all hosts, but each needs licenses.");
-            listed.add(new Listed(first, name(first) + ", all hosts", reason, List.of()));
+            listed.add(new Listed(first, name(first), ", all hosts", reason, List.of()));
         }
     }
 
     private void offer(DesignPlan other) {
         if (listed.size() < MOST_DESIGNS && listed.stream().noneMatch(entry -> isSame(entry.plan(), other))) {
             List<DesignAim> aims = aims(other);
-            boolean repeated = listed.stream().anyMatch(entry -> entry.label().equals(name(other)));
+            boolean repeated = listed.stream()
+                    .anyMatch(
+                            entry -> entry.qualifier().isEmpty() && entry.name().equals(name(other)));
             listed.add(new Listed(
                     other,
-                    name(other)
-                            + (repeated && !aims.isEmpty()
-                                    ? ", " + aims.getFirst().title().toLowerCase(Locale.ROOT)
-                                    : ""),
+                    name(other),
+                    repeated && !aims.isEmpty() ? ", " + aims.getFirst().title().toLowerCase(Locale.ROOT) : "",
                     reasons.ofAlternative(other),
                     aims));
         }
@@ -183,7 +184,8 @@ final class DesignShortlist {
             DesignPlan plan = entry.plan();
             Scenario given = plan.order().map(HardwareOrder::scenario).orElse(evaluator.scenario());
             var choice = new ArchitectureChoice(
-                    entry.label(),
+                    entry.name(),
+                    entry.qualifier(),
                     entry.reason(),
                     plan.rating().checks(),
                     designs.isEmpty() ? reasons.others(shown) : List.of());

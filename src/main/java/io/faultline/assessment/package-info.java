@@ -9,6 +9,7 @@
             "result",
             "result :: *",
             "units",
+            "lab",
             "design",
             "advisor",
             "advisor :: *",

@@ -9,17 +9,15 @@ import io.faultline.advisor.Option;
 import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
-import io.faultline.assessment.Assessor;
-import io.faultline.result.DesignResult;
-import io.faultline.result.verdict.Check;
-import io.faultline.result.verdict.RequirementVerdict;
-import io.faultline.result.verdict.VerdictState;
+import io.faultline.lab.ScenarioAssessor.Reason;
+import io.faultline.lab.ScenarioAssessor.UnmetNeed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 
 /// The technologies that a scenario lab offers, with the reasons of the shipped rules, and which of them are correct.
 ///
@@ -45,9 +43,13 @@ record ScenarioAnswerKey(List<Option> options, List<Option> correct) {
     /// Returns the key that follows from the verdicts. It permits only the purchases that `buy` lists, because with
     /// an unlimited budget a second site would be correct for a customer who has none.
     static ScenarioAnswerKey fromAssessment(Scenario scenario) {
-        DesignResult design = new Assessor(Advisor.shipped()).assess(scenario).withoutPurchases();
+        ScenarioAssessor.Verdicts design = ServiceLoader.load(
+                        ScenarioAssessor.class, ScenarioAssessor.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("No ScenarioAssessor is registered in META-INF/services."))
+                .assess(scenario);
         List<Option> options = design.advice().options().stream()
-                .map(option -> blockWhereNotMet(option, design.requirements()))
+                .map(option -> blockWhereNotMet(option, design.unmet()))
                 .toList();
         Map<Need, Cell> selected = design.advice().design().carried();
         List<Option> correct = options.stream()
@@ -72,27 +74,27 @@ record ScenarioAnswerKey(List<Option> options, List<Option> correct) {
     }
 
     /// Puts the deciding reason first, and blocks an option that is rated as suitable although the verdict is Not met,
-    /// such as one that covers only some workloads. A reason starts with the name of the technology that was tried.
-    private static Option blockWhereNotMet(Option option, List<RequirementVerdict> verdicts) {
+    /// such as one that covers only some workloads.
+    private static Option blockWhereNotMet(Option option, List<UnmetNeed> verdicts) {
         Map<Need, Option.Fit> fits = new EnumMap<>(Need.class);
         fits.putAll(option.fits());
         List<Line> blockedBy = new ArrayList<>();
         String prefix = option.technology().displayName() + ": ";
-        for (RequirementVerdict verdict : verdicts) {
-            List<Check> own = verdict.reasons().stream()
-                    .filter(reason -> reason.text().startsWith(prefix))
+        for (UnmetNeed verdict : verdicts) {
+            List<Reason> own = verdict.reasons().stream()
+                    .filter(reason -> reason.technology().equals(Optional.of(option.technology())))
                     .toList();
-            if (verdict.state() == VerdictState.NOT_MET && (option.meets(verdict.need()) || !own.isEmpty())) {
+            if (option.meets(verdict.need()) || !own.isEmpty()) {
                 fits.put(verdict.need(), Option.Fit.BLOCKED);
-                for (Check reason : own.isEmpty() ? verdict.reasons() : own) {
+                for (Reason reason : own.isEmpty() ? verdict.reasons() : own) {
                     blockedBy.add(new Line(
                             option.technology(),
                             Optional.of(verdict.need()),
                             Line.Kind.STOPS,
-                            reason.text(),
-                            reason.rule(),
+                            own.isEmpty() ? reason.statement().text() : reason.message(),
+                            reason.statement().rule(),
                             List.of(),
-                            reason.source()));
+                            reason.statement().source()));
                 }
             }
         }

@@ -5,14 +5,10 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
-            "result",
-            "result :: *",
             "blueprint",
             "console",
             "advisor",
             "advisor :: *",
-            "assessment",
-            "assessment :: check",
             "source",
             "ledger",
             "law",

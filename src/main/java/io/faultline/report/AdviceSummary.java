@@ -1,16 +1,16 @@
 package io.faultline.report;
-import io.faultline.report.summary.PurchaseSummary;
 
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.report.summary.PurchaseSummary;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.ArchitectureText.Alternative;
 import io.faultline.report.text.EvidenceText;
+import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.Assessment;
 import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
@@ -47,7 +47,7 @@ public final class AdviceSummary {
                 .target()
                 .architecture()
                 .filter(type -> type == design.architecture().type()
-                        || ArchitectureText.label(design).startsWith(type.title()))
+                        || design.choice().filter(ArchitectureChoice::isNamed).isPresent())
                 .isPresent();
     }
 

@@ -1,5 +1,4 @@
 package io.faultline.report;
-import io.faultline.result.bill.PurchaseNote;
 
 import io.faultline.environment.Environment;
 import io.faultline.environment.migration.MigrationPlan;
@@ -7,6 +6,7 @@ import io.faultline.environment.migration.VmReadiness;
 import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
 import io.faultline.result.WeakPoints;
+import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignCondition;
@@ -121,7 +121,8 @@ record SummaryPages(
                                 .map(DesignCondition::detail),
                         DesignCondition.missingWitness(design.design()).map(DesignCondition::detail).stream(),
                         migration.map(this::conversion).stream(),
-                        design.bill().notes(PurchaseNote.Kind.HOSTS, PurchaseNote.Kind.EQUIPMENT).stream().map(PurchaseNote::text),
+                        design.bill().notes(PurchaseNote.Kind.HOSTS, PurchaseNote.Kind.EQUIPMENT).stream()
+                                .map(PurchaseNote::text),
                         design.limits().stream().map(Check::text))
                 .flatMap(Function.identity())
                 .toList();

@@ -4,22 +4,26 @@ import io.faultline.advisor.Cost;
 import io.faultline.result.hardware.ArchitectureName;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.ReasonKind;
 import java.util.List;
 import java.util.Optional;
 
 /// Why a design is recommended or only an alternative.
 ///
-/// @param label the architecture, and what tells the design from others of that architecture
+/// @param qualifier what follows the name to tell the design from others of that architecture; may be empty
 /// @param reason cites the deciding rule, if one decided
 /// @param trace what the architecture rules report about the design
 /// @param others for the recommendation, the architectures that have no design in the assessment; otherwise empty
-public record ArchitectureChoice(String label, Check reason, List<Check> trace, List<OtherArchitecture> others) {
-    /// How the reason begins if the user chose the architecture.
-    public static final String NAMED = "The scenario names this architecture.";
+public record ArchitectureChoice(
+        String name, String qualifier, Check reason, List<Check> trace, List<OtherArchitecture> others) {
+
+    public String label() {
+        return name + qualifier;
+    }
 
     /// Returns whether the user chose the architecture. The scenario of a sized design no longer says so.
     public boolean isNamed() {
-        return reason.text().startsWith(NAMED);
+        return reason.kind() == ReasonKind.NAMED;
     }
 
     /// An architecture that lost.

@@ -62,9 +62,12 @@ public record AssessmentSummary(List<DesignResult> designs) {
 
     /// Moving storage works on any hosts, so it would mislead to name that design after them.
     private static String label(DesignResult design) {
-        boolean onlyMovesStorage = design.label().equals(design.architecture().text())
+        return onlyMovesStorage(design) ? Technology.STORAGE_LIVE_MIGRATION.displayName() : design.label();
+    }
+
+    static boolean onlyMovesStorage(DesignResult design) {
+        return design.choice().filter(choice -> choice.qualifier().isEmpty()).isPresent()
                 && design.design().technologies().equals(Set.of(Technology.STORAGE_LIVE_MIGRATION));
-        return onlyMovesStorage ? Technology.STORAGE_LIVE_MIGRATION.displayName() : design.label();
     }
 
     /// Returns whether the user named the architecture of the first design, so that it is no recommendation.

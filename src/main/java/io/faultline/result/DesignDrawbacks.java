@@ -37,8 +37,7 @@ public record DesignDrawbacks(DesignResult assessed) {
                 .map(ArchitectureChoice::reason)
                 .filter(reason -> reason.result() == CheckOutcome.FAILED);
         if (rejection.isPresent()) {
-            return "Not recommended. "
-                    + AlternativeReasons.summarize(rejection.orElseThrow().text());
+            return "Not recommended. " + rejection.orElseThrow().summary();
         }
         return switch (assessed.architecture().type()) {
             case STRETCH_CLUSTER -> manualFailover().orElse("Complex; needs a low-latency link.");

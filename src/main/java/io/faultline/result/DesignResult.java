@@ -1,5 +1,4 @@
 package io.faultline.result;
-import io.faultline.result.bill.Bill;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
@@ -13,6 +12,7 @@ import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
+import io.faultline.result.bill.Bill;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.hardware.ArchitectureName;
 import io.faultline.result.hardware.HostConfiguration;
@@ -62,7 +62,7 @@ public record DesignResult(
         Advice advice,
         Optional<ArchitectureChoice> choice,
         Optional<HostConfiguration> configuration,
- Bill bill,
+        Bill bill,
         Optional<Integer> assumedHeadroom,
         List<DesignCondition> conditions,
         List<FailureResult> failures) {

@@ -1,28 +1,20 @@
 package io.faultline.result;
 
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.result.hardware.ArchitectureName;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.ReasonKind;
 import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Words the recommendation. The reason is that of the deciding architecture rule, unless a requirement fails.
 ///
 /// @param designs the recommendation first; it has at least one requirement
 record RecommendationText(List<DesignResult> designs) {
-
-    /// Short forms of the shipped reasons, by how these begin. Any other reason is shown as its rule words it.
-    private static final Map<String, String> SHORT_REASONS = Map.of(
-            "It is the simplest architecture", "the simplest design that %s",
-            "No simpler architecture", "the simplest design that %s",
-            "It meets the requirements with what you own", "it %s with what you own",
-            "It keeps the existing architecture", "it %s and keeps your architecture",
-            "The policy prefers this architecture", "your policy prefers it, and it %s",
-            "Of the equally suitable architectures", "it %s with fewer purchases than similar designs");
 
     boolean isRecommended() {
         DesignResult first = designs.getFirst();
@@ -38,12 +30,11 @@ record RecommendationText(List<DesignResult> designs) {
         }
         boolean advised =
                 !isNamed() && (first.finalState() == VerdictState.MET || first.finalState() == VerdictState.MET_IF);
-        return (advised ? "Use " + withArticle(first.name()) : first.name()) + ": " + clause() + ".";
+        return (advised ? "Use " + withArticle(first) : first.name()) + ": " + clause() + ".";
     }
 
     String reason() {
-        String clause = decidingReason().orElseGet(this::clause);
-        return Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
+        return Phrases.upperFirst(decidingReason().orElseGet(this::clause)) + ".";
     }
 
     private String clause() {
@@ -66,12 +57,10 @@ record RecommendationText(List<DesignResult> designs) {
     /// Replaces a general reason. A policy, a custom rule, a reservation and the user's own choice keep theirs.
     private Optional<String> decidingReason() {
         DesignResult first = designs.getFirst();
-        return first.choice()
-                .map(ArchitectureChoice::reason)
+        return choiceReason()
                 .filter(reason -> first.finalState() != VerdictState.NOT_MET
-                        && reason.result() == CheckOutcome.PASSED
-                        && !reason.text().startsWith("The policy")
-                        && SHORT_REASONS.keySet().stream().anyMatch(reason.text()::startsWith))
+                        && !reason.shortText().isEmpty())
+                .filter(reason -> reason.kind() == ReasonKind.PREFERENCE || reason.kind() == ReasonKind.RANKING)
                 .flatMap(_ -> new DecidingReason(first.design()).clause())
                 .map(clause -> clause + openQuestions(first));
     }
@@ -84,34 +73,32 @@ record RecommendationText(List<DesignResult> designs) {
                 + (count == 1
                         ? "“" + ScenarioTerms.title(first.byNeed().getFirst().need()) + "”"
                         : count == 2 ? "both requirements" : "all " + count + " requirements");
-        Optional<Check> decisive = first.choice().map(ArchitectureChoice::reason);
-        if (isNamed() || decisive.isEmpty() || decisive.orElseThrow().result() != CheckOutcome.PASSED) {
-            return (isNamed() ? "your choice " : "it ") + meets + reservation(first);
-        }
-        String text = decisive.orElseThrow().text();
-        return SHORT_REASONS.entrySet().stream()
-                .filter(entry -> text.startsWith(entry.getKey()))
-                .map(entry -> entry.getValue().replace("%s", meets))
-                .findFirst()
-                .orElseGet(() -> asClause(text));
+        return choiceReason()
+                .filter(reason -> !isNamed() && reason.result() == CheckOutcome.PASSED)
+                .map(reason -> reason.shortText().isEmpty()
+                        ? asClause(reason.text())
+                        : reason.shortText().replace("{meets}", meets))
+                .orElseGet(() -> (isNamed() ? "your choice " : "it ") + meets + reservation(first));
     }
 
     private String reservation(DesignResult design) {
-        boolean ignored = design.choice()
-                .filter(choice -> choice.reason().text().startsWith("The named architecture"))
-                .isPresent();
         return design.choice().stream()
                 .flatMap(choice -> choice.trace().stream())
                 .filter(check -> check.result() == CheckOutcome.FAILED)
                 .findFirst()
                 .map(check -> ", but " + asClause(check.text()))
-                .orElse(ignored ? "; the architecture that you chose does not apply" : "");
+                .orElse(
+                        hasReason(ReasonKind.NAMED_NOT_JUDGED)
+                                ? "; the architecture that you chose does not apply"
+                                : "");
     }
 
     private String failure(DesignResult first) {
         List<RequirementSummary> failed = first.failed();
         String unmet = failed.size() == 1
-                ? "the " + asClause(ScenarioTerms.title(failed.getFirst().need())) + " requirement"
+                ? "the "
+                        + Phrases.lowerFirst(
+                                ScenarioTerms.title(failed.getFirst().need())) + " requirement"
                 : failed.size() + " of the " + first.byNeed().size() + " requirements";
         Optional<DesignResult> better = betterDesign();
         if (better.isPresent() || isNamed()) {
@@ -140,22 +127,26 @@ record RecommendationText(List<DesignResult> designs) {
     }
 
     private boolean isNamed() {
-        return designs.getFirst().choice().filter(ArchitectureChoice::isNamed).isPresent();
+        return hasReason(ReasonKind.NAMED);
     }
 
-    private static String withArticle(String name) {
-        if (name.startsWith("S2D")) {
-            return "an " + name;
-        }
-        boolean uncounted =
-                Stream.of("Hosts", "Standalone hosts", "Application", "Storage").anyMatch(name::startsWith);
-        return (uncounted ? "" : "a ") + asClause(name);
+    private boolean hasReason(ReasonKind kind) {
+        return choiceReason().filter(reason -> reason.kind() == kind).isPresent();
     }
 
-    /// Removes the period and the initial capital, except from an abbreviation or a product name.
+    private Optional<Check> choiceReason() {
+        return designs.getFirst().choice().map(ArchitectureChoice::reason);
+    }
+
+    private static String withArticle(DesignResult design) {
+        ArchitectureName name = design.architecture();
+        return AssessmentSummary.onlyMovesStorage(design) ? design.name() : name.article() + name.noun();
+    }
+
+    /// Removes the period of a rule's message and its initial capital, except from an abbreviation or a product name.
     private static String asClause(String sentence) {
         String clause = sentence.replaceFirst("\\.$", "");
         boolean ordinaryWord = clause.matches("(?s)(?!Azure|Storage [A-Z]|Replica |Hyper-V|Windows)[A-Z][a-z ].*");
-        return ordinaryWord ? Character.toLowerCase(clause.charAt(0)) + clause.substring(1) : clause;
+        return ordinaryWord ? Phrases.lowerFirst(clause) : clause;
     }
 }

@@ -33,11 +33,11 @@ public record UntypedVms(InfrastructureDesign design) {
         if (count == 0) {
             return Optional.empty();
         }
-        String text =
-                "Workload types: the support rules for Exchange Server, SQL Server and domain controllers were not applied to "
-                        + Plural.of(count, "VM") + " of the type Other. Put such servers in groups of their type. "
-                        + String.join(" ", risks());
-        return Optional.of(Check.withoutRule(CheckOutcome.NOT_CHECKED, DesignTopic.OTHER, text.strip()));
+        String text = "the support rules for Exchange Server, SQL Server and domain controllers were not applied to "
+                + Plural.of(count, "VM") + " of the type Other. Put such servers in groups of their type. "
+                + String.join(" ", risks());
+        return Optional.of(Check.withoutRule(CheckOutcome.NOT_CHECKED, DesignTopic.OTHER, "")
+                .withText(text.strip(), "Workload types"));
     }
 
     /// Returns a warning for each application that the names suggest and that the design would treat wrongly.

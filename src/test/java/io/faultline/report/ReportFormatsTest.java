@@ -43,7 +43,10 @@ class ReportFormatsTest {
         Report read = ReportJson.read(ReportJson.write(REPORT));
 
         // A frozen bill keeps what it prints, but not the sizes of its lines.
-        assertThat(read).usingRecursiveComparison().ignoringFields("billOfMaterials").isEqualTo(REPORT);
+        assertThat(read)
+                .usingRecursiveComparison()
+                .ignoringFields("billOfMaterials")
+                .isEqualTo(REPORT);
         assertThat(ReportJson.write(read)).isEqualTo(ReportJson.write(REPORT));
     }
 

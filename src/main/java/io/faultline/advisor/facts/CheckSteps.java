@@ -4,6 +4,8 @@ import io.faultline.advisor.Piece;
 import java.util.function.Consumer;
 
 /// The steps of one design rule. The first step whose condition holds is the result; without one the rule is silent.
+///
+/// A short text takes the place of an architecture rule's message on a card or in a list.
 public final class CheckSteps {
 
     private final RuleResult.Firing firing;
@@ -29,13 +31,17 @@ public final class CheckSteps {
     /// @param clause completes "Holds while", without a period
     public CheckSteps limitIf(boolean condition, String clause) {
         return condition
-                ? step(true, CheckOutcome.PASSED, Remedy.NONE, Piece.OTHER, "Holds while " + clause + ".", clause)
+                ? step(true, CheckOutcome.PASSED, Remedy.NONE, Piece.OTHER, "Holds while " + clause + ".", "", clause)
                 : this;
     }
 
     /// Makes the affected requirements Not met.
     public CheckSteps failIf(boolean condition, String reason) {
         return failIf(condition, Remedy.NONE, reason);
+    }
+
+    public CheckSteps failIf(boolean condition, String reason, String shortText) {
+        return step(condition, CheckOutcome.FAILED, reason, shortText);
     }
 
     /// Makes the remedy a required change, or the affected requirements Not met if it is not possible.
@@ -55,17 +61,33 @@ public final class CheckSteps {
         return step(condition, CheckOutcome.OPEN, remedy, remedy.piece(), question);
     }
 
-    /// Lists a subject under Not checked. Summaries show only the text before the first colon.
-    public CheckSteps skipIf(boolean condition, String subject) {
-        return step(condition, CheckOutcome.NOT_CHECKED, Remedy.NONE, Piece.OTHER, subject);
+    /// Lists a text under Not checked. Summaries show all of it.
+    public CheckSteps skipIf(boolean condition, String text) {
+        return skipIf(condition, "", text);
+    }
+
+    /// Lists `subject: detail` under Not checked. Summaries show only the subject.
+    public CheckSteps skipIf(boolean condition, String subject, String detail) {
+        return step(condition, CheckOutcome.NOT_CHECKED, detail, subject);
     }
 
     public CheckSteps warnIf(boolean condition, String warning) {
-        return step(condition, CheckOutcome.WARNING, Remedy.NONE, Piece.OTHER, warning);
+        return warnIf(condition, warning, "");
+    }
+
+    public CheckSteps warnIf(boolean condition, String warning, String shortText) {
+        return step(condition, CheckOutcome.WARNING, warning, shortText);
     }
 
     public CheckSteps passIf(boolean condition, String evidence) {
-        return step(condition, CheckOutcome.PASSED, Remedy.NONE, Piece.OTHER, evidence);
+        return passIf(condition, evidence, "");
+    }
+
+    /// Passes with a short form for the headline.
+    ///
+    /// @param shortText a clause, in which `{meets}` stands for words such as "meets both requirements"
+    public CheckSteps passIf(boolean condition, String evidence, String shortText) {
+        return step(condition, CheckOutcome.PASSED, evidence, shortText);
     }
 
     public void fail(Remedy remedy, String reason) {
@@ -74,6 +96,10 @@ public final class CheckSteps {
 
     public void fail(String reason) {
         failIf(true, reason);
+    }
+
+    public void fail(String reason, String shortText) {
+        failIf(true, reason, shortText);
     }
 
     public void ask(Piece piece, String question) {
@@ -88,8 +114,16 @@ public final class CheckSteps {
         warnIf(true, warning);
     }
 
-    public void skip(String subject) {
-        skipIf(true, subject);
+    public void warn(String warning, String shortText) {
+        warnIf(true, warning, shortText);
+    }
+
+    public void skip(String text) {
+        skipIf(true, text);
+    }
+
+    public void skip(String subject, String detail) {
+        skipIf(true, subject, detail);
     }
 
     public void limit(String clause) {
@@ -100,21 +134,44 @@ public final class CheckSteps {
         passIf(true, evidence);
     }
 
+    public void pass(String evidence, String shortText) {
+        passIf(true, evidence, shortText);
+    }
+
     private CheckSteps step(boolean condition, CheckOutcome outcome, Remedy remedy, Piece piece, String text) {
-        return step(condition, outcome, remedy, piece, text, "");
+        return step(condition, outcome, remedy, piece, text, "", "");
+    }
+
+    private CheckSteps step(boolean condition, CheckOutcome outcome, String text, String shortText) {
+        return step(condition, outcome, Remedy.NONE, Piece.OTHER, text, shortText, "");
     }
 
     private CheckSteps step(
-            boolean condition, CheckOutcome outcome, Remedy remedy, Piece piece, String text, String clause) {
+            boolean condition,
+            CheckOutcome outcome,
+            Remedy remedy,
+            Piece piece,
+            String text,
+            String shortText,
+            String clause) {
         if (condition && !decided) {
             decided = true;
-            String disabled = "Disabled rule " + firing.rule() + ": it would report this. ";
-            results.accept(
-                    firing.disabled()
-                            ? new RuleResult(
-                                    firing, CheckOutcome.NOT_CHECKED, Remedy.NONE, Piece.OTHER, disabled + text)
-                            : new RuleResult(firing, outcome, remedy, piece, text, clause, keys));
+            var result = new RuleResult(firing, outcome, remedy, piece, text, clause, keys, shortText);
+            results.accept(firing.disabled() ? disabled(result) : result);
         }
         return this;
+    }
+
+    private RuleResult disabled(RuleResult result) {
+        String text = "it would report this. " + result.text();
+        return new RuleResult(
+                firing,
+                CheckOutcome.NOT_CHECKED,
+                Remedy.NONE,
+                Piece.OTHER,
+                text,
+                "",
+                "",
+                "Disabled rule " + firing.rule());
     }
 }

@@ -14,9 +14,28 @@ import java.util.stream.Stream;
 /// @param template the message, with `{name}` for the figures of the matched facts
 /// @param condition the clause under which a passed result holds, as a template; empty if it holds without one
 /// @param keys     the scenario keys that the result depends on, separated by commas
+/// @param shortTemplate a few words for lists and cards; for a skipped check, its subject. May be empty.
 public record RuleResult(
-        Firing firing, CheckOutcome outcome, Remedy remedy, Piece piece, String template, String condition, String keys)
+        Firing firing,
+        CheckOutcome outcome,
+        Remedy remedy,
+        Piece piece,
+        String template,
+        String condition,
+        String keys,
+        String shortTemplate)
         implements Sentence {
+
+    public RuleResult(
+            Firing firing,
+            CheckOutcome outcome,
+            Remedy remedy,
+            Piece piece,
+            String template,
+            String condition,
+            String keys) {
+        this(firing, outcome, remedy, piece, template, condition, keys, "");
+    }
 
     public RuleResult(Firing firing, CheckOutcome outcome, Remedy remedy, Piece piece, String template) {
         this(firing, outcome, remedy, piece, template, "", "");
@@ -30,7 +49,18 @@ public record RuleResult(
 
     @Override
     public String text() {
+        boolean hasSubject = outcome == CheckOutcome.NOT_CHECKED && !shortTemplate.isEmpty();
+        return (hasSubject ? shortText() + ": " : "") + message();
+    }
+
+    /// Returns the text without the subject of a skipped check.
+    public String message() {
         return FigureText.fill(template, firing.facts());
+    }
+
+    /// Returns the short text with its figures; empty if the step has none.
+    public String shortText() {
+        return FigureText.fill(shortTemplate, firing.facts());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.faultline.assessment.architecture;
 
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.ReasonKind;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 public record ArchitectureRating(List<Check> checks) {
     private static final Comparator<Check> WEIGHTIEST_FIRST = Comparator.comparing(Check::result)
             .reversed()
-            .thenComparing(check -> check.rule().startsWith("DAR-"))
+            .thenComparing(ArchitectureRating::isShipped)
             .thenComparing(Check::rule);
 
     public static final Comparator<ArchitectureRating> BEST_FIRST = (first, second) -> Arrays.compare(
@@ -41,6 +42,18 @@ public record ArchitectureRating(List<Check> checks) {
         return objections()
                 .filter(check -> other.objections().noneMatch(same -> WEIGHTIEST_FIRST.compare(check, same) == 0))
                 .findFirst();
+    }
+
+    /// Returns what a rule says in favor of the candidate.
+    public Optional<Check> advantageBy(String rule) {
+        return checks.stream()
+                .filter(check -> check.rule().equals(rule) && check.result() == CheckOutcome.PASSED)
+                .map(check -> isShipped(check) ? check.withKind(ReasonKind.PREFERENCE) : check)
+                .findFirst();
+    }
+
+    private static boolean isShipped(Check check) {
+        return check.rule().startsWith("DAR-");
     }
 
     private Stream<Check> objections() {

@@ -19,7 +19,9 @@ public final class StretchClusterLimit {
     /// Replaces a shortage of today's cores with the reason why hosts cannot be added. Other checks stay as they are.
     public static Check explain(Check failed, InfrastructureDesign design, ProductLimits limits) {
         return failed.rule().equals("DCU-001")
-                ? exceededBy(design, limits).map(failed::withText).orElse(failed)
+                ? exceededBy(design, limits)
+                        .map(text -> failed.withText(text, "Needs more nodes than a cluster supports."))
+                        .orElse(failed)
                 : failed;
     }
 

@@ -6,7 +6,9 @@ import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.ReasonKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +36,10 @@ public final class RemediableCheck {
                 outcome,
                 topic,
                 piece,
-                result.text(),
+                ReasonKind.RULE,
+                Optional.empty(),
+                result.message(),
+                result.shortText(),
                 result.rule(),
                 result.inputs(compared),
                 result.source(),

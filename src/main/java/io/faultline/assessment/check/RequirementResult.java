@@ -74,9 +74,7 @@ public final class RequirementResult {
                             .filter(change -> !change.piece().isFree())
                             .map(change -> " It would require: " + change.text() + ".")
                             .collect(Collectors.joining());
-                    return failed.check()
-                            .withText(requirement.technology().displayName() + ": "
-                                    + failed.check().text() + purchase);
+                    return failed.check().against(requirement.technology(), purchase);
                 })
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.faultline.report.text;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.OrganizationPolicy;
+import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.facts.CheckOutcome;
@@ -43,30 +44,29 @@ public final class EvidenceText {
                 .toList();
     }
 
-    /// Returns one sentence for each exception, with its expiry date and its reason.
     public static List<String> exceptions(Scenario scenario) {
         return scenario.exemptions().stream()
-                .map(exemption -> exemption.rule()
-                        + (scenario.off().contains(exemption.rule())
-                                ? " is disabled"
-                                        + exemption
-                                                .expires()
-                                                .map(date -> " until " + date)
-                                                .orElse("")
-                                : " applies again; its exception expired on "
-                                        + exemption.expires().orElseThrow())
-                        + (exemption.reason().isEmpty()
-                                ? ". No reason is recorded."
-                                : ". Reason: " + exemption.reason()))
+                .map(exemption -> exception(exemption, scenario))
                 .toList();
     }
 
-    /// Returns `CPU load; Drain time`: what stands before the colon of each subject that was not checked.
+    /// Returns a sentence with the expiry date and the reason of an exception.
+    public static String exception(RuleExemption exemption, Scenario scenario) {
+        return exemption.rule()
+                + (scenario.off().contains(exemption.rule())
+                        ? " is disabled"
+                                + exemption
+                                        .expires()
+                                        .map(date -> " until " + date)
+                                        .orElse("")
+                        : " applies again; its exception expired on "
+                                + exemption.expires().orElseThrow())
+                + (exemption.reason().isEmpty() ? ". No reason is recorded." : ". Reason: " + exemption.reason());
+    }
+
+    /// Returns `CPU load; Drain time`: the subjects that were not checked.
     public static String subjects(List<Check> notChecked) {
-        return notChecked.stream()
-                .map(check -> check.text().split(": ", 2)[0])
-                .distinct()
-                .collect(Collectors.joining("; "));
+        return notChecked.stream().map(Check::summary).distinct().collect(Collectors.joining("; "));
     }
 
     /// Returns `Cores per host (hostCores)` for each value that a check depends on and the scenario leaves out.

@@ -10,33 +10,44 @@ import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
+import io.faultline.result.verdict.Phrases;
 import java.util.Set;
 
 /// The standard architecture of a design, with a short name such as `Cluster with Replica`.
-public record ArchitectureName(StandardArchitecture type, String text) {
+///
+/// @param article with a space after it; empty for a plural or an uncountable noun
+/// @param noun as it stands within a sentence
+public record ArchitectureName(StandardArchitecture type, String article, String noun) {
+
     public static ArchitectureName of(InfrastructureDesign design) {
         StandardArchitecture type = classify(design);
-        Topology topology = design.topology();
-        boolean single = topology.primaryHosts() == 1;
+        boolean single = design.topology().primaryHosts() == 1;
         String backup = design.technologies().contains(Technology.BACKUP) ? " with backup" : "";
-        String hosts = single
-                ? "Standalone host"
-                : design.values().isNo(ONE_CLUSTER) || design.values().isNo(SHARED_STORAGE)
-                        ? "Standalone hosts"
-                        : "Hosts";
-        return new ArchitectureName(
-                type,
-                switch (type) {
-                    case STANDALONE -> (single ? hosts : "Standalone hosts") + backup;
-                    case REPLICA_PAIR ->
-                        (design.values().isStated(HOSTS) && design.hosts().size() == 2
-                                ? type.title() + backup
-                                : hosts + " with Replica");
-                    case SHARED_STORAGE_CLUSTER, S2D_CLUSTER -> type.title() + backup;
-                    case SITE_RECOVERY, STORAGE_REPLICA ->
-                        (topology.clustered() ? "Cluster" : hosts) + " with " + type.title();
-                    case CLUSTER_WITH_REPLICA, APPLICATION_REPLICATION, CAMPUS_CLUSTER, STRETCH_CLUSTER -> type.title();
-                });
+        boolean standalone = type == StandardArchitecture.STANDALONE
+                || design.values().isNo(ONE_CLUSTER)
+                || design.values().isNo(SHARED_STORAGE);
+        String hosts = single ? "standalone host" : standalone ? "standalone hosts" : "hosts";
+        String ofHosts = single ? "a " : "";
+        return switch (type) {
+            case STANDALONE -> new ArchitectureName(type, ofHosts, hosts + backup);
+            case REPLICA_PAIR ->
+                design.values().isStated(HOSTS) && design.hosts().size() == 2
+                        ? new ArchitectureName(type, "a ", type.title() + backup)
+                        : new ArchitectureName(type, ofHosts, hosts + " with Replica");
+            case SHARED_STORAGE_CLUSTER -> new ArchitectureName(type, "a ", Phrases.lowerFirst(type.title()) + backup);
+            case S2D_CLUSTER -> new ArchitectureName(type, "an ", type.title() + backup);
+            case SITE_RECOVERY, STORAGE_REPLICA ->
+                design.topology().clustered()
+                        ? new ArchitectureName(type, "a ", "cluster with " + type.title())
+                        : new ArchitectureName(type, ofHosts, hosts + " with " + type.title());
+            case APPLICATION_REPLICATION -> new ArchitectureName(type, "", Phrases.lowerFirst(type.title()));
+            case CLUSTER_WITH_REPLICA, CAMPUS_CLUSTER, STRETCH_CLUSTER ->
+                new ArchitectureName(type, "a ", Phrases.lowerFirst(type.title()));
+        };
+    }
+
+    public String text() {
+        return Phrases.upperFirst(noun);
     }
 
     /// The most complex technology decides, also in a design whose sites are still to be joined or split.

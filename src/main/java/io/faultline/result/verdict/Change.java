@@ -74,14 +74,7 @@ public record Change(
         String reason = "\"" + field.label() + "\" was not answered, so the design includes it.";
         List<Check> reworded = causes.stream()
                 .map(cause -> cause.result() == CheckOutcome.FAILED
-                        ? new Check(
-                                cause.result(),
-                                cause.topic(),
-                                cause.piece(),
-                                reason,
-                                cause.rule(),
-                                List.of(),
-                                cause.source())
+                        ? cause.withText(reason, "").withoutInputs()
                         : cause)
                 .toList();
         return withCauses(reworded);

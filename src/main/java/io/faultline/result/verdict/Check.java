@@ -3,17 +3,21 @@ package io.faultline.result.verdict;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Sentence;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /// What one rule or one simulation reported about a design.
 ///
 /// @param piece  what the check is about
-/// @param text   a statement; the question to ask for `OPEN`
+/// @param technology the one that was tried and rejected, if the check says why a requirement is left uncovered
+/// @param message a statement; the question to ask for `OPEN`
+/// @param shortText a few words for lists and cards; for `NOT_CHECKED`, the subject. Empty if the rule has none.
 /// @param rule   the ID of the rule; empty if a simulation decided or no rule reported
 /// @param inputs the values that the rule compared, each with its label
 /// @param source a link, or the name of an internal document; may be empty
@@ -23,7 +27,10 @@ public record Check(
         CheckOutcome result,
         DesignTopic topic,
         Piece piece,
-        String text,
+        ReasonKind kind,
+        Optional<Technology> technology,
+        String message,
+        String shortText,
         String rule,
         List<String> inputs,
         String source,
@@ -31,15 +38,17 @@ public record Check(
         List<ScenarioField<?>> fields)
         implements Sentence {
 
-    public Check(
-            CheckOutcome result,
-            DesignTopic topic,
-            Piece piece,
-            String text,
-            String rule,
-            List<String> inputs,
-            String source) {
-        this(result, topic, piece, text, rule, inputs, source, "", List.of());
+    /// Returns the message, after the technology or the skipped subject if there is one.
+    @Override
+    public String text() {
+        String subject =
+                technology.map(Technology::displayName).orElse(result == CheckOutcome.NOT_CHECKED ? shortText : "");
+        return subject.isEmpty() ? message : subject + ": " + message;
+    }
+
+    /// Returns the short text, or the whole text if there is none.
+    public String summary() {
+        return shortText.isEmpty() ? text() : shortText;
     }
 
     /// Returns whether the check passed only under a limit on a missing figure.
@@ -47,24 +56,76 @@ public record Check(
         return !condition.isEmpty();
     }
 
-    /// Returns the result of a simulation, or the statement that no rule reported.
+    /// Returns the statement that no rule reported.
     public static Check withoutRule(CheckOutcome result, DesignTopic topic, String text) {
-        return new Check(result, topic, Piece.OTHER, text, "", List.of(), "");
+        return new Check(
+                result,
+                topic,
+                Piece.OTHER,
+                ReasonKind.NO_RULE,
+                Optional.empty(),
+                text,
+                "",
+                "",
+                List.of(),
+                "",
+                "",
+                List.of());
     }
 
-    public static Check reported(CheckOutcome result, DesignTopic topic, Piece piece, String text, Sentence sentence) {
-        return new Check(result, topic, piece, text, sentence.rule(), sentence.inputs(), sentence.source());
+    public static Check reported(CheckOutcome result, DesignTopic topic, Piece piece, String text, Sentence by) {
+        return new Check(
+                result,
+                topic,
+                piece,
+                ReasonKind.RULE,
+                Optional.empty(),
+                text,
+                "",
+                by.rule(),
+                by.inputs(),
+                by.source(),
+                "",
+                List.of());
     }
 
     /// Returns the checks with an outcome, without those that repeat an earlier text.
     public static List<Check> select(Stream<Check> checks, CheckOutcome outcome) {
         Set<String> seen = new HashSet<>();
-        return checks.filter(check -> check.result == outcome && seen.add(check.text))
+        return checks.filter(check -> check.result == outcome && seen.add(check.text()))
                 .toList();
     }
 
-    public Check withText(String other) {
-        return new Check(result, topic, piece, other, rule, inputs, source, condition, fields);
+    public Check withText(String text, String brief) {
+        return new Check(
+                result, topic, piece, kind, Optional.empty(), text, brief, rule, inputs, source, condition, fields);
+    }
+
+    public Check withKind(ReasonKind other) {
+        return new Check(
+                result, topic, piece, other, technology, message, shortText, rule, inputs, source, condition, fields);
+    }
+
+    /// Returns the check as the reason against a technology, with a remark after its message.
+    public Check against(Technology tried, String remark) {
+        return new Check(
+                result,
+                topic,
+                piece,
+                kind,
+                Optional.of(tried),
+                message + remark,
+                shortText,
+                rule,
+                inputs,
+                source,
+                condition,
+                fields);
+    }
+
+    public Check withoutInputs() {
+        return new Check(
+                result, topic, piece, kind, technology, message, shortText, rule, List.of(), source, "", List.of());
     }
 
     public static List<Check> firstOfEachRule(Stream<Check> checks) {

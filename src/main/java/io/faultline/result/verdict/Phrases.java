@@ -47,4 +47,12 @@ public final class Phrases {
             case CLOUD -> "cloud witness";
         };
     }
+
+    public static String lowerFirst(String text) {
+        return Character.toLowerCase(text.charAt(0)) + text.substring(1);
+    }
+
+    public static String upperFirst(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
 }

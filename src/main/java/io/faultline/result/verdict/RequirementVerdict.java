@@ -81,10 +81,11 @@ public record RequirementVerdict(
         boolean refuted = result.missed() > 0 && state.compareTo(VerdictState.UNKNOWN) < 0;
         List<Check> why = refuted
                 ? List.of(Check.withoutRule(
-                        CheckOutcome.FAILED,
-                        DesignTopic.OTHER,
-                        "The target was missed in " + result.missed() + " of "
-                                + Plural.of(result.runs(), "simulated run") + "."))
+                                CheckOutcome.FAILED,
+                                DesignTopic.OTHER,
+                                "The target was missed in " + result.missed() + " of "
+                                        + Plural.of(result.runs(), "simulated run") + ".")
+                        .withKind(ReasonKind.SIMULATION))
                 : reasons;
         return new RequirementVerdict(
                 group,

@@ -8,7 +8,6 @@ import io.faultline.assessment.Assessor;
 import io.faultline.report.BillOfMaterials;
 import io.faultline.report.price.PriceRow;
 import io.faultline.report.text.ArchitectureText;
-import io.faultline.result.AlternativeReasons;
 import io.faultline.result.AssessmentSummary;
 import io.faultline.result.DesignResult;
 import io.faultline.result.RequirementSummary;
@@ -84,12 +83,11 @@ class AssessmentSummaryTest {
     }
 
     @Test
-    void onlyShippedReasonsAreShortened() {
+    void anAlternativeHasTheShortTextOfItsRule() {
         assertThat(ArchitectureText.alternatives(
                         assess("needs: {siteDisaster: {rpo: 15m, rto: 1h}}\nhave: {secondSite: yes, azure: yes}")))
-                .extracting(other -> AlternativeReasons.summarize(other.reason().text()))
+                .extracting(other -> other.reason().summary())
                 .contains("Misses the RPO.");
-        assertThat(AlternativeReasons.summarize("Contoso: no Replica.")).isEqualTo("Contoso: no Replica.");
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.assessment.Assessor;
-import io.faultline.result.bill.BillLine;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.environment.TestInventories;
 import io.faultline.inventory.Inventory;
@@ -17,6 +16,7 @@ import io.faultline.inventory.InventoryVolume;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.result.AssessmentSummary;
 import io.faultline.result.DesignResult;
+import io.faultline.result.bill.BillLine;
 import io.faultline.result.verdict.DesignCondition;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,7 +48,9 @@ class PurchaseAdviceTest {
                 .anyMatch(text -> text.endsWith("TB of shared storage at the primary site."));
         BillLine host = PurchaseList.of(design.design(), design.changes()).getFirst();
         assertThat(host.specification()).startsWith("2 sockets × 8 cores").doesNotContain("E5-2680", "Sandy");
-        assertThat(host.pricedAs()).startsWith("Host: 2 sockets (assumed) × 8 cores").containsAnyOf("E5-2680", "Sandy");
+        assertThat(host.pricedAs())
+                .startsWith("Host: 2 sockets (assumed) × 8 cores")
+                .containsAnyOf("E5-2680", "Sandy");
     }
 
     @Test

@@ -6,11 +6,11 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.architecture.StandardArchitecture;
-import io.faultline.result.AlternativeReasons;
 import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.AssessmentSummary;
 import io.faultline.result.DesignResult;
 import io.faultline.result.RequirementSummary;
+import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
@@ -32,19 +32,20 @@ final class OtherOptionsList extends UnorderedList {
         for (int index : designs) {
             DesignResult design = summary.designs().get(index);
             String reason = design.failed().isEmpty()
-                    ? design.choice().map(choice -> choice.reason().text()).orElse(design.status() + ".")
+                    ? design.choice()
+                            .map(choice -> text(choice.reason(), brief))
+                            .orElse(design.status() + ".")
                     : Phrases.list(design.failed().stream()
                                     .map(RequirementSummary::title)
                                     .toList()) + " not met.";
-            addLine(design.name(), reason, brief && design.failed().isEmpty())
-                    .add(link("Select", design.name(), () -> select.accept(index)));
+            addLine(design.name(), reason).add(link("Select", design.name(), () -> select.accept(index)));
         }
         for (var other : summary.designs()
                 .getFirst()
                 .choice()
                 .map(ArchitectureChoice::others)
                 .orElse(List.of())) {
-            ListItem line = addLine(other.name().text(), other.reason().text(), brief);
+            ListItem line = addLine(other.name().text(), text(other.reason(), brief));
             if (state.canEdit() && other.best().isPresent()) {
                 line.add(link(
                         "Assess",
@@ -61,10 +62,12 @@ final class OtherOptionsList extends UnorderedList {
                 .ifPresent(refusal -> new FlowDialog("Not changed", new Paragraph(refusal)).open());
     }
 
-    private ListItem addLine(String name, String reason, boolean brief) {
-        var line = new ListItem(
-                Pieces.span("other-option-name", name + ": "),
-                new Span((brief ? AlternativeReasons.summarize(reason) : reason) + " "));
+    private static String text(Check reason, boolean brief) {
+        return brief ? reason.summary() : reason.text();
+    }
+
+    private ListItem addLine(String name, String reason) {
+        var line = new ListItem(Pieces.span("other-option-name", name + ": "), new Span(reason + " "));
         add(line);
         return line;
     }

@@ -7,6 +7,8 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.RuleCard;
+import io.faultline.advisor.RuleExemption;
+import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Silenced;
 import io.faultline.advisor.library.RuleLibrary;
@@ -30,13 +32,16 @@ final class AppliedRuleList extends Div {
     AppliedRuleList(FlowState state, DesignResult design, Explained rules) {
         Advice advice = design.advice();
         UnorderedList exceptions = Pieces.in(new UnorderedList(), "open-items");
-        for (String text : EvidenceText.exceptions(design)) {
+        Scenario assessed = design.design().scenario();
+        for (RuleExemption exemption : assessed.exemptions()) {
+            String text = EvidenceText.exception(exemption, assessed);
             exceptions.add(advice.silenced().stream()
-                    .filter(rule -> text.startsWith(rule.rule() + " is disabled"))
+                    .filter(rule -> rule.rule().equals(exemption.rule()))
                     .findFirst()
                     .map(rule -> disabledRule(state, rule, text))
                     .orElseGet(() -> new ListItem(text)));
         }
+        advice.replacements().forEach(replacement -> exceptions.add(new ListItem(replacement.text())));
         RuleLibrary library = state.designs().orElseThrow().library();
         Map<String, CitedList> byTopic = new TreeMap<>();
         for (Sentence statement : design.appliedRules()) {
@@ -49,7 +54,7 @@ final class AppliedRuleList extends Div {
         byTopic.forEach((topic, list) -> columns.add(DesignContent.section(topic, list)));
         add(
                 Controls.hint("Select an ID for the rule's inputs and source. Rules revision " + advice.revision()
-                        + ". " + EvidenceText.basis(design.design().scenario())),
+                        + ". " + EvidenceText.basis(assessed)),
                 DesignContent.section("Exceptions", exceptions),
                 columns);
     }

@@ -5,7 +5,6 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.report.text.EvidenceText;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
 import io.faultline.ui.advisor.element.Pieces;
@@ -30,18 +29,17 @@ final class OpenItemList extends UnorderedList {
     }
 
     private void addCheck(StatusIcon icon, Check check) {
-        String[] parts = check.text().split("(?<=:) ", 2);
-        boolean hasSubject = parts.length == 2 && check.result() == CheckOutcome.NOT_CHECKED;
+        boolean hasSubject = !check.shortText().isEmpty() && check.result() == CheckOutcome.NOT_CHECKED;
         var item = new ListItem(
                 hasSubject
-                        ? icon.line(Pieces.span("subject", parts[0] + " "), new Span(parts[1]))
+                        ? icon.line(Pieces.span("subject", check.shortText() + ": "), new Span(check.message()))
                         : icon.line(check.text()));
         if (state.canEdit()
                 && (check.result() == CheckOutcome.OPEN
                         || !OpenQuestions.fieldsOf(check, design, state.inputs().scenario())
                                 .isEmpty())) {
             NativeButton answer = Controls.button("Answer", "small", () -> QuestionDialog.open(state, check));
-            answer.setAriaLabel("Answer: " + EvidenceText.subjects(List.of(check)));
+            answer.setAriaLabel("Answer: " + check.summary());
             item.add(answer);
         }
         add(item);
