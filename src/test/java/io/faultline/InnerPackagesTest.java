@@ -36,6 +36,7 @@ class InnerPackagesTest {
         "lab, expression view health course incident . reader",
         "advisor, . format library lint",
         "assessment, check purchase figures remedy sizing architecture .",
+        "result, verdict bill hardware failure .",
         "proof, . rehearse runbook",
         "ui.fabric, view . pool text",
         "workshop, . analysis link",

@@ -2,16 +2,27 @@ package io.faultline.assessment;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.facts.CapacityCase;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.MemoryCapacity;
+import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.assessment.sizing.AssumedHeadroom;
 import io.faultline.assessment.sizing.HostConfigurationBuilder;
+import io.faultline.design.DesignHost;
+import io.faultline.design.DesignValues;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.ReplicaTarget;
+import io.faultline.design.VmGroup;
 import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
 import io.faultline.result.bill.Bill;
+import io.faultline.result.hardware.DesignSizing;
+import io.faultline.result.hardware.PoolBreakdown;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignFinding;
@@ -20,6 +31,7 @@ import io.faultline.result.verdict.TopicVerdict;
 import io.faultline.result.verdict.VerdictAdvice;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Completes the verdicts on a design with everything else that its result holds.
 public final class DesignResults {
@@ -38,7 +50,8 @@ public final class DesignResults {
             List<DesignFact> facts,
             Cost cost,
             Advice advice,
-            Optional<ArchitectureChoice> choice) {
+            Optional<ArchitectureChoice> choice,
+            ProductLimits limits) {
         Bill bill = PurchaseList.bill(design, changes, facts);
         return new DesignResult(
                 DesignResult.label(design, choice),
@@ -55,6 +68,7 @@ public final class DesignResults {
                 choice,
                 choice.flatMap(_ -> HostConfigurationBuilder.of(design, changes, facts)),
                 bill,
+                sizing(design, facts, limits),
                 AssumedHeadroom.percentOf(design),
                 DesignConditions.of(
                         design,
@@ -64,5 +78,37 @@ public final class DesignResults {
                                 requirements.stream().flatMap(verdict -> verdict.limits().stream()),
                                 CheckOutcome.PASSED)),
                 List.of());
+    }
+
+    private static DesignSizing sizing(InfrastructureDesign design, List<DesignFact> facts, ProductLimits limits) {
+        DesignValues values = design.values();
+        Optional<DesignSizing.Memory> memory = facts.stream()
+                .filter(MemoryCapacity.class::isInstance)
+                .map(MemoryCapacity.class::cast)
+                .filter(fact -> fact.situation() == CapacityCase.SPARE_HOSTS_DOWN && fact.vmsSized())
+                .filter(_ -> values.isStated(ScenarioField.HOSTS) && values.isStated(ScenarioField.HOST_MEMORY))
+                .reduce((_, last) -> last)
+                .map(fact -> new DesignSizing.Memory(
+                        design.hostIndexes(DesignHost::runsProduction).size(),
+                        fact.availableBytes(),
+                        fact.requiredBytes(),
+                        fact.unplacedVms() == 0 && fact.freePercent() >= 0));
+        Optional<DesignSizing.Link> link = Stream.of(ReplicaTarget.SECONDARY_SITE, ReplicaTarget.AZURE_REGION)
+                .filter(target -> target == ReplicaTarget.AZURE_REGION
+                        || design.groups().stream().anyMatch(VmGroup::usesSecondSite))
+                .flatMap(target -> ReplicationLink.to(target, design, limits).stream())
+                .filter(used -> used.writes().amount() > 0)
+                .findFirst()
+                .map(used -> new DesignSizing.Link(
+                        used.required(), used.stated() ? used.bitsPerSecond() : 0, used.carries()));
+        return new DesignSizing(
+                memory,
+                design.storage()
+                        .pool()
+                        .filter(_ -> values.isStated(ScenarioField.CAPACITY_DRIVES)
+                                && values.isStated(ScenarioField.CAPACITY_DRIVE_SIZE)),
+                PoolBreakdown.of(design),
+                link,
+                design.quorum().filter(_ -> values.isStated(ScenarioField.HOSTS)));
     }
 }

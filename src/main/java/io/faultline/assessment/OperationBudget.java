@@ -31,10 +31,12 @@ final class OperationBudget {
         private static final long serialVersionUID = 1;
     }
 
+    private final ProductLimits limits;
     private final InfrastructureDesign unplanned;
     private long remaining;
 
     OperationBudget(Scenario scenario, ProductLimits limits, long operations) {
+        this.limits = limits;
         unplanned = InfrastructureDesign.build(scenario.have(), scenario, new Architecture(Map.of(), false), limits);
         remaining = operations;
     }
@@ -76,7 +78,8 @@ final class OperationBudget {
                 List.of(),
                 new Cost(List.of()),
                 screening,
-                Optional.empty());
+                Optional.empty(),
+                limits);
         return new Assessment(screening.scenario(), design, List.of(design), screening);
     }
 }

@@ -99,7 +99,8 @@ final class VerdictBuilder {
                 plan.facts(),
                 plan.cost(),
                 advice,
-                choice);
+                choice,
+                evaluator.limits());
     }
 
     private static List<Change> explain(List<Change> changes, InfrastructureDesign marked, Holdings have) {

@@ -6,12 +6,10 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.IsoDate;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.advisor.library.RuleLibrary;
-import io.faultline.assessment.AssessmentJson;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.proof.DesignProof;
 import io.faultline.proof.Proof;
-import io.faultline.proof.ProofJson;
 import io.faultline.report.AdviceSummary;
 import io.faultline.report.BillOfMaterials;
 import io.faultline.report.BillOfMaterialsJson;
@@ -20,6 +18,8 @@ import io.faultline.report.DecisionReport;
 import io.faultline.report.Report;
 import io.faultline.report.ReportMarkdown;
 import io.faultline.report.ReportText;
+import io.faultline.report.json.AssessmentJson;
+import io.faultline.report.json.ProofJson;
 import io.faultline.result.Assessment;
 import io.faultline.result.verdict.Threshold;
 import io.faultline.result.verdict.VerdictState;
@@ -211,7 +211,7 @@ final class AdviseCommand implements Callable<Integer> {
         runbookFile.ifPresent(target -> target.write(assessment, limits));
         switch (output) {
             case JSON -> {
-                ObjectNode answer = json(assessment, proofs, assessor, limits);
+                ObjectNode answer = json(assessment, proofs, assessor);
                 imported.ifPresent(advice -> answer.set("environment", advice.json(assessment.designs(), prove)));
                 Answers.print(Stream.of(answer));
             }
@@ -230,8 +230,8 @@ final class AdviseCommand implements Callable<Integer> {
         }
     }
 
-    private ObjectNode json(Assessment assessment, List<DesignProof> proofs, Assessor assessor, ProductLimits limits) {
-        ObjectNode answer = AssessmentJson.of(assessment, limits);
+    private ObjectNode json(Assessment assessment, List<DesignProof> proofs, Assessor assessor) {
+        ObjectNode answer = AssessmentJson.of(assessment);
         for (int index = 0; index < answer.path("designs").size(); index++) {
             answer.withObject("/designs/" + index)
                     .set(

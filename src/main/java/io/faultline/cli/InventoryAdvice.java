@@ -4,7 +4,6 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Workload;
-import io.faultline.assessment.AssessmentJson;
 import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.environment.InventoryClusters;
@@ -15,6 +14,7 @@ import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.environment.analysis.SizingFigures;
 import io.faultline.inventory.Inventory;
 import io.faultline.report.EnvironmentFindings;
+import io.faultline.report.json.AssessmentJson;
 import io.faultline.result.DesignResult;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.source.Problem;
@@ -99,7 +99,7 @@ record InventoryAdvice(
 
     ObjectNode json(List<DesignResult> designs, boolean simulate) {
         ObjectNode node = EnvironmentJson.of(environment, figures, matrix);
-        node.set("currentDesign", AssessmentJson.design(current.assessed(), limits));
+        node.set("currentDesign", AssessmentJson.design(current.assessed()));
         if (simulate) {
             node.set("current", EnvironmentJson.of(sweep(current)));
             ArrayNode array = node.putArray("designs");

@@ -3,6 +3,9 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "result",
+            "result :: *",
+            "report :: json",
             "coordination",
             "launcher",
             "upkeep",

@@ -19,11 +19,14 @@ import io.faultline.report.text.ArchitectureText;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.result.AssessmentSummary;
 import io.faultline.result.DesignAssumptions;
+import io.faultline.result.DesignFindings;
 import io.faultline.result.DesignResult;
+import io.faultline.result.TechnologyReasons;
 import io.faultline.result.TopicSummary;
 import io.faultline.result.WeakPoints;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.verdict.DesignFinding;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.Threshold;
@@ -230,11 +233,11 @@ public final class DecisionReport {
         out.bullets(advice.crossings().stream()
                 .map(one -> one.from().words() + " to " + one.to().words() + ": " + cite(one.finding()))
                 .toList());
-        ruleFindings("Quorum votes", AdviceText.quorumFindings(design));
-        ruleFindings("Pool capacity", AdviceText.poolFindings(design));
+        ruleFindings("Quorum votes", DesignFindings.quorumFindings(design));
+        ruleFindings("Pool capacity", DesignFindings.poolFindings(design));
         ruleFindings(
                 "Other findings",
-                EvidenceText.otherFindings(design).stream()
+                DesignFindings.otherFindings(design).stream()
                         .filter(DesignFinding::applies)
                         .map(DesignFinding::finding)
                         // The assumed times are listed under Assumptions.
@@ -339,6 +342,6 @@ public final class DecisionReport {
     /// Returns the sentence with the ID of its rule, and adds its source to the list of sources.
     private String cite(Sentence sentence) {
         sources.add(sentence.source());
-        return EvidenceText.cite(sentence);
+        return Phrases.cite(sentence);
     }
 }

@@ -5,6 +5,7 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "source",
             "result",
             "result :: *",
             "advisor",

@@ -4,6 +4,8 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
+import io.faultline.design.DesignValues;
+import io.faultline.design.Origin;
 import io.faultline.design.StorageDemand;
 import io.faultline.result.verdict.RecoveryEstimate;
 import io.faultline.result.verdict.RequirementVerdict;
@@ -18,6 +20,28 @@ import java.util.stream.Stream;
 
 /// The planning values on which the figures of a design rest.
 public record DesignAssumptions(DesignResult design) {
+
+    /// A value of the design, as a scenario file writes it.
+    public record Value(String key, String text, Origin origin) {}
+
+    /// Returns every value that is stated, assumed or proposed.
+    public List<Value> values() {
+        DesignValues all = design.design().values();
+        Holdings resolved = all.resolved();
+        return ScenarioField.all().stream()
+                .flatMap(field ->
+                        all
+                                .origin(field)
+                                .map(origin -> new Value(
+                                        field.key(), resolved.text(field).orElse(""), origin))
+                                .stream())
+                .toList();
+    }
+
+    /// Returns the values that the checks of a verdict depend on, and that neither the scenario nor a change states.
+    public List<ScenarioField<?>> missingFields(RequirementVerdict verdict) {
+        return verdict.missingFields(design.design().values());
+    }
 
     /// Returns the assumed phases of the recoveries, such as `VM boot 45 s`.
     public List<String> recoveryTimes() {

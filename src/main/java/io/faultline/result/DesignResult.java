@@ -15,6 +15,7 @@ import io.faultline.design.StorageLayout;
 import io.faultline.result.bill.Bill;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.hardware.ArchitectureName;
+import io.faultline.result.hardware.DesignSizing;
 import io.faultline.result.hardware.HostConfiguration;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.ChangeKind;
@@ -63,6 +64,7 @@ public record DesignResult(
         Optional<ArchitectureChoice> choice,
         Optional<HostConfiguration> configuration,
         Bill bill,
+        DesignSizing figures,
         Optional<Integer> assumedHeadroom,
         List<DesignCondition> conditions,
         List<FailureResult> failures) {
@@ -321,6 +323,7 @@ public record DesignResult(
                 choice,
                 configuration,
                 bill,
+                figures,
                 assumedHeadroom,
                 conditions,
                 sweep);

@@ -21,6 +21,7 @@ import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.assessment.purchase.Purchases;
 import io.faultline.proof.Proof;
 import io.faultline.report.AdviceSummary;
+import io.faultline.report.json.AssessmentJson;
 import io.faultline.report.text.ArchitectureText;
 import io.faultline.result.Assessment;
 import io.faultline.result.DesignResult;
@@ -193,7 +194,7 @@ class ArchitectureChoiceTest {
 
     @Test
     void eachOtherArchitectureCitesTheRuleByWhichItLost() throws IOException {
-        var json = AssessmentJson.of(ASSESSOR.assess(file("09", "")), ProductLimits.shipped());
+        var json = AssessmentJson.of(ASSESSOR.assess(file("09", "")));
 
         assertThat(json.at("/designs/0/architecture/name").asString()).isEqualTo("Cluster with Replica");
         assertThat(json.at("/designs/0/assumedHeadroomPercent").asInt()).isEqualTo(20);

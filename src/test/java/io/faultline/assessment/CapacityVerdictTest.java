@@ -10,12 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.design.Architecture;
+import io.faultline.report.json.AssessmentJson;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.VerdictState;
@@ -169,10 +169,8 @@ class CapacityVerdictTest {
 
     @Test
     void theJsonHasOneExpectedRpoForADesign() {
-        var json = AssessmentJson.of(
-                ASSESSOR.assess(SoundScenario.of(
-                        "siteDisaster: { rpo: 15m }", "betweenSites: 100Mbit/s, writes: 8MB/s, replicasSeeded: yes")),
-                ProductLimits.shipped());
+        var json = AssessmentJson.of(ASSESSOR.assess(SoundScenario.of(
+                "siteDisaster: { rpo: 15m }", "betweenSites: 100Mbit/s, writes: 8MB/s, replicasSeeded: yes")));
 
         assertThat(json.at("/designs/0/claims/0/text").asString()).contains("RPO 8 min 22 s");
         assertThat(json.at("/technologies/0/claims/0")).isEqualTo(json.at("/designs/0/claims/0"));

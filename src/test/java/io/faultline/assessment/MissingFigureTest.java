@@ -6,7 +6,6 @@ import static io.faultline.assessment.Assessments.changes;
 import static io.faultline.assessment.Assessments.questions;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
@@ -14,6 +13,7 @@ import io.faultline.assessment.purchase.PurchaseList;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.ReportMarkdown;
+import io.faultline.report.json.AssessmentJson;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.result.Assessment;
 import io.faultline.result.DesignResult;
@@ -74,7 +74,7 @@ class MissingFigureTest {
         DesignResult design = assess(REPLICA, PAIR + "hosts: 2, vmCount: 6, storageNetwork: 1Gbit/s")
                 .recommended();
         String limit = "peak writes stay below 91 MB/s on the host network (1 Gbit/s).";
-        var json = AssessmentJson.design(design, ProductLimits.shipped());
+        var json = AssessmentJson.design(design);
 
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
         assertThat(design.recommendation()).endsWith("meets the requirement as long as " + limit);

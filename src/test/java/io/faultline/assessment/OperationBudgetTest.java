@@ -6,11 +6,11 @@ import static io.faultline.assessment.Assessments.ASSESSOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.report.AdviceSummary;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.ReportText;
+import io.faultline.report.json.AssessmentJson;
 import io.faultline.result.Assessment;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.VerdictState;
@@ -51,7 +51,7 @@ class OperationBudgetTest {
                 .isEqualTo(VerdictState.UNKNOWN);
         assertThat(List.of(
                         AdviceSummary.write(assessment),
-                        AssessmentJson.of(assessment, ProductLimits.shipped()).toString(),
+                        AssessmentJson.of(assessment).toString(),
                         ReportText.write(DecisionReport.write(
                                 assessment.scenario(),
                                 assessment.allDesigns(),

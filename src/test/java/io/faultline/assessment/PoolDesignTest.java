@@ -6,12 +6,12 @@ import static io.faultline.advisor.ScenarioField.PROCESSORS;
 import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.design.DesignValues;
 import io.faultline.design.Origin;
+import io.faultline.report.json.AssessmentJson;
 import io.faultline.result.DesignResult;
 import io.faultline.result.hardware.PoolBreakdown;
 import io.faultline.result.verdict.Check;
@@ -75,7 +75,7 @@ class PoolDesignTest {
                 .containsEntry("Reserve for repairs", "16.00 TB (14.55 TiB)")
                 .containsEntry("Usable with the reserve", "48.00 TB (43.66 TiB)")
                 .containsEntry("Usable without a reserve", "53.33 TB (48.51 TiB)");
-        assertThat(AssessmentJson.design(design, ProductLimits.shipped())
+        assertThat(AssessmentJson.design(design)
                         .at("/sizing/driveCapacity/pool/rawBytes")
                         .asLong())
                 .isEqualTo(160_000_000_000_000L);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.library.RuleLibrary;
+import io.faultline.report.json.AssessmentJson;
 import io.faultline.result.Assessment;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.VerdictState;
@@ -18,7 +19,6 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A rule folder cannot remove a shipped check unnoticed.
@@ -76,8 +76,7 @@ class RuleFolderVerdictTest {
     void aReplacementIsListedAndItsCheckStillNeedsEvidence(@TempDir Path folder) throws IOException {
         Assessor assessor = houseRules(folder, 4, "DRP-001", "SS-011");
         Assessment assessment = assessor.assess(THIN_LINK);
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        EvidenceJson.addTo(json, assessment);
+        ObjectNode json = AssessmentJson.of(assessment);
 
         assertThat(assessment.recommended().state()).isEqualTo(VerdictState.UNKNOWN);
         assertThat(Assessments.questions(assessment.recommended()))

@@ -83,7 +83,7 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
                         + "Simulated times leave out manual steps and typing, and are not worst cases.");
         notes.addAll(RunbookNames.notes(context));
         notes.addAll(new UntypedVms(context.design()).risks());
-        if (context.assessed().state().compareTo(VerdictState.UNKNOWN) >= 0) {
+        if (context.assessed().finalState().compareTo(VerdictState.UNKNOWN) >= 0) {
             notes.add(
                     "Some requirements of this design are Unknown or Not met. A step that passed does not change those verdicts.");
         }

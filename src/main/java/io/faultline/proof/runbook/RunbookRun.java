@@ -190,7 +190,7 @@ public final class RunbookRun implements AutoCloseable {
                                 .map(rpo -> " (RPO " + Times.words(rpo) + ")")
                                 .orElse("");
         return new MeasuredTarget(
-                verdict.state(),
+                verdict.finalState(),
                 met,
                 (met ? "Met" : "Missed") + " in this run"
                         + (verdict.workload().isEmpty() ? "" : " for " + verdict.workload()) + ": " + outage + loss

@@ -11,7 +11,6 @@ import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Silenced;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
-import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.Threshold;
 import java.util.List;
@@ -67,24 +66,6 @@ public final class AdviceText {
                         ? ""
                         : " The verdict is decided by " + rule.supersededBy()
                                 + ", which this exception does not disable.");
-    }
-
-    /// The rules count one vote per host, so their findings apply only to a cluster in which every node votes.
-    public static List<Finding> quorumFindings(DesignResult design) {
-        int nodes = design.design().topology().nodes();
-        return design.design().quorum().filter(votes -> votes.nodes() == nodes).isPresent()
-                ? design.advice().findings(Finding.About.QUORUM)
-                : List.of();
-    }
-
-    /// The rules size one pool at one site; a design across two sites has its capacity under Sizing.
-    public static boolean hasOnePool(DesignResult design) {
-        return design.design().storage().pool().isPresent()
-                && !design.design().topology().stretched();
-    }
-
-    public static List<Finding> poolFindings(DesignResult design) {
-        return hasOnePool(design) ? design.advice().findings(Finding.About.CAPACITY) : List.of();
     }
 
     /// Returns the changes that a technology still needs, unless it is blocked anyway.

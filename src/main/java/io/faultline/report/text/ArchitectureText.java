@@ -4,6 +4,7 @@ import io.faultline.design.StorageLayout;
 import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.Phrases;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,7 @@ public final class ArchitectureText {
     /// An architecture or a size that is not the recommendation, and why.
     public record Alternative(String name, Check reason) {
         public String text() {
-            return name + ": " + EvidenceText.cite(reason);
+            return name + ": " + Phrases.cite(reason);
         }
     }
 
@@ -32,7 +33,7 @@ public final class ArchitectureText {
     public static Optional<String> reason(DesignResult design) {
         return design.choice()
                 .filter(_ -> design.isBuilt())
-                .map(choice -> choice.label() + ": " + EvidenceText.cite(choice.reason()));
+                .map(choice -> choice.label() + ": " + Phrases.cite(choice.reason()));
     }
 
     /// Returns the further designs, and then the architectures without a design. Those with the same reason share an

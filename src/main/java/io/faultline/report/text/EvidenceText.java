@@ -1,16 +1,16 @@
 package io.faultline.report.text;
 
 import io.faultline.advisor.Advice;
-import io.faultline.advisor.Finding;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.Sentence;
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignFinding;
+import io.faultline.result.verdict.Phrases;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.VerdictState;
 import java.util.List;
@@ -72,14 +72,10 @@ public final class EvidenceText {
     /// Returns `Cores per host (hostCores)` for each value that a check depends on and the scenario leaves out.
     public static List<String> missingValues(DesignResult design) {
         return design.requirements().stream()
-                .flatMap(verdict -> verdict.missingFields(design.design().values()).stream())
+                .flatMap(verdict -> new DesignAssumptions(design).missingFields(verdict).stream())
                 .map(field -> field.label() + " (" + field.key() + ")")
                 .distinct()
                 .toList();
-    }
-
-    public static String cite(Sentence sentence) {
-        return sentence.text() + (sentence.rule().isEmpty() ? "" : " (" + sentence.rule() + ")");
     }
 
     /// Returns ` (DME-002, DCU-001)`.
@@ -87,20 +83,6 @@ public final class EvidenceText {
         return change.causes().isEmpty()
                 ? ""
                 : change.causes().stream().map(Check::rule).collect(Collectors.joining(", ", " (", ")"));
-    }
-
-    /// Returns the findings that the sections on processors, votes, pool capacity and contradictions do not show.
-    public static List<DesignFinding> otherFindings(DesignResult design) {
-        List<Finding> shown = Stream.of(
-                        design.advice().findings(Finding.About.PROCESSORS),
-                        design.advice().findings(Finding.About.CONTRADICTION),
-                        AdviceText.quorumFindings(design),
-                        AdviceText.poolFindings(design))
-                .flatMap(List::stream)
-                .toList();
-        return design.findings().stream()
-                .filter(found -> !shown.contains(found.finding()))
-                .toList();
     }
 
     public static String finding(DesignFinding found) {
@@ -120,8 +102,8 @@ public final class EvidenceText {
                         Stream.concat(verdict.reasons().stream(), verdict.questions().stream())
                                 .filter(check -> verdict.finalState() != VerdictState.NOT_MET
                                         || check.result() == CheckOutcome.FAILED)
-                                .map(EvidenceText::cite),
-                        Stream.concat(conditions, verdict.limits().stream().map(EvidenceText::cite)))
+                                .map(Phrases::cite),
+                        Stream.concat(conditions, verdict.limits().stream().map(Phrases::cite)))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.result.verdict;
 
+import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Times;
 import io.faultline.fabric.Witness;
 import java.time.Duration;
@@ -54,5 +55,10 @@ public final class Phrases {
 
     public static String upperFirst(String text) {
         return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    /// Returns a statement with the ID of its rule.
+    public static String cite(Sentence sentence) {
+        return sentence.text() + (sentence.rule().isEmpty() ? "" : " (" + sentence.rule() + ")");
     }
 }

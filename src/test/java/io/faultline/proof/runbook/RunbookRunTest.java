@@ -188,7 +188,8 @@ class RunbookRunTest {
                         design.facts(),
                         design.cost(),
                         design.advice(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        ProductLimits.shipped()),
                 ProductLimits.shipped());
     }
 

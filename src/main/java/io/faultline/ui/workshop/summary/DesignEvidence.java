@@ -11,8 +11,8 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.design.Origin;
 import io.faultline.design.StorageLayout;
 import io.faultline.proof.DesignValueRow;
-import io.faultline.report.text.AdviceText;
 import io.faultline.report.text.EvidenceText;
+import io.faultline.result.DesignFindings;
 import io.faultline.result.DesignResult;
 import io.faultline.result.TopicSummary;
 import io.faultline.result.hardware.HostConfiguration;
@@ -38,7 +38,7 @@ record DesignEvidence(DesignResult design, Explained rules) {
 
     Component risks(List<Finding> contradictions) {
         var findings = new CitedList(rules);
-        EvidenceText.otherFindings(design)
+        DesignFindings.otherFindings(design)
                 .forEach(found -> findings.addStatement(EvidenceText.finding(found), List.of(found.finding())));
         return page(
                 "The rules report no risks.",
@@ -70,13 +70,13 @@ record DesignEvidence(DesignResult design, Explained rules) {
                 section(
                         "Drive capacity",
                         Controls.values(drives),
-                        new FindingList(AdviceText.poolFindings(design), rules)));
+                        new FindingList(DesignFindings.poolFindings(design), rules)));
     }
 
     Component cpuAndQuorum() {
         return new Div(
                 topic("CPU compatibility", design.cpuCompatibility(), new Crossings(design.advice(), rules)),
-                topic("Quorum", design.quorum(), new FindingList(AdviceText.quorumFindings(design), rules)));
+                topic("Quorum", design.quorum(), new FindingList(DesignFindings.quorumFindings(design), rules)));
     }
 
     private Section topic(String title, TopicVerdict verdict, Component findings) {

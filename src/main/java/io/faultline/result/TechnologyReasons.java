@@ -1,12 +1,10 @@
-package io.faultline.report;
+package io.faultline.result;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
-import io.faultline.report.text.EvidenceText;
-import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.ScenarioTerms;
@@ -17,11 +15,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Says for each technology of a design which requirements it serves, and the reason that the rules give.
-final class TechnologyReasons {
+public final class TechnologyReasons {
 
     private TechnologyReasons() {}
 
-    static List<String> of(DesignResult design) {
+    public static List<String> of(DesignResult design) {
         List<String> reasons = new ArrayList<>();
         design.design().technologies().forEach(technology -> reasons.add(reason(design, technology)));
         if (!reasons.isEmpty()
@@ -44,12 +42,12 @@ final class TechnologyReasons {
                 .flatMap(option -> option.because().stream())
                 .filter(line -> line.need().map(needs::contains).orElse(true))
                 .sorted(Comparator.comparing(line -> line.kind()))
-                .map(EvidenceText::cite);
+                .map(Phrases::cite);
         // The scenario rules can be silent about a technology that only some workloads use.
         Stream<String> checked = served.stream()
                 .flatMap(verdict -> verdict.trace().stream())
                 .filter(check -> check.topic() == DesignTopic.RPO || check.topic() == DesignTopic.RTO)
-                .map(EvidenceText::cite);
+                .map(Phrases::cite);
         List<String> purposes = needs.stream()
                 .map(ScenarioTerms::title)
                 .map(title -> Character.toLowerCase(title.charAt(0)) + title.substring(1))

@@ -1,7 +1,6 @@
-package io.faultline.assessment;
+package io.faultline.report.json;
 
 import io.faultline.advisor.format.TargetText;
-import io.faultline.assessment.sizing.AssumedHeadroom;
 import io.faultline.result.DesignResult;
 import io.faultline.result.hardware.ArchitectureName;
 import io.faultline.result.verdict.Check;
@@ -16,14 +15,14 @@ final class ArchitectureJson {
 
     static void addTo(ObjectNode node, DesignResult design) {
         design.choice()
-                .filter(_ -> !design.design().technologies().isEmpty())
+                .filter(_ -> design.isBuilt())
                 .ifPresentOrElse(
                         choice -> node.set(
                                 "architecture",
                                 architecture(design.architecture(), choice.reason(), choice.trace())
                                         .put("label", choice.label())),
                         () -> node.putNull("architecture"));
-        AssumedHeadroom.percentOf(design.design()).ifPresent(percent -> node.put("assumedHeadroomPercent", percent));
+        design.assumedHeadroom().ifPresent(percent -> node.put("assumedHeadroomPercent", percent));
     }
 
     static ArrayNode others(DesignResult recommended) {

@@ -1,36 +1,21 @@
-package io.faultline.assessment;
-
-import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
-import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
-import static io.faultline.advisor.ScenarioField.HOSTS;
-import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+package io.faultline.report.json;
 
 import io.faultline.advisor.Advice;
-import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Prerequisite;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
-import io.faultline.advisor.facts.CapacityCase;
-import io.faultline.advisor.facts.DesignFact;
-import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.advisor.format.AdviceJson;
-import io.faultline.assessment.check.ReplicationLink;
-import io.faultline.design.DesignHost;
-import io.faultline.design.DesignValues;
-import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.Origin;
-import io.faultline.design.ReplicaTarget;
-import io.faultline.design.VmGroup;
 import io.faultline.result.Assessment;
+import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
-import io.faultline.result.hardware.PoolBreakdown;
+import io.faultline.result.hardware.DesignSizing;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.RequirementVerdict;
@@ -57,7 +42,7 @@ public final class AssessmentJson {
 
     private AssessmentJson() {}
 
-    public static ObjectNode of(Assessment assessment, ProductLimits limits) {
+    public static ObjectNode of(Assessment assessment) {
         DesignResult current = assessment.withoutPurchases();
         ObjectNode root = AdviceJson.of(current.advice());
         root.put("recommendation", assessment.recommended().recommendation());
@@ -69,7 +54,7 @@ public final class AssessmentJson {
         ArrayNode warnings = root.putArray("warnings");
         assessment.scenario().warnings().forEach(warnings::add);
         ArrayNode designs = root.putArray("designs");
-        assessment.designs().forEach(design -> designs.add(design(design, limits)));
+        assessment.designs().forEach(design -> designs.add(design(design)));
         root.set("otherArchitectures", ArchitectureJson.others(assessment.recommended()));
         return root;
     }
@@ -106,7 +91,7 @@ public final class AssessmentJson {
     }
 
     /// Returns one entry of `designs`.
-    public static ObjectNode design(DesignResult assessed, ProductLimits limits) {
+    public static ObjectNode design(DesignResult assessed) {
         ObjectNode node = JSON.objectNode();
         ArrayNode aims = node.putArray("aims");
         assessed.aims().forEach(aim -> aims.add(AdviceJson.word(aim)));
@@ -136,19 +121,17 @@ public final class AssessmentJson {
                         .put("kind", reason.kind())
                         .put("class", reason.grade())
                         .put("text", reason.text()));
-        node.set("sizing", sizing(assessed, limits));
+        node.set("sizing", sizing(assessed.figures()));
         ObjectNode values = node.putObject("values");
-        DesignValues all = assessed.design().values();
-        Holdings resolved = all.resolved();
-        for (ScenarioField<?> field : ScenarioField.all()) {
-            all.origin(field)
-                    .ifPresent(origin -> values.putObject(field.key())
-                            .put("value", resolved.text(field).orElse(""))
-                            .put("origin", AdviceJson.word(origin == Origin.READ ? Origin.GIVEN : origin)));
-            if (all.origin(field).equals(Optional.of(Origin.READ))) {
-                values.withObjectProperty(field.key()).put("fromInventory", true);
+        new DesignAssumptions(assessed).values().forEach(value -> {
+            boolean read = value.origin() == Origin.READ;
+            ObjectNode entry = values.putObject(value.key())
+                    .put("value", value.text())
+                    .put("origin", AdviceJson.word(read ? Origin.GIVEN : value.origin()));
+            if (read) {
+                entry.put("fromInventory", true);
             }
-        }
+        });
         return node;
     }
 
@@ -180,7 +163,7 @@ public final class AssessmentJson {
             node.set("conditions", changes(verdict.conditions()));
             node.set("limits", EvidenceJson.checks(verdict.limits()));
             ArrayNode missing = node.putArray("missingKeys");
-            verdict.missingFields(design.design().values()).forEach(field -> missing.add(field.key()));
+            new DesignAssumptions(design).missingFields(verdict).forEach(field -> missing.add(field.key()));
             node.set("questions", EvidenceJson.checks(verdict.questions()));
             node.set("reasons", EvidenceJson.checks(verdict.reasons()));
             node.set("trace", EvidenceJson.checks(verdict.trace()));
@@ -260,48 +243,28 @@ public final class AssessmentJson {
         return array;
     }
 
-    private static ObjectNode sizing(DesignResult assessed, ProductLimits limits) {
-        InfrastructureDesign design = assessed.design();
+    private static ObjectNode sizing(DesignSizing sizing) {
         ObjectNode node = JSON.objectNode();
-        DesignValues values = design.values();
-        for (DesignFact fact : assessed.facts()) {
-            if (fact instanceof MemoryCapacity memory
-                    && memory.situation() == CapacityCase.SPARE_HOSTS_DOWN
-                    && values.isStated(HOSTS)
-                    && values.isStated(HOST_MEMORY)
-                    && memory.vmsSized()) {
-                node.putObject("memory")
-                        .put(
-                                "hosts",
-                                design.hostIndexes(DesignHost::runsProduction).size())
-                        .put("usable", Quantity.print(memory.availableBytes()))
+        sizing.memory()
+                .ifPresent(memory -> node.putObject("memory")
+                        .put("hosts", memory.hosts())
+                        .put("usable", Quantity.print(memory.usableBytes()))
                         .put("wanted", Quantity.print(memory.requiredBytes()))
-                        .put("fits", memory.unplacedVms() == 0 && memory.freePercent() >= 0);
-            }
-        }
-        design.storage()
-                .pool()
-                .filter(_ -> values.isStated(CAPACITY_DRIVES) && values.isStated(CAPACITY_DRIVE_SIZE))
-                .ifPresent(pool -> node.set("pool", AdviceJson.pool(pool)));
-        PoolBreakdown.of(design).ifPresent(drives -> {
+                        .put("fits", memory.fits()));
+        sizing.pool().ifPresent(pool -> node.set("pool", AdviceJson.pool(pool)));
+        sizing.drives().ifPresent(drives -> {
             ObjectNode capacity = node.putObject("driveCapacity")
                     .put("used", drives.used())
                     .put("usableWithoutReserveBytes", drives.pool().fullBytes());
             capacity.set("pool", AdviceJson.pool(drives.pool()));
             drives.rows().forEach(capacity.putObject("description")::put);
         });
-        Stream.of(ReplicaTarget.SECONDARY_SITE, ReplicaTarget.AZURE_REGION)
-                .filter(target -> target == ReplicaTarget.AZURE_REGION
-                        || design.groups().stream().anyMatch(VmGroup::usesSecondSite))
-                .flatMap(target -> ReplicationLink.to(target, design, limits).stream())
-                .filter(link -> link.writes().amount() > 0)
-                .findFirst()
+        sizing.link()
                 .ifPresent(link -> node.putObject("line")
-                        .put("neededBitsPerSecond", link.required())
-                        .put("bitsPerSecond", link.stated() ? link.bitsPerSecond() : 0)
+                        .put("neededBitsPerSecond", link.requiredBitsPerSecond())
+                        .put("bitsPerSecond", link.statedBitsPerSecond())
                         .put("carries", link.carries().state()));
-        design.quorum()
-                .filter(_ -> values.isStated(HOSTS))
+        sizing.votes()
                 .ifPresent(votes -> node.putObject("votes")
                         .put("nodes", votes.nodes())
                         .put("witness", votes.witness())

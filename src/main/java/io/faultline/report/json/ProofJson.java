@@ -1,6 +1,10 @@
-package io.faultline.proof;
+package io.faultline.report.json;
 
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.proof.DesignProof;
+import io.faultline.proof.Evidence;
+import io.faultline.proof.Measured;
+import io.faultline.proof.SimulationCoverage;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import tools.jackson.databind.node.ArrayNode;

@@ -1,4 +1,4 @@
-package io.faultline.assessment;
+package io.faultline.report.json;
 
 import io.faultline.advisor.format.AdviceJson;
 import io.faultline.advisor.format.TargetText;
