@@ -10,6 +10,7 @@ import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.assessment.architecture.ArchitectureRating;
+import io.faultline.assessment.architecture.HostReplacement;
 import io.faultline.assessment.sizing.HardwareTrial;
 import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.Architecture;
@@ -169,7 +170,7 @@ final class ArchitecturePlanner {
     /// skipped.
     private boolean isWorthSizing(HardwareTrial trial) {
         InfrastructureDesign outline = trial.outline;
-        if (plans.isEmpty() || evaluator.isNamed(outline) || !TargetBaseline.replaces(scenario, HOSTS)) {
+        if (plans.isEmpty() || evaluator.isNamed(outline) || !HostReplacement.replacesHosts(scenario)) {
             return true;
         }
         if (trial.exceedsOneCluster()) {

@@ -135,7 +135,8 @@ final class HostCountSearch {
                         .toList(),
                 resized.stream().map(Change::values).toList());
         int fewest = solved.getOrDefault(site, Math.max(Math.max(1, owned), planned - RANGE));
-        int most = solved.getOrDefault(site, Math.min(mostHosts(base), planned + RANGE));
+        int limit = primary || stretched ? base.mostNodes() : base.limit(ProductLimit.CLUSTER_NODES);
+        int most = solved.getOrDefault(site, Math.min(limit, planned + RANGE));
         for (int total = newSite ? Math.max(fewest, new NewSiteHosts(base).fewest()) : fewest; total <= most; total++) {
             List<Change> start = new ArrayList<>(kept);
             if (total > owned) {
@@ -164,13 +165,6 @@ final class HostCountSearch {
                 .noneMatch(fact -> fact instanceof MemoryCapacity memory
                         && memory.situation() == CapacityCase.PRIMARY_SITE_DOWN
                         && memory.freePercent() < headroom);
-    }
-
-    private int mostHosts(CheckContext base) {
-        return base.limit(
-                base.isPooled() && (primary || stretched)
-                        ? ProductLimit.S2D_MAXIMUM_NODES
-                        : ProductLimit.CLUSTER_NODES);
     }
 
     /// Returns the change to a number of hosts, with the causes of the purchases that it competes with.

@@ -25,6 +25,7 @@ import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WRITES;
 
 import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
@@ -35,6 +36,7 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.check.RequirementResult;
 import io.faultline.assessment.purchase.OrderedStorage;
+import io.faultline.assessment.sizing.Bisection;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.verdict.Phrases;
@@ -50,6 +52,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -80,6 +83,7 @@ public final class ThresholdSearch {
     private final InfrastructureDesign design;
     private final OrderedStorage storage;
     private final Scenario built;
+    private final Holdings stated;
     private final Deque<Axis> axes = new ArrayDeque<>();
     private final List<Threshold> found = new ArrayList<>();
     private final Set<Architecture.WorkloadNeed> holding = new HashSet<>();
@@ -88,6 +92,7 @@ public final class ThresholdSearch {
         this.storage = storage;
         this.evaluator = evaluator;
         this.design = design;
+        stated = design.values().stated();
         built = design.scenario().withTarget(TargetHardware.NONE); // the hardware is in place, and is not sized again
         evaluate(built).results().stream()
                 .filter(result -> result.state() != VerdictState.NOT_MET)
@@ -125,9 +130,7 @@ public final class ThresholdSearch {
 
     private void addAmounts() {
         // Hundredths of 1 MB/s, rounded down to whole bytes.
-        design.values()
-                .stated()
-                .get(WRITES)
+        stated.get(WRITES)
                 .ifPresent(rate -> axes.add(new Axis(
                         WRITES.key(),
                         WRITES.label(),
@@ -148,9 +151,7 @@ public final class ThresholdSearch {
                 .filter(field -> !built.actual().hasHostsAt(field.equals(HOST_MEMORY)))
                 .forEach(field -> addAmount(field, GB, false, Phrases::size));
         for (ScenarioField<Integer> field : List.of(HOSTS, SECOND_SITE_HOSTS)) {
-            design.values()
-                    .stated()
-                    .get(field)
+            stated.get(field)
                     .ifPresent(count -> axes.add(new Axis(
                             field.key(),
                             field.label(),
@@ -160,9 +161,7 @@ public final class ThresholdSearch {
                             hosts -> "at least " + hosts)));
         }
         for (ScenarioField<Integer> field : List.of(VCPUS, PEAK_CPU_CORES, GROWTH_PERCENT)) {
-            design.values()
-                    .stated()
-                    .get(field)
+            stated.get(field)
                     .ifPresent(now -> axes.add(new Axis(
                             field.key(),
                             field.label(),
@@ -173,7 +172,7 @@ public final class ThresholdSearch {
         }
         addTime(DECISION, design.values().find(DECISION), Duration.ofSeconds(1), Duration.ofDays(7));
         addTime(GUEST_BOOT, design.values().find(GUEST_BOOT), Duration.ofSeconds(1), Duration.ofDays(7));
-        addTime(ROUND_TRIP, design.values().stated().get(ROUND_TRIP), Duration.ofMillis(1), Duration.ofSeconds(10));
+        addTime(ROUND_TRIP, stated.get(ROUND_TRIP), Duration.ofMillis(1), Duration.ofSeconds(10));
     }
 
     /// Rounds a limit in MB/s down to a whole number from 10 and to tens from 100, but not below the present rate.
@@ -183,9 +182,7 @@ public final class ThresholdSearch {
     }
 
     private void addAmount(ScenarioField<Long> field, long step, boolean upwards, LongFunction<String> format) {
-        design.values()
-                .stated()
-                .get(field)
+        stated.get(field)
                 .ifPresent(now -> axes.add(new Axis(
                         field.key(),
                         field.label(),
@@ -234,28 +231,15 @@ public final class ThresholdSearch {
     private void search(Axis axis) {
         long direction = Long.signum(axis.end() - axis.start());
         long distance = Math.abs(axis.end() - axis.start());
-        LongPredicate holds = steps -> {
+        OptionalLong unsafe = Bisection.upTo(distance, Math.max(1, axis.start() / 8), steps -> {
             DesignPlan plan = evaluate(axis.scenario().apply(axis.start() + direction * steps));
-            return plan.design().conflicts().size() <= design.conflicts().size()
-                    && lost(plan).isEmpty();
-        };
-        long safe = 0;
-        long unsafe = Math.min(distance, Math.max(1, axis.start() / 8));
-        while (safe < distance && holds.test(unsafe)) {
-            safe = unsafe;
-            unsafe = Math.min(distance, 2 * unsafe);
-        }
-        if (safe == distance) {
+            return plan.design().conflicts().size() > design.conflicts().size()
+                    || !lost(plan).isEmpty();
+        });
+        if (unsafe.isEmpty()) {
             return;
         }
-        while (unsafe - safe > 1) {
-            long middle = (safe + unsafe) / 2;
-            if (holds.test(middle)) {
-                safe = middle;
-            } else {
-                unsafe = middle;
-            }
-        }
+        long safe = unsafe.getAsLong() - 1;
         long boundary = axis.start() + direction * safe;
         Scenario beyond = axis.scenario().apply(boundary + direction);
         List<RequirementResult> lost = lost(evaluate(beyond));
@@ -283,16 +267,9 @@ public final class ThresholdSearch {
         if (!axis.key().equals(GROWTH_PERCENT.key()) || storage.isEmpty()) {
             return axis.limit().apply(boundary);
         }
-        long safe = axis.start();
-        long unsafe = boundary + 1;
-        while (unsafe - safe > 1) {
-            long middle = (safe + unsafe) / 2;
-            if (storage.holds(evaluate(axis.scenario().apply(middle)).design())) {
-                safe = middle;
-            } else {
-                unsafe = middle;
-            }
-        }
+        LongPredicate full = percent ->
+                !storage.holds(evaluate(axis.scenario().apply(percent)).design());
+        long safe = Bisection.between(axis.start(), boundary + 1, full) - 1;
         return axis.limit().apply(safe) + (safe < boundary ? " (" + boundary + "% with more storage)" : "");
     }
 

@@ -27,7 +27,6 @@ import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.ArchitectureFact.ArchitectureOption;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.Requirement;
-import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.ExistingPool;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.StorageLayout;
@@ -59,7 +58,7 @@ public record ArchitectureFigures(Scenario given, CheckContext context) {
         Predicate<Requirement> byBackup = requirement -> requirement.uses(Technology.BACKUP);
         long backupRpo = strictest(byBackup, Demand::rpo);
         long untestedRto = have.has(RESTORE_TIME) || have.has(RESTORE_RATE) ? 0 : strictest(byBackup, Demand::rto);
-        boolean paired = hasReplicas() && !TargetBaseline.replaces(given, HOSTS);
+        boolean paired = hasReplicas() && !HostReplacement.replacesHosts(given);
         return new ArchitectureOption(
                 type,
                 // An application that fails over by itself is a cluster too.
@@ -134,7 +133,7 @@ public record ArchitectureFigures(Scenario given, CheckContext context) {
     private String givesUp() {
         Holdings have = given.have();
         Set<Technology> used = context.design.technologies();
-        boolean keepsHosts = !TargetBaseline.replaces(given, HOSTS);
+        boolean keepsHosts = !HostReplacement.replacesHosts(given);
         boolean protectsSite = context.any(requirement -> requirement.need() == Need.SITE_DISASTER);
         boolean hasPool =
                 ExistingPool.isStatedAtAnySite(given) || given.actual().clusterStorage() == ClusterStorage.POOL;

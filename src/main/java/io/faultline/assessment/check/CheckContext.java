@@ -90,6 +90,11 @@ public final class CheckContext {
         return topology.storage() == StorageLayout.Kind.POOL;
     }
 
+    /// Returns the most nodes that the cluster can have.
+    public int mostNodes() {
+        return limit(isPooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES);
+    }
+
     /// Returns a stated size or rate; 0 if it is not stated.
     public long stated(ScenarioField<Long> field) {
         return values.bounds(field).figure();

@@ -3,7 +3,6 @@ package io.faultline.assessment.check;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 
-import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.design.DesignHost;
@@ -12,6 +11,7 @@ import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import java.util.LongSummaryStatistics;
+import java.util.function.ToLongFunction;
 
 /// The memory of the hosts at one site of a design, which differs between hosts only if they are from an inventory.
 public record HostSizes(InfrastructureDesign design, boolean primarySite) {
@@ -28,12 +28,12 @@ public record HostSizes(InfrastructureDesign design, boolean primarySite) {
     /// Returns the size from which an upgrade starts.
     public long smallest() {
         // Hosts report up to 1 GB less than is installed.
-        return areListed() ? sizes().getMin() + (1L << 30) : design.get(field());
+        return areListed() ? sizes(DesignHost::memoryBytes).getMin() + (1L << 30) : design.get(field());
     }
 
     /// Returns `3 hosts of 512 GB` or `3 hosts of 256 GB to 1 TB`.
     public String describe() {
-        LongSummaryStatistics sizes = sizes();
+        LongSummaryStatistics sizes = sizes(DesignHost::memoryBytes);
         String smallest = Phrases.size(sizes.getMin());
         String largest = Phrases.size(sizes.getMax());
         return Plural.of(sizes.getCount(), "host") + " of " + smallest
@@ -43,23 +43,24 @@ public record HostSizes(InfrastructureDesign design, boolean primarySite) {
     /// Returns the change after which every host has at least this much memory.
     public Change upgrade(long bytes) {
         String where = primarySite ? "" : " at the second site";
-        ActualEnvironment actual = design.scenario().actual();
+
         long smaller = design.hosts().stream()
                 .filter(host -> host.primarySite() == primarySite && host.memoryBytes() < bytes)
                 .count();
         boolean unknown = !design.values().isStated(field());
-        String hosts = !actual.hasHostsAt(primarySite) || (smaller == sizes().getCount() && !unknown)
-                ? "each host" + where
-                : (unknown ? "each host" : "the " + Plural.of(smaller, "host")) + where + " with less than "
-                        + Phrases.size(bytes);
+        String hosts =
+                !areListed() || (smaller == sizes(DesignHost::memoryBytes).getCount() && !unknown)
+                        ? "each host" + where
+                        : (unknown ? "each host" : "the " + Plural.of(smaller, "host")) + where + " with less than "
+                                + Phrases.size(bytes);
         return Change.of(
                 Piece.MEMORY, "Upgrade " + hosts + " to " + Phrases.size(bytes) + " of memory", field(), bytes);
     }
 
-    private LongSummaryStatistics sizes() {
+    public LongSummaryStatistics sizes(ToLongFunction<DesignHost> size) {
         return design.hosts().stream()
                 .filter(host -> host.primarySite() == primarySite)
-                .mapToLong(DesignHost::memoryBytes)
+                .mapToLong(size)
                 .summaryStatistics();
     }
 }

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// Sizes additional hosts, memory and cores.
@@ -39,18 +38,22 @@ final class HostRemedies {
 
     private final RemedyRequest request;
     private final CheckContext context;
+    private final boolean primary;
+    private final HostSizes site;
 
     HostRemedies(RemedyRequest request) {
         this.request = request;
         context = request.context();
+        primary = request.isAboutPrimarySite();
+        site = new HostSizes(context.design, primary);
     }
 
     Optional<Change> moreHosts() {
-        boolean primary = request.isAboutPrimarySite();
+
         int most = context.topology.clustered() && (primary || context.topology.stretched())
-                ? present() + mostNodes() - context.topology.nodes()
+                ? present() + context.mostNodes() - context.topology.nodes()
                 : context.limit(ProductLimit.CLUSTER_NODES);
-        LongSummaryStatistics sizes = sizes(
+        LongSummaryStatistics sizes = site.sizes(
                 request.result().matched(MemoryCapacity.class).isPresent()
                         ? DesignHost::memoryBytes
                         : DesignHost::cores);
@@ -64,34 +67,22 @@ final class HostRemedies {
                 total -> Remedies.hosts(context, primary, (int) total));
     }
 
-    private LongSummaryStatistics sizes(ToLongFunction<DesignHost> size) {
-        boolean primary = request.isAboutPrimarySite();
-        return context.design.hosts().stream()
-                .filter(host -> host.primarySite() == primary)
-                .mapToLong(size)
-                .summaryStatistics();
-    }
-
     private boolean acceptsHosts() {
-        return request.accepted().test(Remedies.hosts(context, request.isAboutPrimarySite(), present() + 1));
+        return request.accepted().test(Remedies.hosts(context, primary, present() + 1));
     }
 
     private int present() {
-        return request.isAboutPrimarySite() ? context.topology.primaryHosts() : context.topology.secondaryHosts();
-    }
-
-    private int mostNodes() {
-        return context.limit(context.isPooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES);
+        return primary ? context.topology.primaryHosts() : context.topology.secondaryHosts();
     }
 
     /// The hosts of an inventory and of a new site keep their processors.
     List<Change> moreCores() {
-        boolean primary = request.isAboutPrimarySite();
+
         ScenarioField<Integer> field = primary ? HOST_CORES : SECOND_SITE_HOST_CORES;
         Optional<Change> processors = context.values
                 .stated()
                 .get(field)
-                .filter(_ -> !new HostSizes(context.design, primary).areListed())
+                .filter(_ -> !site.areListed())
                 .filter(_ -> primary || !new NewSiteHosts(context).areProvided())
                 .flatMap(now -> request.least(
                         now / CORE_STEP * CORE_STEP,
@@ -111,17 +102,16 @@ final class HostRemedies {
     /// Prefers moving VMs to any purchase. Exceeds the orderable sizes only if nothing else
     /// helps.
     List<Change> moreMemory() {
-        boolean primary = request.isAboutPrimarySite();
-        HostSizes sizes = new HostSizes(context.design, primary);
+
         List<Change> changes = new ArrayList<>();
         NewSiteHosts newHosts = new NewSiteHosts(context);
         boolean restated = !primary && newHosts.areProvided();
-        LongFunction<Change> resize = bytes -> restated ? newHosts.provide(present(), bytes) : sizes.upgrade(bytes);
+        LongFunction<Change> resize = bytes -> restated ? newHosts.provide(present(), bytes) : site.upgrade(bytes);
         List<Long> larger = OrderableSizes.HOST_MEMORY.stream()
-                .filter(size -> size > sizes.smallest() && (!restated || size <= newHosts.mostMemory()))
+                .filter(size -> size > site.smallest() && (!restated || size <= newHosts.mostMemory()))
                 .toList();
         List<Change> purchases = new ArrayList<>();
-        double estimate = sizes(DesignHost::memoryBytes).getAverage() * request.shortfall();
+        double estimate = site.sizes(DesignHost::memoryBytes).getAverage() * request.shortfall();
         request.leastNear(
                         larger.stream()
                                 .filter(size -> size.doubleValue() < estimate)
@@ -134,16 +124,16 @@ final class HostRemedies {
             moreHosts().ifPresent(purchases::add);
         }
         if (purchases.isEmpty()) {
-            request.least(sizes.smallest() / TERABYTE * TERABYTE, TERABYTE, LARGEST_HOST, resize)
+            request.least(site.smallest() / TERABYTE * TERABYTE, TERABYTE, LARGEST_HOST, resize)
                     .ifPresent(purchases::add);
         }
         changes.addAll(request.cheapestFirst(purchases));
-        Change standby = sizes.areListed() ? Change.FREE_HOST : Change.FREE_HOST.and(STANDBY_HOST, true);
+        Change standby = site.areListed() ? Change.FREE_HOST : Change.FREE_HOST.and(STANDBY_HOST, true);
         boolean hasLargeVm = context.topology.clustered()
                 && !context.topology.stretched()
                 && Stream.of(HOSTS, HOST_MEMORY, LARGEST_VM).allMatch(context.values::isStated);
         if (primary
-                && (sizes.areListed() || hasLargeVm)
+                && (site.areListed() || hasLargeVm)
                 && present() > 1
                 && !context.values.isNo(STANDBY_HOST)
                 && request.shortfall() == 1
@@ -163,7 +153,7 @@ final class HostRemedies {
                 "Add memory until the VMs of any one host fit on the others",
                 SPARE_MEMORY_FOR_ONE_HOST,
                 true);
-        return context.values.isStated(HOSTS) && context.topology.nodes() < mostNodes()
+        return context.values.isStated(HOSTS) && context.topology.nodes() < context.mostNodes()
                 ? List.of(
                         memory,
                         Remedies.hosts(context, true, context.topology.primaryHosts() + 1)

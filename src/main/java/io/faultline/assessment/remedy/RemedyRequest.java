@@ -16,6 +16,7 @@ import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.purchase.PurchaseOrder;
 import io.faultline.assessment.purchase.Purchases;
+import io.faultline.assessment.sizing.Bisection;
 import io.faultline.result.verdict.Change;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ public record RemedyRequest(
         Function<Change, List<RuleResult>> recheck,
         Predicate<Change> accepted) {
 
-    private static final int MOST_DOUBLINGS = 16;
+    private static final long MOST_STEPS = 1 << 15;
 
     /// Returns whether the rules no longer ask for this remedy after a change. So an edited or custom rule is
     /// satisfied without Java knowing its threshold.
@@ -123,23 +124,10 @@ public record RemedyRequest(
 
     static Optional<Change> least(
             long from, long step, long most, LongFunction<Change> change, Predicate<Change> suffices) {
-        long mostSteps = (most - from) / step;
-        long tooFew = 0;
-        for (int tries = 0; tries < MOST_DOUBLINGS && tooFew < mostSteps; tries++) {
-            long enough = Math.min(mostSteps, Math.max(1, 2 * tooFew));
-            if (suffices.test(change.apply(from + enough * step))) {
-                while (enough - tooFew > 1) {
-                    long middle = (enough + tooFew) / 2;
-                    if (suffices.test(change.apply(from + middle * step))) {
-                        enough = middle;
-                    } else {
-                        tooFew = middle;
-                    }
-                }
-                return Optional.of(change.apply(from + enough * step));
-            }
-            tooFew = enough;
-        }
-        return Optional.empty();
+        LongFunction<Change> after = steps -> change.apply(from + steps * step);
+        return Bisection.upTo(Math.min(MOST_STEPS, (most - from) / step), 1, steps -> suffices.test(after.apply(steps)))
+                .stream()
+                .mapToObj(after)
+                .findFirst();
     }
 }

@@ -15,6 +15,7 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.PoolSize;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.assessment.architecture.HostReplacement;
 import io.faultline.assessment.check.OrderableSizes;
 import io.faultline.design.DesignValues;
 import io.faultline.design.InfrastructureDesign;
@@ -63,7 +64,7 @@ public record DriveSizing(int servers, double requiredBytes, ProductLimits limit
                 || values.isStated(CAPACITY_DRIVE_SIZE)
                 || values.isStated(CACHE_DRIVE_SIZE)
                 || !values.isStated(HOSTS)
-                || !TargetBaseline.hasStorageDemand(values.stated())) {
+                || !HostReplacement.hasStorageDemand(values.stated())) {
             return Optional.empty();
         }
         int servers = design.topology().poolServers();

@@ -20,11 +20,10 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware.Strategy;
-import io.faultline.advisor.facts.DesignFact;
+import io.faultline.assessment.architecture.HostReplacement;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.NewSiteHosts;
 import io.faultline.assessment.check.Remedies;
-import io.faultline.assessment.figures.DesignFigures;
 import io.faultline.design.InputBounds;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.Topology;
@@ -52,10 +51,11 @@ public final class HardwareSearch {
     private final Holdings fixed;
     private final Holdings present;
     private final boolean keeps;
-    private List<DesignFact> outlineFacts = List.of();
+    private final CheckContext context;
 
     public HardwareSearch(HardwareTrial trial) {
         this.trial = trial;
+        context = trial.context;
         have = trial.baseline.owned().have();
         present = HardwareOrder.presentModel(trial.baseline.owned());
         keeps = trial.baseline.target().is(Strategy.KEEP);
@@ -154,72 +154,57 @@ public final class HardwareSearch {
     private Holdings sizeSite(Holdings start, boolean primary) {
         ScenarioField<Integer> count = primary ? HOSTS : SECOND_SITE_HOSTS;
         boolean counted = start.has(count);
-        int least = counted
-                ? start.get(count).orElseThrow()
-                : primary ? fewestHosts() : new NewSiteHosts(new CheckContext(trial.outline, trial.limits)).fewest();
+        int least =
+                counted ? start.get(count).orElseThrow() : primary ? fewestHosts() : new NewSiteHosts(context).fewest();
         int most = counted ? least : mostHosts();
         boolean isNew = !primary || trial.replaces();
-        if (outlineFacts.isEmpty()) {
-            outlineFacts = DesignFigures.of(new CheckContext(trial.outline, trial.limits))
-                    .facts();
-        }
         for (boolean withHeadroom : isNew && !counted ? List.of(true, false) : List.of(isNew)) {
-            var site = new Site(new SiteDemand(trial, outlineFacts, primary, withHeadroom), primary, withHeadroom);
+            var site = new SiteDemand(trial, primary, withHeadroom);
             for (boolean usual : List.of(true, false)) {
                 Holdings model = fill(start, parts(0, primary), usual);
                 // Not a bisection: some resiliency types allow only a few servers.
                 for (int hosts = least; hosts <= most; hosts++) {
                     Holdings largest = model.with(count, hosts);
-                    if (site.demand().mayFit(largest)) {
+                    if (site.mayFit(largest)) {
                         Holdings smallest = lowerBound(largest, site);
                         if (trial.exceedsOneCluster()
-                                || shortages(smallest, site).isEmpty()) {
+                                || site.shortages(smallest).isEmpty()) {
                             return smallest;
                         }
-                        if (shortages(largest, site).isEmpty()) {
+                        if (site.shortages(largest).isEmpty()) {
                             return shrink(largest, site);
                         }
                     }
                 }
             }
         }
-        var site = new Site(new SiteDemand(trial, outlineFacts, primary, isNew), primary, isNew);
+        var site = new SiteDemand(trial, primary, isNew);
         Holdings largest = fill(keeps ? start : present.overriddenBy(start), parts(0, primary), false)
                 .with(count, most);
-        return counted || site.demand().mayFit(largest) ? shrink(largest, site) : lowerBound(largest, site);
+        return counted || site.mayFit(largest) ? shrink(largest, site) : lowerBound(largest, site);
     }
 
-    private record Site(SiteDemand demand, boolean primary, boolean withHeadroom) {}
-
-    private Set<Piece> shortages(Holdings hardware, Site site) {
-        return trial.shortages(hardware, site.primary(), site.withHeadroom());
-    }
-
-    private Holdings lowerBound(Holdings largest, Site site) {
+    private Holdings lowerBound(Holdings largest, SiteDemand site) {
         Holdings hardware = largest;
-        for (SizeOptions<?> part : parts(poolServers(largest), site.primary())) {
-            hardware = site.demand().lowerBound(hardware, part);
+        for (SizeOptions<?> part : parts(trial.poolServers(largest), site.primary)) {
+            hardware = site.lowerBound(hardware, part);
         }
         return hardware;
     }
 
     /// Makes each open part as small as it can be without causing a further shortage.
-    private Holdings shrink(Holdings largest, Site site) {
+    private Holdings shrink(Holdings largest, SiteDemand site) {
         Holdings hardware = largest;
-        Set<Piece> unavoidable = shortages(largest, site);
-        for (SizeOptions<?> part : parts(poolServers(largest), site.primary())) {
+        Set<Piece> unavoidable = site.shortages(largest);
+        for (SizeOptions<?> part : parts(trial.poolServers(largest), site.primary)) {
             if (!unavoidable.contains(Remedies.purchaseFor(part.field()))) {
                 hardware = part.shrink(
                         hardware,
-                        site.demand().lowerBound(hardware, part),
-                        smaller -> unavoidable.containsAll(shortages(smaller, site)));
+                        site.lowerBound(hardware, part),
+                        smaller -> unavoidable.containsAll(site.shortages(smaller)));
             }
         }
         return hardware;
-    }
-
-    private int poolServers(Holdings hardware) {
-        return hardware.get(HOSTS).orElseThrow() * (trial.outline.topology().campus() ? 2 : 1);
     }
 
     /// Returns the parts that are neither fixed nor owned, and for which the demand is known.
@@ -236,20 +221,20 @@ public final class HardwareSearch {
             ScenarioField<Integer> cores = primary ? HOST_CORES : SECOND_SITE_HOST_CORES;
             parts.add(fixed.get(HOST_SOCKETS)
                     .map(sockets -> SizeOptions.cores(cores, sockets))
-                    .orElseGet(() -> trial.outline.topology().clustered()
+                    .orElseGet(() -> context.topology.clustered()
                             ? SizeOptions.cores(cores, 2)
                             : SizeOptions.standaloneCores(cores))
                     .from(least));
         }
-        if (primary && trial.ordersDrives() && TargetBaseline.hasStorageDemand(have)) {
+        if (primary && trial.ordersDrives() && HostReplacement.hasStorageDemand(have)) {
             parts.add(SizeOptions.driveSizes(trial.order(fixed.with(HOSTS, fewestHosts()))
                     .hardware()
                     .get(CAPACITY_MEDIA)
                     .orElseThrow()));
-            parts.add(SizeOptions.driveCounts(trial.limits.get(ProductLimit.S2D_MINIMUM_CAPACITY_DRIVES)));
+            parts.add(SizeOptions.driveCounts(context.limit(ProductLimit.S2D_MINIMUM_CAPACITY_DRIVES)));
         }
         if (primary && isNew) {
-            parts.add(SizeOptions.network(trial.isPooled() ? hosts : 0));
+            parts.add(SizeOptions.network(context.isPooled() ? hosts : 0));
         }
         boolean disksKnown =
                 trial.outline.hasActualVms() || trial.outline.groups().stream().allMatch(VmGroup::usesSecondSite);
@@ -257,7 +242,7 @@ public final class HardwareSearch {
                 && disksKnown
                 && have.has(VM_STORAGE)
                 && !have.has(SECOND_SITE_STORAGE)
-                && !trial.outline.topology().stretched()) {
+                && !context.topology.stretched()) {
             parts.add(REPLICA_STORAGE);
         }
         parts.removeIf(part -> fixed.has(part.field()));
@@ -273,18 +258,15 @@ public final class HardwareSearch {
     }
 
     private int fewestHosts() {
-        Topology topology = trial.outline.topology();
+        Topology topology = context.topology;
         boolean local = topology.clustered() && !topology.stretched();
         if (!trial.replaces()) {
             return Math.max(have.get(HOSTS).orElseThrow(), local ? 2 : 1);
         }
         boolean onlyTwo = fixed.get(RESILIENCY).filter(Resiliency::isNested).isPresent()
-                || (!trial.baseline.owned().policy().resiliencyTypes().isEmpty()
-                        && trial.baseline.owned().policy().resiliencyTypes().stream()
-                                .allMatch(Resiliency::isNested));
-        if (local
-                && !onlyTwo
-                && new CheckContext(trial.outline, trial.limits).statedVms(_ -> true) > MOST_VMS_ON_TWO_HOSTS) {
+                || (!context.policy().resiliencyTypes().isEmpty()
+                        && context.policy().resiliencyTypes().stream().allMatch(Resiliency::isNested));
+        if (local && !onlyTwo && context.statedVms(_ -> true) > MOST_VMS_ON_TWO_HOSTS) {
             return 3;
         }
         return (topology.clustered() && !(topology.campus() && onlyTwo))
@@ -294,7 +276,7 @@ public final class HardwareSearch {
     }
 
     private int mostHosts() {
-        int nodes = trial.limits.get(trial.isPooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES);
-        return Math.max(fewestHosts(), trial.outline.topology().stretched() ? nodes / 2 : nodes);
+
+        return Math.max(fewestHosts(), context.topology.stretched() ? context.mostNodes() / 2 : context.mostNodes());
     }
 }

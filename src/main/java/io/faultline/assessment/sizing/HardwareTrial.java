@@ -40,7 +40,6 @@ import io.faultline.assessment.figures.DesignFigures;
 import io.faultline.assessment.remedy.RemedyRequest;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
-import io.faultline.design.StorageLayout;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.spaces.MediaType;
 import io.faultline.spaces.Resiliency;
@@ -78,7 +77,7 @@ public final class HardwareTrial {
 
     public final TargetBaseline baseline;
     public final Architecture architecture;
-    final ProductLimits limits;
+    final CheckContext context;
 
     /// The architecture on an arbitrary number of hosts, which shows its topology and what is known about the VMs.
     public final InfrastructureDesign outline;
@@ -86,6 +85,7 @@ public final class HardwareTrial {
     private final Map<TrialInput, Set<Piece>> tried = new HashMap<>();
 
     private final Function<List<DesignFact>, List<RuleResult>> rules;
+    private List<DesignFact> facts = List.of();
 
     public HardwareTrial(
             TargetBaseline baseline,
@@ -94,13 +94,14 @@ public final class HardwareTrial {
             Function<List<DesignFact>, List<RuleResult>> rules) {
         this.baseline = baseline;
         this.architecture = architecture;
-        this.limits = limits;
+
         this.rules = rules;
         Holdings have = baseline.owned().have();
         int hosts = baseline.target().is(Strategy.KEEP)
                 ? have.get(HOSTS).orElseThrow()
                 : baseline.target().values().get(HOSTS).orElse(4);
         outline = build(
+                limits,
                 baseline.owned(),
                 Holdings.UNKNOWN
                         .with(HOSTS, hosts)
@@ -110,10 +111,11 @@ public final class HardwareTrial {
                                         .storage()
                                         .map(kind -> Told.of(kind == Storage.SHARED))
                                         .orElse(Told.UNKNOWN)));
+        context = new CheckContext(outline, limits);
     }
 
     public boolean hasSecondSite() {
-        return outline.topology().secondaryHosts() > 0;
+        return context.topology.secondaryHosts() > 0;
     }
 
     boolean suffices(Holdings hardware, boolean primarySite) {
@@ -138,7 +140,8 @@ public final class HardwareTrial {
             installed = installed.withPolicy(
                     installed.policy().withHeadroom(installed.policy().newHardwareHeadroomPercent()));
         }
-        DesignFigures figures = DesignFigures.of(new CheckContext(build(installed, Holdings.UNKNOWN), limits));
+        DesignFigures figures =
+                DesignFigures.of(new CheckContext(build(context.limits, installed, Holdings.UNKNOWN), context.limits));
         return rules.apply(figures.facts()).stream()
                 .filter(result ->
                         isShortage(result) && !figures.affectedBy(result).isEmpty())
@@ -166,20 +169,29 @@ public final class HardwareTrial {
 
     /// Returns whether there are more VMs than any hardware lets one cluster run.
     public boolean exceedsOneCluster() {
-        return outline.topology().clustered() && outline.vms().size() > limits.get(ProductLimit.CLUSTER_VMS);
+        return context.topology.clustered() && outline.vms().size() > context.limit(ProductLimit.CLUSTER_VMS);
     }
 
     boolean replaces() {
         return baseline.target().is(Strategy.REPLACE);
     }
 
-    boolean isPooled() {
-        return outline.topology().storage() == StorageLayout.Kind.POOL;
+    /// Returns the facts of the outline, which have the totals of the VMs.
+    List<DesignFact> facts() {
+        if (facts.isEmpty()) {
+            facts = DesignFigures.of(context).facts();
+        }
+        return facts;
+    }
+
+    /// Returns the servers in the pool of some hardware.
+    int poolServers(Holdings hardware) {
+        return hardware.get(HOSTS).orElseThrow() * (context.topology.campus() ? 2 : 1);
     }
 
     boolean ordersDrives() {
         Holdings have = baseline.owned().have();
-        return isPooled()
+        return context.isPooled()
                 && (replaces()
                         || have.localDrives() == Told.NO
                         || (baseline.target().storage().isPresent() && !have.has(CAPACITY_DRIVES)));
@@ -190,7 +202,7 @@ public final class HardwareTrial {
     }
 
     public boolean mirrorsSites() {
-        return replaces() && outline.topology().stretched();
+        return replaces() && context.topology.stretched();
     }
 
     /// Adds the values that follow from the sized ones, and leaves out those that the architecture does not use.
@@ -203,8 +215,7 @@ public final class HardwareTrial {
                             HOST_SOCKETS,
                             sized.get(HOST_CORES)
                                             .filter(cores ->
-                                                    cores >= (outline.topology().clustered() ? 16 : 24)
-                                                            && cores % 4 == 0)
+                                                    cores >= (context.topology.clustered() ? 16 : 24) && cores % 4 == 0)
                                             .isPresent()
                                     ? 2
                                     : 1);
@@ -218,7 +229,7 @@ public final class HardwareTrial {
                                     : 0);
             usual = usual.with(CAPACITY_MEDIA, MediaType.SSD)
                     .with(CACHE_DRIVES, cache)
-                    .with(RESILIENCY, resiliency(sized.get(HOSTS).orElseThrow()));
+                    .with(RESILIENCY, resiliency(poolServers(sized)));
             usual = cache > 0 ? usual.with(CACHE_DRIVE_SIZE, CACHE_DRIVE) : usual;
         }
         if (mirrorsSites()) {
@@ -227,17 +238,17 @@ public final class HardwareTrial {
                     .with(SECOND_SITE_HOST_CORES, sized.answer(HOST_CORES));
         }
         Holdings used = usual.overriddenBy(sized)
-                .only(field -> (isPooled() || !TargetHardware.POOL_FIELDS.contains(field))
+                .only(field -> (context.isPooled() || !TargetHardware.POOL_FIELDS.contains(field))
                         && (hasSecondSite() || !TargetHardware.SECOND_SITE_FIELDS.contains(field)));
         return new HardwareOrder(this, used);
     }
 
     private boolean suitsStandardEdition(Holdings sized, int mostVms) {
-        var context = new CheckContext(outline, limits);
+
         int running = Math.max(1, sized.get(HOSTS).orElseThrow() - context.spareHosts());
         int vms = context.statedVms(_ -> true);
-        return !isPooled()
-                && !outline.topology().stretched()
+        return !context.isPooled()
+                && !context.topology.stretched()
                 && !outline.technologies().contains(Technology.STORAGE_REPLICA)
                 && vms == outline.vms().size()
                 && Math.ceilDiv(vms, running) <= mostVms;
@@ -253,9 +264,9 @@ public final class HardwareTrial {
     }
 
     /// Returns what Microsoft recommends for the number of servers, or another type that the policy allows.
-    private Resiliency resiliency(int hosts) {
-        boolean campus = outline.topology().campus();
-        int servers = campus ? 2 * hosts : hosts;
+    private Resiliency resiliency(int servers) {
+        boolean campus = context.topology.campus();
+
         Holdings stated = baseline.owned().have().overriddenBy(baseline.target().values());
         boolean canNest = stated.get(WINDOWS)
                 .map(version -> version.compareTo(WindowsVersion.WS2019) >= 0)
@@ -273,7 +284,7 @@ public final class HardwareTrial {
     }
 
     /// Joins or splits the sites in advance, as the planner will.
-    private InfrastructureDesign build(Scenario scenario, Holdings more) {
+    private InfrastructureDesign build(ProductLimits limits, Scenario scenario, Holdings more) {
         Holdings values = scenario.have().overriddenBy(more);
         boolean stretches = TargetBaseline.stretches(architecture);
         if (stretches

@@ -13,6 +13,7 @@ import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 import static io.faultline.advisor.ScenarioField.VCPUS;
 
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CapacityCase;
@@ -21,8 +22,10 @@ import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignPolicy;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.advisor.facts.SecondSiteStorage;
+import io.faultline.assessment.architecture.HostReplacement;
 import io.faultline.assessment.check.CheckContext;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,20 +36,20 @@ final class SiteDemand {
 
     private final HardwareTrial trial;
     private final CheckContext context;
-    private final boolean primary;
+    final boolean primary;
+    private final boolean withHeadroom;
     private final double usableShare;
     private final double memoryBytes;
     private final double diskBytes;
     private final double requiredCores;
     private final double plannedCores;
 
-    /// Reads the totals.
-    ///
-    /// @param facts those of the trial's outline
-    SiteDemand(HardwareTrial trial, List<DesignFact> facts, boolean primary, boolean withHeadroom) {
+    SiteDemand(HardwareTrial trial, boolean primary, boolean withHeadroom) {
         this.trial = trial;
         this.primary = primary;
-        context = new CheckContext(trial.outline, trial.limits);
+        this.withHeadroom = withHeadroom;
+        context = trial.context;
+        List<DesignFact> facts = trial.facts();
         DesignPolicy policy = select(facts, DesignPolicy.class).findFirst().orElseThrow();
         usableShare = (100 - (withHeadroom ? context.policy().newHardwareHeadroomPercent() : policy.headroomPercent()))
                 / 100.0;
@@ -74,6 +77,11 @@ final class SiteDemand {
                 vcpus
                         / policy.maximumVcpusPerCore()
                         / (withHeadroom && context.policy().vcpusPerCore().isEmpty() ? usableShare : 1));
+    }
+
+    /// Returns what the rules ask more of.
+    Set<Piece> shortages(Holdings hardware) {
+        return trial.shortages(hardware, primary, withHeadroom);
     }
 
     /// Returns false if this hardware is certain to be too small.
@@ -110,18 +118,15 @@ final class SiteDemand {
     }
 
     private boolean sizesDrives() {
-        return primary && trial.ordersDrives() && TargetBaseline.hasStorageDemand(context.values.stated());
+        return primary && trial.ordersDrives() && HostReplacement.hasStorageDemand(context.values.stated());
     }
 
     private DriveSizing drives(Holdings hardware) {
-        return new DriveSizing(
-                hardware.get(HOSTS).orElseThrow() * (context.topology.campus() ? 2 : 1),
-                diskBytes / usableShare,
-                trial.limits);
+        return new DriveSizing(trial.poolServers(hardware), diskBytes / usableShare, context.limits);
     }
 
     private boolean holdsMemory(Holdings hardware) {
-        long reserve = context.values.stated().hostReserveBytes(trial.limits);
+        long reserve = context.values.stated().hostReserveBytes(context.limits);
         return hardware.answer(memoryField())
                         .holds(each -> (double) (each - reserve) * running(hardware) * usableShare + 1 >= memoryBytes)
                 != Told.NO;

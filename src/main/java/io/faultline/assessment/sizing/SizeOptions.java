@@ -12,6 +12,7 @@ import io.faultline.spaces.MediaType;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -110,19 +111,11 @@ record SizeOptions<T extends Comparable<T>>(ScenarioField<T> field, List<T> size
 
     /// Does the same from a lower bound, which is tried first because it mostly suffices.
     Holdings shrink(Holdings hardware, Holdings lowerBound, Predicate<Holdings> suffices) {
-        int enough = countBelow(hardware);
-        int tooSmall = lowerBound.has(field) ? countBelow(lowerBound) - 1 : -1;
-        Holdings smallest = hardware;
-        for (int next = tooSmall + 1; enough - tooSmall > 1; next = (enough + tooSmall) / 2) {
-            Holdings trial = hardware.with(field, sizes.get(next));
-            if (suffices.test(trial)) {
-                enough = next;
-                smallest = trial;
-            } else {
-                tooSmall = next;
-            }
-        }
-        return smallest;
+        int present = countBelow(hardware);
+        int least = lowerBound.has(field) ? countBelow(lowerBound) : 0;
+        LongPredicate test = index -> suffices.test(hardware.with(field, sizes.get((int) index)));
+        long found = least < present && test.test(least) ? least : Bisection.between(least, present, test);
+        return found == present ? hardware : hardware.with(field, sizes.get((int) found));
     }
 
     private int countBelow(Holdings hardware) {

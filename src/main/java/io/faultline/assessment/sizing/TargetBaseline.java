@@ -1,39 +1,14 @@
 package io.faultline.assessment.sizing;
 
-import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
-import static io.faultline.advisor.ScenarioField.BUY;
-import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
-import static io.faultline.advisor.ScenarioField.CACHE_DRIVE_SIZE;
-import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
-import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
-import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
-import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
 import static io.faultline.advisor.ScenarioField.HOSTS;
-import static io.faultline.advisor.ScenarioField.HOST_CORES;
-import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import static io.faultline.advisor.ScenarioField.HOST_SOCKETS;
-import static io.faultline.advisor.ScenarioField.LOCAL_DRIVES;
-import static io.faultline.advisor.ScenarioField.MIRROR_PERCENT;
 import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
-import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
 import static io.faultline.advisor.ScenarioField.PROCESSORS;
-import static io.faultline.advisor.ScenarioField.RDMA;
-import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
-import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
-import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
-import static io.faultline.advisor.ScenarioField.VCPUS;
-import static io.faultline.advisor.ScenarioField.VM_MEMORY;
-import static io.faultline.advisor.ScenarioField.VM_STORAGE;
-import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.ActualEnvironment.ClusterStorage;
 import io.faultline.advisor.ActualEnvironment.FailoverRestriction;
@@ -42,12 +17,12 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.TargetHardware.Storage;
 import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.assessment.architecture.HostReplacement;
 import io.faultline.design.Architecture;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.processor.CpuCompatibility;
@@ -64,27 +39,6 @@ import java.util.stream.Stream;
 /// @param onlyStandalone whether it has the hosts without shared storage, beside other baselines with a cluster
 public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean onlyStretched, boolean onlyStandalone) {
 
-    private static final List<ScenarioField<?>> HARDWARE = List.of(
-            HOSTS,
-            HOST_MEMORY,
-            HOST_CORES,
-            HOST_SOCKETS,
-            PROCESSORS,
-            SPARE_MEMORY_FOR_ONE_HOST,
-            ONE_CLUSTER,
-            LOCAL_DRIVES,
-            CAPACITY_DRIVES,
-            CAPACITY_DRIVE_SIZE,
-            CACHE_DRIVES,
-            CACHE_DRIVE_SIZE);
-
-    /// Without existing hosts, these are choices for the new ones.
-    private static final List<ScenarioField<?>> PLATFORM =
-            List.of(WINDOWS, DATACENTER_EDITION, STORAGE_NETWORK, CAPACITY_MEDIA, RESILIENCY, MIRROR_PERCENT);
-
-    private static final List<ScenarioField<?>> SECOND_HOSTS =
-            List.of(SECOND_SITE_HOSTS, SECOND_SITE_HOST_MEMORY, SECOND_SITE_HOST_CORES);
-
     private static final List<Optional<Storage>> ALL_STORAGE =
             List.of(Optional.of(Storage.S2D), Optional.of(Storage.SHARED), Optional.empty());
 
@@ -92,13 +46,14 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
     public static List<TargetBaseline> of(Scenario scenario) {
         Holdings have = scenario.have();
         TargetHardware target = scenario.target();
-        boolean replaces = replacesHosts(scenario);
+        boolean replaces = HostReplacement.replacesHosts(scenario);
         if (scenario.together().wanted().isEmpty()
                 || !(replaces || (target.strategy().isPresent() && have.has(HOSTS)))) {
             return List.of();
         }
-        boolean hasSecond = SECOND_HOSTS.stream().anyMatch(have::has) || have.told(SECOND_SITE_CAPACITY) == Told.YES;
-        boolean newSecond = SECOND_HOSTS.stream().anyMatch(target.values()::has)
+        boolean hasSecond = HostReplacement.SECOND_HOSTS.stream().anyMatch(have::has)
+                || have.told(SECOND_SITE_CAPACITY) == Told.YES;
+        boolean newSecond = HostReplacement.SECOND_HOSTS.stream().anyMatch(target.values()::has)
                 || (replaces && (!hasSecond || have.stretched() == Told.YES));
         List<TargetBaseline> baselines = new ArrayList<>();
         List<Optional<Storage>> options = storageOptions(scenario, replaces);
@@ -117,22 +72,6 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
             }
         }
         return baselines;
-    }
-
-    /// Returns whether the scenario's designs take a value from the new hosts, not from the existing ones.
-    public static boolean replaces(Scenario scenario, ScenarioField<?> field) {
-        return describesHosts(field) && replacesHosts(scenario);
-    }
-
-    private static boolean replacesHosts(Scenario scenario) {
-        TargetHardware target = scenario.target();
-        return target.is(Strategy.REPLACE) || (target.strategy().isEmpty() && isOnlyWorkload(scenario));
-    }
-
-    private static boolean describesHosts(ScenarioField<?> field) {
-        return HARDWARE.contains(field)
-                || PLATFORM.contains(field)
-                || List.of(NEW_HOSTS, RDMA, BALANCED_VOTES).contains(field);
     }
 
     public TargetHardware target() {
@@ -182,19 +121,6 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
                 || architecture.technologies().containsValue(Technology.CAMPUS_CLUSTER);
     }
 
-    static boolean hasStorageDemand(Holdings have) {
-        return have.has(VM_STORAGE) || have.has(USABLE_CAPACITY);
-    }
-
-    private static boolean isOnlyWorkload(Scenario scenario) {
-        Holdings have = scenario.together().have();
-        return scenario.actual().vms().isEmpty()
-                && Stream.concat(HARDWARE.stream(), SECOND_HOSTS.stream()).noneMatch(have::has)
-                && !have.has(BUY)
-                && have.has(VM_MEMORY)
-                && (hasStorageDemand(have) || have.has(VCPUS));
-    }
-
     private static List<Optional<Storage>> storageOptions(Scenario scenario, boolean replaces) {
         TargetHardware target = scenario.target();
         Holdings have = scenario.have();
@@ -221,7 +147,7 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
         if (have.sharedStorage() == Told.YES) {
             return List.of(Optional.of(Storage.SHARED));
         }
-        return have.sharedStorage() == Told.UNKNOWN && !hasStorageDemand(have)
+        return have.sharedStorage() == Told.UNKNOWN && !HostReplacement.hasStorageDemand(have)
                 ? List.of(Optional.of(Storage.SHARED), Optional.empty())
                 : ALL_STORAGE;
     }
@@ -247,12 +173,12 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
         Holdings have = scenario.have();
         Holdings fixed = scenario.target().values().with(NEW_HOSTS, processor(scenario));
         if (!have.has(HOSTS)) {
-            fixed = have.only(PLATFORM::contains).overriddenBy(fixed);
+            fixed = have.only(HostReplacement.PLATFORM::contains).overriddenBy(fixed);
         } else if (!have.has(SECOND_SITE_WINDOWS)) {
             // Hosts that stay at the second site do not get the version of the new ones.
             have = have.with(SECOND_SITE_WINDOWS, have.windows());
         }
-        return scenario.withHoldings(have.only(field -> !describesHosts(field)))
+        return scenario.withHoldings(have.only(field -> !HostReplacement.describesHosts(field)))
                 .withActual(scenario.actual()
                         .withoutHostsAt(true)
                         .without(FailoverRestriction.POSSIBLE_OWNERS)
@@ -268,7 +194,7 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
         if (scenario.actual().layout().hasRecoveryHosts()) {
             have = have.without(SECOND_SITE_STORAGE); // it belongs to the imported cluster
         }
-        return scenario.withHoldings(have.only(field -> !SECOND_HOSTS.contains(field))
+        return scenario.withHoldings(have.only(field -> !HostReplacement.SECOND_HOSTS.contains(field))
                         .without(SECOND_SITE_CAPACITY)
                         .without(SECOND_SITE_WINDOWS)
                         .with(SECOND_SITE, siteExists))

@@ -46,7 +46,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.assessment.sizing.TargetBaseline;
+import io.faultline.assessment.architecture.HostReplacement;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
@@ -129,7 +129,7 @@ public final class OpenQuestions {
 
     /// Returns whether a field is asked about the new hosts, because the existing ones are replaced.
     public static boolean isForNewHosts(ScenarioField<?> field, Scenario scenario) {
-        return TargetBaseline.replaces(scenario, field);
+        return HostReplacement.replaces(scenario, field);
     }
 
     /// Returns whether the policy or another answer makes a question pointless.
