@@ -2,7 +2,7 @@ package io.faultline.assessment;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
-import io.faultline.lab.ScenarioAssessor;
+import io.faultline.advisor.spi.ScenarioAssessor;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.VerdictState;
 

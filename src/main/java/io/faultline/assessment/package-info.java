@@ -9,7 +9,6 @@
             "result",
             "result :: *",
             "units",
-            "lab",
             "design",
             "advisor",
             "advisor :: *",

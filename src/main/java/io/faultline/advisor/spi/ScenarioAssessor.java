@@ -1,4 +1,4 @@
-package io.faultline.lab;
+package io.faultline.advisor.spi;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Need;
