@@ -55,8 +55,7 @@ public final class Assessor {
     /// Starts the search for the values at which a design stops meeting a requirement.
     public ThresholdSearch thresholds(DesignResult result) {
         InfrastructureDesign design = result.design();
-        return new ThresholdSearch(
-                new DesignEvaluator(advisor, design.scenario()), design, OrderedStorage.of(design, result.changes()));
+        return new ThresholdSearch(new DesignEvaluator(advisor, design.scenario()), design, OrderedStorage.of(result));
     }
 
     private DesignResult resultOf(DesignPlan plan, DesignEvaluator evaluator, boolean asGiven) {

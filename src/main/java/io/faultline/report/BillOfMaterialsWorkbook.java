@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Optional;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
@@ -51,13 +50,12 @@ public final class BillOfMaterialsWorkbook {
     private static int writePart(Worksheet sheet, int firstRow, BillOfMaterials part, String label) {
         int row = firstRow;
         for (BillLine item : part.items()) {
-            writeItem(sheet, row, part, item);
-            writeAmount(sheet, row++, part.amount(item).filter(_ -> !item.disputed()), part.currency());
+            writeItem(sheet, row++, part, item);
         }
         if (part.total().isPresent()) {
             sheet.value(row, 0, BillOfMaterialsText.label(part, label));
             sheet.style(row, 0).bold().set();
-            writeAmount(sheet, row++, part.total(), part.currency());
+            writeAmount(sheet, row++, part.total().orElseThrow(), part);
         }
         return row;
     }
@@ -72,17 +70,16 @@ public final class BillOfMaterialsWorkbook {
                 .map(amount -> "Not in the total: " + BillOfMaterialsText.number(amount) + ". ")
                 .orElse("");
         writeText(sheet, row, "Note", excluded + BillOfMaterialsText.note(bill, item));
-        if (item.quantity() > 0) {
+        if (item.isQuantified()) {
             sheet.value(row, COLUMNS.indexOf("Quantity"), item.quantity());
         }
         bill.unitPrice(item).ifPresent(price -> writeMoney(sheet, row, "Unit price", price));
+        bill.amount(item).filter(_ -> !item.disputed()).ifPresent(amount -> writeAmount(sheet, row, amount, bill));
     }
 
-    private static void writeAmount(Worksheet sheet, int row, Optional<BigDecimal> amount, String currency) {
-        amount.ifPresent(known -> {
-            writeMoney(sheet, row, "Amount", known);
-            writeText(sheet, row, "Currency", currency);
-        });
+    private static void writeAmount(Worksheet sheet, int row, BigDecimal amount, BillOfMaterials bill) {
+        writeMoney(sheet, row, "Amount", amount);
+        writeText(sheet, row, "Currency", bill.currency());
     }
 
     private static void writeText(Worksheet sheet, int row, String column, String text) {

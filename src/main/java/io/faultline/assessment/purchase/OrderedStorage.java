@@ -4,9 +4,8 @@ import io.faultline.design.DesignVolume;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.VendorUnits;
+import io.faultline.result.DesignResult;
 import io.faultline.result.bill.PurchaseKind;
-import io.faultline.result.verdict.Change;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -16,16 +15,16 @@ import java.util.stream.Collectors;
 /// @param sharedBytes the capacity of a new SAN or file server at the primary site; 0 without one
 public record OrderedStorage(Map<Integer, Long> bytesByHost, long sharedBytes) {
 
-    /// Returns the storage that is ordered for a design that was built with the given changes.
-    public static OrderedStorage of(InfrastructureDesign design, List<Change> changes) {
-        var site = new StoragePurchases(SiteHosts.of(design, changes, true), design.hostStorage());
+    public static OrderedStorage of(DesignResult result) {
+        InfrastructureDesign design = result.design();
+        var site = new StoragePurchases(SiteHosts.of(design, result.changes(), true), design.hostStorage());
         return new OrderedStorage(
                 site.hosts()
                         .filter(host -> host.known() && site.isOrdered(host) && host.sizeBytes() > host.statedBytes())
                         .collect(Collectors.toUnmodifiableMap(
                                 HostStorage::host,
                                 host -> host.statedBytes() + site.terabytes(host) * VendorUnits.TERABYTE)),
-                PurchaseList.of(design, changes).stream()
+                result.bill().lines().stream()
                         .filter(line -> line.kind() == PurchaseKind.SHARED_STORAGE && line.primarySite())
                         .mapToLong(line -> line.quantity() * VendorUnits.TERABYTE)
                         .sum());

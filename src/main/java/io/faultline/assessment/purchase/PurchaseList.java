@@ -106,9 +106,8 @@ public final class PurchaseList {
     /// A new cluster, a new site and a faster host network need switches. Other hosts use the present ones.
     private static void addSwitches(List<BillLine> list, SiteHosts site) {
         InfrastructureDesign design = site.design();
-        boolean cluster = site.runsProduction()
-                ? design.topology().clustered()
-                : design.topology().clustered() && design.technologies().contains(Technology.STORAGE_REPLICA);
+        boolean cluster = design.topology().clustered()
+                && (site.runsProduction() || design.technologies().contains(Technology.STORAGE_REPLICA));
         boolean newSite = !site.primary() && design.values().isProposed(ScenarioField.SECOND_SITE);
         boolean newAdapters = list.stream()
                 .anyMatch(line -> line.kind() == PurchaseKind.NETWORK_ADAPTER && line.primarySite() == site.primary());

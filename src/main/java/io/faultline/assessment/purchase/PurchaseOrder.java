@@ -49,8 +49,7 @@ public final class PurchaseOrder {
 
     /// Returns the cost class of the most expensive item, or 0. A cheaper list never has a higher class.
     public static int costClass(List<BillLine> purchases) {
-        Map<Measure, Long> amounts = measure(purchases);
-        return amounts.entrySet().stream()
+        return measure(purchases).entrySet().stream()
                 .filter(amount -> amount.getValue() > 0)
                 .mapToInt(amount -> amount.getKey().costClass)
                 .max()

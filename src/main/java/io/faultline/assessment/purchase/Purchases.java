@@ -13,9 +13,12 @@ import static io.faultline.advisor.ScenarioField.WITNESS;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.assessment.check.CheckContext;
+import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.design.DesignLink;
 import io.faultline.design.DesignValues;
@@ -37,6 +40,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Lists what must be bought for a design: the difference between what is owned and what the design has.
 /// Designs are ranked by this list; [PurchaseList] completes it for an order.
@@ -82,13 +86,25 @@ public final class Purchases {
     }
 
     private void addLink(DesignLink link) {
-        list.add(BillLine.of(
-                PurchaseKind.WAN_LINK,
-                Site.of(!link.field().equals(BETWEEN_SITES)),
-                1,
-                Sizes.ofSpeed(link.bitsPerSecond()),
-                LinkSizing.format(link.bitsPerSecond()) + " " + link.route(),
-                LinkPurchaseNote.of(design, link)));
+        boolean grows = values.count(ScenarioField.GROWTH_PERCENT) > 0;
+        String text = LinkSizing.format(link.bitsPerSecond()) + " " + link.route();
+        String note = "Upload speed" + (grows ? " with growth" : "") + ", rounded up to a speed that is commonly sold."
+                + (grows ? demandOn(link) : "");
+        Site site = Site.of(!link.field().equals(BETWEEN_SITES));
+        list.add(BillLine.of(PurchaseKind.WAN_LINK, site, 1, Sizes.ofSpeed(link.bitsPerSecond()), text, note));
+    }
+
+    private String demandOn(DesignLink ordered) {
+        var context = new CheckContext(design, ProductLimits.shipped());
+        return Stream.of(ReplicaTarget.SECONDARY_SITE, ReplicaTarget.AZURE_REGION)
+                .flatMap(target -> ReplicationLink.to(target, design, context.limits).stream())
+                .filter(link -> link.field().equals(ordered.field())
+                        && link.writes().complete()
+                        && link.requiredAfterGrowth(context) > link.required())
+                .map(link -> " Replication requires " + LinkSizing.format(link.required()) + " today and "
+                        + LinkSizing.format(link.requiredAfterGrowth(context)) + " after growth.")
+                .findFirst()
+                .orElse("");
     }
 
     private void addStorage() {
