@@ -31,6 +31,11 @@ public record StorageLayout(Kind kind, List<Long> volumeBytes, Optional<PoolSize
         public String title() {
             return title;
         }
+
+        /// Returns whether it is a SAN or a file server.
+        public boolean isArray() {
+            return this == SAN || this == FILE_SHARE;
+        }
     }
 
     public long totalBytes() {

@@ -59,6 +59,17 @@ public record DesignValueRow(String key, String label, String value, Origin orig
         return rows;
     }
 
+    /// Groups rows by the title of their origin, with the assumed values first.
+    public static Map<String, List<DesignValueRow>> byOrigin(List<DesignValueRow> rows) {
+        Map<String, List<DesignValueRow>> groups = new LinkedHashMap<>();
+        for (Origin origin : List.of(Origin.ASSUMED, Origin.PROPOSED, Origin.GIVEN, Origin.READ)) {
+            groups.put(
+                    title(origin),
+                    rows.stream().filter(row -> row.origin == origin).toList());
+        }
+        return groups;
+    }
+
     /// Planning sets these values itself. They would read as the site of the witness or as the user's answer.
     private static boolean isPlaceholder(ScenarioField<?> field, InfrastructureDesign design) {
         if (field.equals(ScenarioField.WITNESS_APART)) {

@@ -1,5 +1,7 @@
 package io.faultline.report;
 
+import io.faultline.result.hardware.DesignDiagram;
+import io.faultline.result.hardware.DiagramLayer;
 import io.faultline.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Optional;
@@ -40,18 +42,21 @@ public sealed interface ReportBlock {
     ///
     /// @param sites   the primary site first
     /// @param witness empty without one
-    record Diagram(List<DiagramSite> sites, String witness) implements ReportBlock {}
+    record Diagram(List<DiagramSite> sites, String witness) implements ReportBlock {
+        static Diagram of(DesignDiagram design) {
+            return new Diagram(
+                    design.sites().stream()
+                            .map(site -> new DiagramSite(site.role().title(), site.link(), site.layers()))
+                            .toList(),
+                    design.witness());
+        }
+    }
 
     /// One site of a diagram.
     ///
     /// @param link   what connects it to the primary site; empty for that site
     /// @param layers from top to bottom: VMs, hosts, storage
     record DiagramSite(String name, String link, List<DiagramLayer> layers) {}
-
-    /// The VMs, hosts or storage of a site.
-    ///
-    /// @param hosts the number of hosts in the layer; 0 for VMs and storage
-    record DiagramLayer(String label, String detail, int hosts) {}
 
     record Links(List<String> addresses) implements ReportBlock {}
 

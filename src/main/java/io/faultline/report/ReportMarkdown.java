@@ -1,9 +1,9 @@
 package io.faultline.report;
 
 import io.faultline.report.ReportBlock.Bullet;
-import io.faultline.report.ReportBlock.DiagramLayer;
 import io.faultline.report.ReportBlock.DiagramSite;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.hardware.DiagramLayer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -7,6 +7,7 @@ import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
 import io.faultline.result.WeakPoints;
 import io.faultline.result.bill.PurchaseNote;
+import io.faultline.result.hardware.DesignDiagram;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignCondition;
@@ -78,7 +79,7 @@ record SummaryPages(
         notes.review().ifPresent(date -> out.prose("Review on " + DecisionReport.day(date) + "."));
         out.prose(notes.objections().isBlank() ? "" : "Objections were raised; see the appendix.");
         if (built) {
-            out.add(DiagramBuilder.build(design.design()));
+            out.add(ReportBlock.Diagram.of(DesignDiagram.of(design)));
         }
     }
 

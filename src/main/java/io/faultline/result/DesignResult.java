@@ -183,6 +183,15 @@ public record DesignResult(
         return !design.technologies().isEmpty();
     }
 
+    public boolean hasSecondSite() {
+        return design.topology().secondaryHosts() > 0;
+    }
+
+    /// Returns whether this is the environment as it is, and not a proposal.
+    public boolean isCurrent() {
+        return design.isCurrent();
+    }
+
     /// Returns one result for each need.
     public List<RequirementSummary> byNeed() {
         return Stream.of(Need.values())

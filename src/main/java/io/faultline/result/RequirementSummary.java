@@ -80,6 +80,11 @@ public record RequirementSummary(
                 sorted.stream().flatMap(summary -> summary.verdicts.stream()).toList());
     }
 
+    /// Returns the figures, marked if they depend on an open question.
+    public String qualifiedFigure() {
+        return figure + (state == VerdictState.UNKNOWN && rto.isPresent() ? " (provisional)" : "");
+    }
+
     /// Returns whether another workload has the same outcome, with figures that are no worse.
     private boolean covers(RequirementSummary other) {
         return technology.equals(other.technology)

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.report.ReportBlock.Bullet;
-import io.faultline.report.ReportBlock.DiagramLayer;
 import io.faultline.report.ReportBlock.DiagramSite;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.hardware.DiagramLayer;
 import io.faultline.result.verdict.VerdictState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -21,10 +21,7 @@ public final class PurchaseSummary {
 
     /// Names every kind of purchase, such as `3 hosts (16 cores, 192 GB), licenses`.
     public static String of(DesignResult design, boolean withSizes) {
-        List<BillLine> lines = design.bill().lines().stream()
-                .filter(line -> !line.disputed() && line.kind() != PurchaseKind.BOOT_DRIVE)
-                .sorted(Comparator.comparing(BillLine::kind))
-                .toList();
+        List<BillLine> lines = listed(design);
         String text = lines.stream()
                 .map(line -> describe(line, lines, withSizes))
                 .distinct()
@@ -33,6 +30,18 @@ public final class PurchaseSummary {
             return design.questions().isEmpty() ? "No purchases" : "No purchases so far";
         }
         return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    /// Returns the line without sizes, for a place that has no heading.
+    public static String labeled(DesignResult design) {
+        return (listed(design).isEmpty() ? "" : "Purchases: ") + of(design, false);
+    }
+
+    private static List<BillLine> listed(DesignResult design) {
+        return design.bill().lines().stream()
+                .filter(line -> !line.disputed() && line.kind() != PurchaseKind.BOOT_DRIVE)
+                .sorted(Comparator.comparing(BillLine::kind))
+                .toList();
     }
 
     /// Names the purchases that no required change names; empty if there are none.

@@ -1,6 +1,5 @@
 package io.faultline.report.text;
 
-import io.faultline.design.StorageLayout;
 import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
@@ -55,15 +54,6 @@ public final class ArchitectureText {
                         next,
                         (first, same) -> new Alternative(first.name() + " or " + same.name(), first.reason())));
         return List.copyOf(byReason.values());
-    }
-
-    /// Returns the name of the storage for a caption.
-    public static String storage(StorageLayout.Kind kind) {
-        return switch (kind) {
-            case POOL -> "S2D";
-            case SAN -> "SAN";
-            case LOCAL_DISKS, FILE_SHARE -> kind.title();
-        };
     }
 
     /// Returns `Least cost, least change`.

@@ -82,18 +82,14 @@ public final class FailureSweeps {
             future.completeExceptionally(ProblemException.of(
                     Problem.at("the simulation", 0, "", progress.problem().get())));
         } else if (progress.isFinished()) {
-            future.complete(progress.failures().stream()
-                    .flatMap(failure -> progress.result(failure).stream())
-                    .toList());
+            future.complete(progress.completeResults());
         }
     }
 
     /// Returns the results of a complete sweep, or else none. It starts no work.
     synchronized List<FailureResult> finishedResults(AnalysisSubject subject) {
         return Optional.ofNullable(jobs.get(subject))
-                .map(SweepJob::progress)
-                .filter(progress -> progress.isFinished() && progress.problem().isEmpty())
-                .map(progress -> List.copyOf(progress.results().values()))
+                .map(job -> job.progress().completeResults())
                 .orElse(List.of());
     }
 

@@ -25,6 +25,13 @@ public record SweepProgress(
         return problem.isPresent() || (!failures.isEmpty() && results.size() == failures.size());
     }
 
+    /// Returns the results in the order of the failures once all exist, and until then none.
+    public List<FailureResult> completeResults() {
+        return isFinished() && problem.isEmpty()
+                ? failures.stream().flatMap(failure -> result(failure).stream()).toList()
+                : List.of();
+    }
+
     public Optional<FailureResult> result(SingleFailure failure) {
         return Optional.ofNullable(results.get(failure));
     }

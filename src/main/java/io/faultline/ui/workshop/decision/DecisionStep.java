@@ -21,7 +21,6 @@ import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.ui.workshop.options.ArchitectureDiagram;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
-import io.faultline.ui.workshop.summary.RecommendationPanel;
 import io.faultline.ui.workshop.summary.UncheckedButton;
 import io.faultline.workshop.BrowserToken;
 import io.faultline.workshop.Workshop;
@@ -82,8 +81,7 @@ public final class DecisionStep extends StepPane {
         if (!changed("design", state.resultVersion(), state.selectedIndex())) {
             return;
         }
-        Optional<DesignResult> selected =
-                state.selection().map(one -> state.summary().designs().get(one.index()));
+        Optional<DesignResult> selected = state.selectedDesign();
         aboutDesign.forEach(part -> part.setVisible(selected.isPresent()));
         title.setText(selected.map(DesignResult::name).orElse("Decision"));
         figures.setText(state.designs().map(WorkshopDesigns::problem).orElse("Calculating the designs…"));
@@ -121,7 +119,7 @@ public final class DecisionStep extends StepPane {
                 + (design.isBuilt() ? design.storage() + " " : "")
                 + design.byNeed().stream()
                         .filter(one -> one.rpo().isPresent())
-                        .map(one -> one.title() + ": " + RecommendationPanel.figure(one) + ". ")
+                        .map(one -> one.title() + ": " + one.qualifiedFigure() + ". ")
                         .collect(Collectors.joining())
                 + new DesignAssumptions(design).growthSentence());
         conditions.removeAll();

@@ -86,8 +86,7 @@ final class PurchasesCard extends Div {
 
     private void show(BillOfMaterials current) {
         bill = current;
-        boolean twoSites =
-                state.selectedDesign().orElseThrow().design().topology().secondaryHosts() > 0;
+        boolean twoSites = state.selectedDesign().orElseThrow().hasSecondSite();
         List<PriceRow> lines = PriceRow.of(bill);
         List<PriceKey> keys = lines.stream().map(PriceRow::key).toList();
         List.copyOf(rows.keySet()).stream()

@@ -60,8 +60,9 @@ public interface FlowState {
     /// Returns the index of the selected design in [WorkshopDesigns#all()].
     int selectedIndex();
 
+    /// Returns the selected design, with the results of its simulation and its failure sweep so far.
     default Optional<DesignResult> selectedDesign() {
-        return selection().map(DesignSelection::design);
+        return summary().designs().stream().skip(selectedIndex()).findFirst();
     }
 
     default Optional<DesignSelection> selection() {

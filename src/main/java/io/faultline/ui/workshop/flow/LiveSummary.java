@@ -7,6 +7,7 @@ import io.faultline.ui.environment.SweepFollower;
 import io.faultline.workshop.analysis.AnalysisQueue;
 import io.faultline.workshop.analysis.FailureSweeps;
 import io.faultline.workshop.analysis.ScenarioAnalysis;
+import io.faultline.workshop.analysis.SweepProgress;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
 import java.util.Optional;
@@ -76,10 +77,6 @@ final class LiveSummary {
     }
 
     private static List<List<FailureResult>> finishedSweeps(SweepFollower source) {
-        return source.progress().stream()
-                .map(progress -> progress.isFinished() && progress.problem().isEmpty()
-                        ? List.copyOf(progress.results().values())
-                        : List.<FailureResult>of())
-                .toList();
+        return source.progress().stream().map(SweepProgress::completeResults).toList();
     }
 }

@@ -3,27 +3,20 @@ package io.faultline.ui.workshop.options;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.advisor.Need;
-import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.Technology;
-import io.faultline.design.InfrastructureDesign;
-import io.faultline.design.ReplicaTarget;
-import io.faultline.design.StorageLayout;
-import io.faultline.design.Topology;
-import io.faultline.report.impact.FailedPart;
-import io.faultline.report.text.ArchitectureText;
 import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailedPart;
+import io.faultline.result.hardware.DesignDiagram;
+import io.faultline.result.hardware.DesignDiagram.Hosts;
+import io.faultline.result.hardware.DesignDiagram.Role;
+import io.faultline.result.hardware.DesignDiagram.Site;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /// A compact picture of a design: its sites, hosts, storage and replication, optionally with one failed part.
 @StyleSheet("architecture-diagram.css")
 public final class ArchitectureDiagram extends Div {
 
-    private final InfrastructureDesign design;
     private final FailedPart failed;
     private final Div names = Pieces.div("diagram-names");
     private final Div picture = Pieces.div("diagram-picture");
@@ -36,83 +29,60 @@ public final class ArchitectureDiagram extends Div {
     /// Draws the design after a failure.
     ///
     /// @param failedOver whether VMs run at the second site or in Azure afterwards
-    ArchitectureDiagram(DesignResult assessed, FailedPart part, boolean failedOver) {
-        design = assessed.design();
+    ArchitectureDiagram(DesignResult design, FailedPart part, boolean failedOver) {
+        DesignDiagram diagram = DesignDiagram.of(design);
         failed = part.existsIn(design) ? part : FailedPart.NONE;
-        Topology topology = design.topology();
-        String site = design.layout().primary().name();
-        List<String> facts = new ArrayList<>(List.of(
-                hosts(topology.primaryHosts(), ScenarioField.HOSTS),
-                topology.storage().title()));
-        if (design.replicatesTo(ReplicaTarget.LOCAL_HOST)) {
+        String site = diagram.sites().getFirst().name();
+        Hosts hosts = diagram.sites().getFirst().hosts().orElseThrow();
+        List<String> facts = new ArrayList<>(List.of(hosts.text(), hosts.storageTitle()));
+        if (diagram.localReplicas()) {
             facts.add("Replicas at this site");
         }
-        design.witness().ifPresent(_ -> facts.add("Witness"));
+        if (!diagram.witness().isEmpty()) {
+            facts.add("Witness");
+        }
         description.add(site + ": " + String.join(", ", facts));
-        picture.add(drawing(SiteDrawing.site(topology.primaryHosts(), topology.storage(), failed, true)));
-        addRecoverySites(transport(assessed), failedOver);
-        boolean oneSite = picture.getComponentCount() == 1;
+        picture.add(drawing(SiteDrawing.site(hosts, failed, true)));
+        diagram.sites().stream().skip(1).forEach(other -> addRecoverySite(other, diagram.stretched(), failedOver));
+        boolean oneSite = diagram.sites().size() == 1;
         if (oneSite) {
             picture.add(Pieces.div("diagram-facts", facts.stream().map(Div::new).toArray(Div[]::new)));
         }
-        boolean drive = failed == FailedPart.STORAGE && topology.storage() == StorageLayout.Kind.POOL;
+        boolean drive = failed == FailedPart.STORAGE && hosts.hasPool();
         String down = (failed == FailedPart.SITE ? site : drive ? "Drive" : failed.title()) + " down";
-        Span storage = Pieces.span("faint", oneSite ? "" : " · " + ArchitectureText.storage(topology.storage()));
+        Span storage = Pieces.span("faint", oneSite ? "" : " · " + hosts.storageCaption());
         if (failed == FailedPart.NONE) {
-            names.addComponentAsFirst(new Span(new Span(caption(site, topology.primaryHosts())), storage));
+            names.addComponentAsFirst(new Span(new Span(caption(site, hosts.count())), storage));
         } else {
             names.addComponentAsFirst(new Span(Pieces.span("down", down), storage));
             description.add(down + (failedOver ? ", VMs failed over" : ""));
         }
         addClassName("architecture-diagram");
-        picture.setClassName("is-stretched", topology.stretched());
+        picture.setClassName("is-stretched", diagram.stretched());
         getElement().setAttribute("role", "img").setAttribute("aria-label", String.join(". ", description) + ".");
         add(names, picture);
     }
 
-    /// Names the replication to the second site. That of volumes is synchronous if it is expected to lose nothing.
-    private static String transport(DesignResult assessed) {
-        Set<Technology> volumes =
-                Set.of(Technology.STRETCHED_CLUSTER, Technology.CAMPUS_CLUSTER, Technology.STORAGE_REPLICA);
-        return assessed.requirements().stream()
-                .filter(verdict -> verdict.need() == Need.SITE_DISASTER
-                        && verdict.technology().filter(volumes::contains).isPresent())
-                .flatMap(verdict -> verdict.expected().stream())
-                .map(expected -> expected.rpo().isZero() ? "Sync" : "Async")
-                .findFirst()
-                .orElse(assessed.design().replicatesTo(ReplicaTarget.SECONDARY_SITE) ? "Async" : "WAN");
-    }
-
-    private void addRecoverySites(String transport, boolean failedOver) {
-        Topology topology = design.topology();
-        int hosts = topology.secondaryHosts();
-        if (hosts > 0) {
-            boolean stretched = topology.stretched();
-            String site = design.layout().second().name();
+    /// A backup site is left out beside another recovery site, for lack of space.
+    private void addRecoverySite(Site site, boolean stretched, boolean failedOver) {
+        if (site.role() == Role.SECOND) {
+            Hosts hosts = site.hosts().orElseThrow();
             if (stretched) {
                 names.add(Pieces.span("faint", "One cluster"));
                 description.add("One cluster across both sites");
             }
+            boolean running =
+                    stretched ? failed != FailedPart.WAN_LINK && (failedOver || failed != FailedPart.SITE) : failedOver;
             addSite(
-                    caption(site, hosts),
-                    transport,
-                    SiteDrawing.site(
-                            hosts,
-                            stretched || design.technologies().contains(Technology.STORAGE_REPLICA)
-                                    ? topology.storage()
-                                    : StorageLayout.Kind.LOCAL_DISKS,
-                            FailedPart.NONE,
-                            stretched
-                                    ? failed != FailedPart.WAN_LINK && (failedOver || failed != FailedPart.SITE)
-                                    : failedOver));
-            description.add(site + ": " + hosts(hosts, ScenarioField.SECOND_SITE_HOSTS));
-        }
-        if (design.replicatesTo(ReplicaTarget.AZURE_REGION)) {
-            addSite("Azure", "Async", SiteDrawing.cloud(failedOver));
+                    caption(site.name(), hosts.count()),
+                    site.transport(),
+                    SiteDrawing.site(hosts, FailedPart.NONE, running));
+            description.add(site.name() + ": " + hosts.text());
+        } else if (site.role() == Role.AZURE) {
+            addSite(site.name(), site.transport(), SiteDrawing.cloud(failedOver));
             description.add("Replicas in Azure");
-        }
-        if (picture.getComponentCount() == 1 && design.technologies().contains(Technology.BACKUP)) {
-            addSite("Off-site", "Backup", SiteDrawing.backup());
+        } else if (picture.getComponentCount() == 1) {
+            addSite(site.name(), site.transport(), SiteDrawing.backup());
             description.add("Off-site backup");
         }
     }
@@ -123,10 +93,6 @@ public final class ArchitectureDiagram extends Div {
         link.setClassName("is-failed", failed == FailedPart.WAN_LINK);
         names.add(new Span(name));
         picture.add(link, drawing(svg));
-    }
-
-    private String hosts(int count, ScenarioField<Integer> field) {
-        return Plural.of(count, "host") + (design.values().isStated(field) ? "" : " (assumed)");
     }
 
     private static String caption(String site, int hosts) {

@@ -78,8 +78,7 @@ final class FailureDetails extends Div {
         WorkshopDesigns designs = state.designs().orElseThrow();
         List<View> offered = Stream.of(View.values())
                 .filter(one -> one != View.SINGLE || !designs.subjects().isEmpty())
-                .filter(one -> one != View.DOUBLE
-                        || !selection.design().design().technologies().isEmpty())
+                .filter(one -> one != View.DOUBLE || selection.design().isBuilt())
                 .toList();
         view = offered.contains(view) ? view : View.RUNS;
         views.setItems(offered);
@@ -140,8 +139,7 @@ final class FailureDetails extends Div {
             return runs;
         }
         runs.add(Controls.hint("The cards show the worst of all runs and the calculation."));
-        for (RequirementSummary result :
-                state.summary().designs().get(selection.index()).byNeed()) {
+        for (RequirementSummary result : state.selectedDesign().orElseThrow().byNeed()) {
             boolean simulated = result.verdicts().stream().anyMatch(RequirementVerdict::isSimulated);
             Div body = simulated
                     ? new RunsTable(result.need(), proof, state.services().player())

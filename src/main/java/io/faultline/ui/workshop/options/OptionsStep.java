@@ -6,12 +6,12 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
-import io.faultline.report.impact.ComparedDesigns;
-import io.faultline.report.impact.FailedPart;
 import io.faultline.report.summary.PriceTotal;
 import io.faultline.result.AssessmentSummary;
+import io.faultline.result.ComparedDesigns;
 import io.faultline.result.DesignResult;
 import io.faultline.result.RequirementSummary;
+import io.faultline.result.failure.FailedPart;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -82,7 +82,7 @@ public final class OptionsStep extends StepPane {
 
     private static List<FailedPart> parts(FlowState state) {
         return Stream.of(FailedPart.values())
-                .filter(part -> state.summary().designs().stream().anyMatch(design -> part.existsIn(design.design())))
+                .filter(part -> state.summary().designs().stream().anyMatch(design -> part.existsIn(design)))
                 .toList();
     }
 

@@ -10,11 +10,12 @@ import io.faultline.ui.advisor.answer.TraceButton;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
-import io.faultline.ui.workshop.summary.RecommendationPanel;
 import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Lists the result of every requirement and workload, for the current state and for each design.
@@ -29,27 +30,29 @@ final class RequirementComparison extends Div {
         NativeTable table = Controls.table(
                 Stream.concat(Stream.of("Requirement"), columns.stream().map(DesignResult::name))
                         .toArray(String[]::new));
-        columns.stream()
-                .flatMap(design -> design.byWorkload().stream())
-                .map(RequirementSummary::title)
-                .distinct()
-                .forEach(title -> Controls.addRow(
-                        table,
-                        Stream.concat(Stream.of(title), columns.stream().map(design -> cell(design, title, explained)))
-                                .toArray()));
+        Set<List<?>> listed = new HashSet<>();
+        for (RequirementSummary row :
+                columns.stream().flatMap(design -> design.byWorkload().stream()).toList()) {
+            if (listed.add(key(row))) {
+                Stream<Div> cells = columns.stream().map(design -> cell(design, key(row), explained));
+                Controls.addRow(
+                        table, Stream.concat(Stream.of(row.title()), cells).toArray());
+            }
+        }
         add(Tables.scrolling("Requirements by design", table));
     }
 
-    private static Div cell(DesignResult design, String title, Explained explained) {
+    private static List<?> key(RequirementSummary result) {
+        return List.of(result.need(), result.verdicts().getFirst().workload());
+    }
+
+    private static Div cell(DesignResult design, List<?> row, Explained explained) {
         return design.byWorkload().stream()
-                .filter(result -> result.title().equals(title))
+                .filter(result -> key(result).equals(row))
                 .max(Comparator.comparing(RequirementSummary::state))
                 .map(result -> new Div(
                         StatusIcon.of(result.state()).line(result.state().title()),
-                        new Div(
-                                result.rto().isPresent() && !design.design().isCurrent()
-                                        ? RecommendationPanel.figure(result)
-                                        : ""),
+                        new Div(result.rto().isPresent() && !design.isCurrent() ? result.qualifiedFigure() : ""),
                         new TraceButton(result.verdicts().getFirst(), explained)))
                 .orElseGet(() -> new Div("Not assessed"));
     }

@@ -1,7 +1,7 @@
 package io.faultline.ui.workshop.options;
 
-import io.faultline.design.StorageLayout;
-import io.faultline.report.impact.FailedPart;
+import io.faultline.result.failure.FailedPart;
+import io.faultline.result.hardware.DesignDiagram.Hosts;
 import java.util.Locale;
 
 /// Draws the sites of an [ArchitectureDiagram] as SVG. The markup never contains user text.
@@ -18,16 +18,16 @@ final class SiteDrawing {
     /// Returns a site with its hosts and storage.
     ///
     /// @param running whether VMs run on the hosts that have not failed
-    static String site(int hosts, StorageLayout.Kind storage, FailedPart failed, boolean running) {
-        boolean array = storage == StorageLayout.Kind.SAN || storage == StorageLayout.Kind.FILE_SHARE;
-        int places = Math.clamp(hosts, 1, MOST_HOSTS);
+    static String site(Hosts hosts, FailedPart failed, boolean running) {
+        boolean array = hosts.hasArray();
+        int places = Math.clamp(hosts.count(), 1, MOST_HOSTS);
         int step = Math.min(28, (WIDTH - 2 * GAP) / places);
         int left = (WIDTH - places * step + GAP) / 2;
         var shapes = new StringBuilder(box("site", 1, 5, WIDTH - 2, 60));
         for (int place = 0; place < places; place++) {
             int x = left + place * step;
             int middle = x + (step - GAP) / 2;
-            if (hosts > places && place == places - 1) {
+            if (hosts.count() > places && place == places - 1) {
                 shapes.append(path("more", middle, "m-5 0h.1m5 0h.1m5 0h.1"));
                 continue;
             }
@@ -35,7 +35,7 @@ final class SiteDrawing {
             boolean diskDown = failed == FailedPart.STORAGE && (array || place == 0);
             shapes.append(box(down ? "host is-failed" : "host", x, 14, step - GAP, 31));
             shapes.append(
-                    down || (diskDown && storage != StorageLayout.Kind.POOL)
+                    down || (diskDown && !hosts.hasPool())
                             ? path("stopped", middle, "m-4 -4l8 8m0 -8l-8 8")
                             : vm(middle, running));
             if (!array) {

@@ -14,7 +14,7 @@ import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.report.impact.ComparedDesigns;
+import io.faultline.result.ComparedDesigns;
 import io.faultline.result.DesignResult;
 import io.faultline.result.hardware.PoolBreakdown;
 import io.faultline.ui.advisor.element.Pieces;

@@ -32,7 +32,7 @@ final class AppliedRuleList extends Div {
     AppliedRuleList(FlowState state, DesignResult design, Explained rules) {
         Advice advice = design.advice();
         UnorderedList exceptions = Pieces.in(new UnorderedList(), "open-items");
-        Scenario assessed = design.design().scenario();
+        Scenario assessed = design.scenario();
         for (RuleExemption exemption : assessed.exemptions()) {
             String text = EvidenceText.exception(exemption, assessed);
             exceptions.add(advice.silenced().stream()

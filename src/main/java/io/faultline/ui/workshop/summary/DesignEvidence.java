@@ -8,16 +8,14 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.design.Origin;
-import io.faultline.design.StorageLayout;
 import io.faultline.proof.DesignValueRow;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.result.DesignFindings;
 import io.faultline.result.DesignResult;
-import io.faultline.result.TopicSummary;
 import io.faultline.result.hardware.HostConfiguration;
 import io.faultline.result.hardware.PoolBreakdown;
 import io.faultline.result.verdict.TopicVerdict;
+import io.faultline.result.verdict.VerdictState;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Crossings;
 import io.faultline.ui.advisor.answer.Explained;
@@ -29,6 +27,7 @@ import io.faultline.ui.workshop.Controls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,13 +51,8 @@ record DesignEvidence(DesignResult design, Explained rules) {
     }
 
     Component sizing() {
-        StorageLayout.Kind storage = design.design().storage().kind();
-        boolean usesArray = !design.design().technologies().isEmpty()
-                && (storage == StorageLayout.Kind.SAN || storage == StorageLayout.Kind.FILE_SHARE);
-        Map<String, String> drives = PoolBreakdown.of(design.design())
-                .filter(_ -> !usesArray)
-                .map(PoolBreakdown::rows)
-                .orElse(Map.of());
+        Map<String, String> drives =
+                PoolBreakdown.unlessOnArray(design).map(PoolBreakdown::rows).orElse(Map.of());
         return page(
                 "Nothing was sized. Sizing needs a design, and figures for the hosts and the VMs.",
                 section(
@@ -75,32 +69,32 @@ record DesignEvidence(DesignResult design, Explained rules) {
 
     Component cpuAndQuorum() {
         return new Div(
-                topic("CPU compatibility", design.cpuCompatibility(), new Crossings(design.advice(), rules)),
-                topic("Quorum", design.quorum(), new FindingList(DesignFindings.quorumFindings(design), rules)));
+                topic(
+                        "CPU compatibility",
+                        design.cpuCompatibility(),
+                        design.cpuCompatibility().state(),
+                        new Crossings(design.advice(), rules)),
+                topic(
+                        "Quorum",
+                        design.quorum(),
+                        design.quorum().state().map(_ -> design.quorumSummary().state()),
+                        new FindingList(DesignFindings.quorumFindings(design), rules)));
     }
 
-    private Section topic(String title, TopicVerdict verdict, Component findings) {
-        boolean quorum = verdict.equals(design.quorum());
+    private Section topic(String title, TopicVerdict verdict, Optional<VerdictState> shown, Component findings) {
         Paragraph text = Pieces.prose(verdict.text() + " ");
         text.add(new TraceButton(title, verdict.trace(), rules));
         return section(
                 title,
-                verdict.state()
-                        .map(state -> quorum ? TopicSummary.ofQuorum(design).state() : state)
-                        .<Component>map(state -> StatusIcon.of(state).line(text))
-                        .orElse(text),
+                shown.<Component>map(state -> StatusIcon.of(state).line(text)).orElse(text),
                 findings);
     }
 
     Component assumptions() {
         List<DesignValueRow> rows = DesignValueRow.of(design);
         var page = new Div();
-        for (Origin origin : List.of(Origin.ASSUMED, Origin.PROPOSED, Origin.GIVEN, Origin.READ)) {
-            page.add(group(
-                    DesignValueRow.title(origin),
-                    rows.stream().filter(row -> row.origin() == origin),
-                    DesignValueRow::value));
-        }
+        DesignValueRow.byOrigin(rows)
+                .forEach((origin, values) -> page.add(group(origin, values.stream(), DesignValueRow::value)));
         page.add(
                 group(
                         "Not simulated",

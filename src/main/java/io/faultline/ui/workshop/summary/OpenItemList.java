@@ -21,9 +21,9 @@ final class OpenItemList extends UnorderedList {
     private final FlowState state;
     private final DesignResult design;
 
-    OpenItemList(FlowState state, DesignResult summary, StatusIcon icon, List<Check> checks) {
+    OpenItemList(FlowState state, DesignResult design, StatusIcon icon, List<Check> checks) {
         this.state = state;
-        design = summary;
+        this.design = design;
         addClassName("open-items");
         checks.forEach(check -> addCheck(icon, check));
     }

@@ -103,7 +103,9 @@ public final class RecommendationPanel extends Aside {
         var terms = new TermMarker();
         for (RequirementSummary result : design.byNeed()) {
             Div text = Pieces.div(
-                    "flow-heading", Pieces.span("subject", result.title()), new Span(terms.markText(figure(result))));
+                    "flow-heading",
+                    Pieces.span("subject", result.title()),
+                    new Span(terms.markText(result.qualifiedFigure())));
             boolean explain = !result.problem().isEmpty() && problems.add(result.problem());
             requirements.add(new ListItem(StatusIcon.of(result.state())
                     .line(text, Controls.hint(explain ? problem(result) : means(design, result)))));
@@ -119,11 +121,8 @@ public final class RecommendationPanel extends Aside {
                 .forEach(warning -> content.add(StatusIcon.CONDITION.line(warning)));
         content.add(requirements);
         if (design.isBuilt()) {
-            String purchases = PurchaseSummary.of(design, false);
-            content.add(
-                    new ArchitectureDiagram(design),
-                    Pieces.span(
-                            "subject", purchases.startsWith("No purchases") ? purchases : "Purchases: " + purchases));
+
+            content.add(new ArchitectureDiagram(design), Pieces.span("subject", PurchaseSummary.labeled(design)));
         }
         if (!design.conditions().isEmpty()) {
             int more = design.conditions().size() - 1;
@@ -133,18 +132,11 @@ public final class RecommendationPanel extends Aside {
                             more == 0 ? "Details" : Plural.of(more, "more condition"),
                             () -> ConditionsDialog.open(state, 0))));
         }
-        List<String> disabled = design.design().scenario().off();
+        List<String> disabled = design.scenario().off();
         if (!disabled.isEmpty()) {
             content.add(StatusIcon.UNCHECKED.line(Plural.of(disabled.size(), "rule") + " disabled"));
         }
         return content;
-    }
-
-    /// Returns the figures of a result, marked as in the record if they depend on an open question.
-    public static String figure(RequirementSummary result) {
-        boolean provisional =
-                result.state() == VerdictState.UNKNOWN && result.rto().isPresent();
-        return result.figure() + (provisional ? " (provisional)" : "");
     }
 
     private static String means(DesignResult design, RequirementSummary result) {

@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Why a design was chosen, its result for each requirement and workload, and the reason for each required change.
 final class RequirementResults extends Div {
@@ -37,8 +38,9 @@ final class RequirementResults extends Div {
 
     RequirementResults(DesignResult design, List<DesignResult> all, Explained rules) {
         var alternatives = new CitedList(rules);
-        ArchitectureText.alternatives(all).stream()
-                .filter(other -> !other.name().equals(design.name()))
+        Stream<DesignResult> others = all.stream().skip(1).filter(other -> !other.isSameDesign(design));
+        ArchitectureText.alternatives(
+                        Stream.concat(all.stream().limit(1), others).toList())
                 .forEach(other -> alternatives.addStatement(
                         other.name() + ": " + other.reason().text(), List.of(other.reason())));
         var changes = new CitedList(rules);
@@ -105,7 +107,7 @@ final class RequirementResults extends Div {
                 table,
                 new Div(Pieces.span("subject", title), Controls.hint(result.technology())),
                 VerdictText.target(verdict),
-                new Div(new Span(RecommendationPanel.figure(result)), Controls.hint(basis)),
+                new Div(new Span(result.qualifiedFigure()), Controls.hint(basis)),
                 StatusIcon.of(result.state()).line(outcome, new TraceButton(verdict, rules)));
     }
 }

@@ -1,4 +1,4 @@
-package io.faultline.report;
+package io.faultline.result.hardware;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
@@ -11,15 +11,18 @@ import io.faultline.design.StorageDemand;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.Topology;
 import io.faultline.design.VmGroup;
-import io.faultline.report.ReportBlock.Diagram;
-import io.faultline.report.ReportBlock.DiagramLayer;
-import io.faultline.report.ReportBlock.DiagramSite;
+import io.faultline.result.DesignResult;
+import io.faultline.result.hardware.DesignDiagram.Hosts;
+import io.faultline.result.hardware.DesignDiagram.Role;
+import io.faultline.result.hardware.DesignDiagram.Site;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -27,64 +30,97 @@ import java.util.stream.Collectors;
 final class DiagramBuilder {
 
     private static final String ASSUMED = " (assumed)";
+    private static final String ONE_CLUSTER = "One cluster across both sites";
+    private static final Set<Technology> VOLUME_REPLICATION =
+            Set.of(Technology.STRETCHED_CLUSTER, Technology.CAMPUS_CLUSTER, Technology.STORAGE_REPLICA);
 
+    private final DesignResult result;
     private final InfrastructureDesign design;
     private final Topology topology;
 
-    private DiagramBuilder(InfrastructureDesign design) {
-        this.design = design;
+    DiagramBuilder(DesignResult result) {
+        this.result = result;
+        this.design = result.design();
         this.topology = design.topology();
     }
 
-    static Diagram build(InfrastructureDesign design) {
-        return new DiagramBuilder(design).build();
-    }
-
-    private Diagram build() {
-        List<DiagramSite> sites = new ArrayList<>();
-        String cluster = topology.stretched()
-                ? "One cluster across both sites"
-                : topology.clustered() ? "Failover cluster" : "Standalone";
-        sites.add(new DiagramSite(
-                "Primary site",
-                "",
-                List.of(
-                        vms(_ -> true, topology.stretched() ? "Can run at either site" : primaryDetail()),
-                        hosts(true, cluster, ScenarioField.HOSTS),
-                        storage())));
+    DesignDiagram build() {
+        List<Site> sites = new ArrayList<>(List.of(primarySite()));
         if (topology.secondaryHosts() > 0) {
-            sites.add(new DiagramSite(
-                    "Second site",
-                    link(VmGroup::usesSecondSite, ScenarioField.BETWEEN_SITES),
-                    List.of(
-                            recoveredVms(),
-                            hosts(false, topology.stretched() ? cluster : "", ScenarioField.SECOND_SITE_HOSTS),
-                            topology.stretched()
-                                    ? storage()
-                                    : new DiagramLayer("Storage for the copies", hostStorage(false), 0))));
+            sites.add(secondSite());
         }
         if (design.replicatesTo(ReplicaTarget.AZURE_REGION)) {
             Predicate<VmGroup> inAzure = group -> group.replicaTarget() == ReplicaTarget.AZURE_REGION;
-            sites.add(new DiagramSite(
-                    "Azure",
+            sites.add(new Site(
+                    Role.AZURE,
+                    Role.AZURE.title(),
+                    Optional.empty(),
+                    "Async",
                     link(inAzure, ScenarioField.TO_AZURE),
                     List.of(vms(inAzure, "Created at failover"), new DiagramLayer("Replicated disks", "", 0))));
         }
         if (design.technologies().contains(Technology.BACKUP)) {
-            sites.add(new DiagramSite(
-                    "Off-site",
-                    "Backup",
-                    List.of(vms(
-                            group -> group.technologies().containsValue(Technology.BACKUP), "Restored from backup"))));
+            DiagramLayer restored =
+                    vms(group -> group.technologies().containsValue(Technology.BACKUP), "Restored from backup");
+            sites.add(new Site(
+                    Role.BACKUP, Role.BACKUP.title(), Optional.empty(), "Backup", "Backup", List.of(restored)));
         }
         String witness = design.witness()
-                .map(_ -> design.values()
-                                .resolved()
-                                .display(ScenarioField.WITNESS_KIND)
-                                .orElse("")
-                        + (design.values().isStated(ScenarioField.WITNESS_KIND) ? "" : ASSUMED))
+                .flatMap(_ -> design.values().resolved().display(ScenarioField.WITNESS_KIND))
+                .map(kind -> kind + ifAssumed(ScenarioField.WITNESS_KIND))
                 .orElse("");
-        return new Diagram(List.copyOf(sites), witness);
+        return new DesignDiagram(
+                List.copyOf(sites), witness, topology.stretched(), design.replicatesTo(ReplicaTarget.LOCAL_HOST));
+    }
+
+    private Site primarySite() {
+        String cluster = topology.stretched() ? ONE_CLUSTER : topology.clustered() ? "Failover cluster" : "Standalone";
+        DiagramLayer hosts = hosts(true, cluster, ScenarioField.HOSTS);
+        return new Site(
+                Role.PRIMARY,
+                design.layout().primary().name(),
+                Optional.of(new Hosts(hosts.hosts(), hosts.label(), topology.storage())),
+                "",
+                "",
+                List.of(
+                        vms(_ -> true, topology.stretched() ? "Can run at either site" : primaryDetail()),
+                        hosts,
+                        storage()));
+    }
+
+    private Site secondSite() {
+        boolean stretched = topology.stretched();
+        DiagramLayer hosts = hosts(false, stretched ? ONE_CLUSTER : "", ScenarioField.SECOND_SITE_HOSTS);
+        boolean sameStorage = stretched || design.technologies().contains(Technology.STORAGE_REPLICA);
+        DiagramLayer storage =
+                stretched ? storage() : new DiagramLayer("Storage for the copies", hostStorage(false), 0);
+        return new Site(
+                Role.SECOND,
+                design.layout().second().name(),
+                Optional.of(new Hosts(
+                        hosts.hosts(),
+                        hosts.label(),
+                        sameStorage ? topology.storage() : StorageLayout.Kind.LOCAL_DISKS)),
+                transport(),
+                link(VmGroup::usesSecondSite, ScenarioField.BETWEEN_SITES),
+                List.of(recoveredVms(), hosts, storage));
+    }
+
+    /// Names the replication to the second site. That of volumes is synchronous if it is expected to lose nothing.
+    private String transport() {
+        return result.requirements().stream()
+                .filter(verdict -> verdict.need() == Need.SITE_DISASTER
+                        && verdict.technology()
+                                .filter(VOLUME_REPLICATION::contains)
+                                .isPresent())
+                .flatMap(verdict -> verdict.expected().stream())
+                .map(expected -> expected.rpo().isZero() ? "Sync" : "Async")
+                .findFirst()
+                .orElse(design.replicatesTo(ReplicaTarget.SECONDARY_SITE) ? "Async" : "WAN");
+    }
+
+    private String ifAssumed(ScenarioField<?> field) {
+        return design.values().isStated(field) ? "" : ASSUMED;
     }
 
     private DiagramLayer recoveredVms() {
@@ -122,13 +158,13 @@ final class DiagramBuilder {
                 .filter(host -> host.primarySite() == primary)
                 .mapToLong(DesignHost::memoryBytes)
                 .summaryStatistics();
-        boolean stated =
-                design.values().isStated(primary ? ScenarioField.HOST_MEMORY : ScenarioField.SECOND_SITE_HOST_MEMORY);
+
         String size = Units.size(memory.getMin())
                 + (memory.getMin() == memory.getMax() ? "" : " to " + Units.size(memory.getMax()))
-                + " of memory" + (memory.getCount() > 1 ? " each" : "") + (stated ? "" : ASSUMED);
+                + " of memory" + (memory.getCount() > 1 ? " each" : "")
+                + ifAssumed(primary ? ScenarioField.HOST_MEMORY : ScenarioField.SECOND_SITE_HOST_MEMORY);
         return new DiagramLayer(
-                Plural.of(memory.getCount(), "host") + (design.values().isStated(count) ? "" : ASSUMED),
+                Plural.of(memory.getCount(), "host") + ifAssumed(count),
                 arrangement.isEmpty() ? size : arrangement + ", " + size,
                 (int) memory.getCount());
     }
@@ -175,8 +211,7 @@ final class DiagramBuilder {
         return (technologies.isEmpty() ? "WAN link" : technologies)
                 + design.values()
                         .find(bandwidth)
-                        .map(speed ->
-                                ", " + Units.bitRate(speed) + (design.values().isStated(bandwidth) ? "" : ASSUMED))
+                        .map(speed -> ", " + Units.bitRate(speed) + ifAssumed(bandwidth))
                         .orElse("");
     }
 }

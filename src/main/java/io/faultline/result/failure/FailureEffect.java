@@ -1,4 +1,4 @@
-package io.faultline.report.impact;
+package io.faultline.result.failure;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
@@ -30,24 +30,22 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
         NOT_MET
     }
 
-    public static FailureEffect of(DesignResult summary, FailedPart part) {
-        InfrastructureDesign design = summary.design();
-        if (!part.existsIn(design)) {
+    public static FailureEffect of(DesignResult result, FailedPart part) {
+        InfrastructureDesign design = result.design();
+        if (!part.existsIn(result)) {
             return tolerated(
                     "Not affected: this design has no " + (part == FailedPart.WITNESS ? "witness." : "WAN link."));
         }
-        Optional<RequirementSummary> required = part.need().flatMap(summary::requirement);
-        if (required.isPresent()) {
-            return of(
-                    required.get(),
-                    required.get().verdicts().stream().anyMatch(verdict -> leavesSite(verdict, design)));
+        Optional<RequirementSummary> target = part.need().flatMap(result::requirement);
+        if (target.isPresent()) {
+            return of(target.get(), target.get().verdicts().stream().anyMatch(verdict -> leavesSite(verdict, design)));
         }
         Topology topology = design.topology();
         String restart = "VMs restart only if quorum, memory and storage remain.";
         return switch (part) {
-            case NONE -> plannedWork(summary);
-            case HOST -> topology.clustered() ? notCovered(restart) : stopped(summary, "VMs on this host stop");
-            case STORAGE -> storage(summary);
+            case NONE -> plannedWork(result);
+            case HOST -> topology.clustered() ? notCovered(restart) : stopped(result, "VMs on this host stop");
+            case STORAGE -> storage(result);
             case WITNESS -> tolerated("VMs keep running. Restore the witness before a host fails.");
             case WAN_LINK ->
                 topology.stretched()
@@ -57,16 +55,16 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
         };
     }
 
-    private static FailureEffect of(RequirementSummary result, boolean failedOver) {
-        Status status = switch (result.state()) {
+    private static FailureEffect of(RequirementSummary required, boolean failedOver) {
+        Status status = switch (required.state()) {
             case MET, MET_IF -> Status.TOLERATED;
             case UNKNOWN -> Status.UNKNOWN;
             case NOT_MET -> Status.NOT_MET;
         };
         return new FailureEffect(
                 status,
-                result.title() + ": " + result.figure(),
-                Optional.of(result).filter(_ -> result.rto().isPresent()),
+                required.title() + ": " + required.figure(),
+                Optional.of(required).filter(_ -> required.rto().isPresent()),
                 failedOver);
     }
 
@@ -79,37 +77,36 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
         return remote && technology != Technology.BACKUP && verdict.state() != VerdictState.NOT_MET;
     }
 
-    private static FailureEffect plannedWork(DesignResult summary) {
+    private static FailureEffect plannedWork(DesignResult result) {
         return Stream.of(Need.PLANNED_HOST_MAINTENANCE, Need.STORAGE_MOVE_WITHOUT_DOWNTIME, Need.PLANNED_SITE_MOVE)
-                .flatMap(need -> summary.requirement(need).stream())
+                .flatMap(need -> result.requirement(need).stream())
                 .max(Comparator.comparing(RequirementSummary::state))
-                .map(result -> of(result, false))
+                .map(required -> of(required, false))
                 .map(effect -> new FailureEffect(effect.status, effect.text, Optional.empty(), false))
                 .orElse(tolerated("Normal operation"));
     }
 
-    private static FailureEffect storage(DesignResult summary) {
-        return switch (summary.design().storage().kind()) {
+    private static FailureEffect storage(DesignResult result) {
+        return switch (result.design().storage().kind()) {
             case POOL ->
-                summary.requirement(Need.NO_EXTERNAL_SAN)
-                        .filter(result -> !result.problem().isEmpty())
-                        .map(result -> of(result, false))
+                result.requirement(Need.NO_EXTERNAL_SAN)
+                        .filter(required -> !required.problem().isEmpty())
+                        .map(required -> of(required, false))
                         .orElse(tolerated("VMs keep running. The pool tolerates a failed drive."));
-            case LOCAL_DISKS -> disksLost(summary, "VMs on these disks stop");
+            case LOCAL_DISKS -> disksLost(result, "VMs on these disks stop");
             case SAN, FILE_SHARE ->
                 disksLost(
-                        summary,
-                        new DesignDrawbacks(summary).hasOneArray() ? "All VMs stop" : "VMs on this array stop");
+                        result, new DesignDrawbacks(result).hasOneArray() ? "All VMs stop" : "VMs on this array stop");
         };
     }
 
-    private static FailureEffect disksLost(DesignResult summary, String outage) {
-        InfrastructureDesign design = summary.design();
-        int exposed = new DesignDrawbacks(summary).withoutReplica().size();
+    private static FailureEffect disksLost(DesignResult result, String outage) {
+        InfrastructureDesign design = result.design();
+        int exposed = new DesignDrawbacks(result).withoutReplica().size();
         if (exposed == design.groups().size()) {
             return notCovered(outage + " until repair or restore.");
         }
-        boolean remote = summary.requirements().stream().anyMatch(verdict -> leavesSite(verdict, design));
+        boolean remote = result.requirements().stream().anyMatch(verdict -> leavesSite(verdict, design));
         return exposed == 0
                 ? new FailureEffect(
                         Status.TOLERATED,
@@ -124,8 +121,8 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
     }
 
     /// Describes an outage without a requirement, in which the copies kept for another failure may still help.
-    private static FailureEffect stopped(DesignResult summary, String outage) {
-        Set<Technology> used = summary.technologies();
+    private static FailureEffect stopped(DesignResult result, String outage) {
+        Set<Technology> used = result.technologies();
         boolean replicated = Stream.of(
                         Technology.HYPER_V_REPLICA,
                         Technology.AZURE_SITE_RECOVERY,

@@ -1,6 +1,5 @@
-package io.faultline.report.impact;
+package io.faultline.result;
 
-import io.faultline.result.DesignResult;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -1,4 +1,4 @@
-package io.faultline.report.impact;
+package io.faultline.result.failure;
 
 import io.faultline.advisor.Need;
 import io.faultline.design.InfrastructureDesign;
@@ -40,11 +40,12 @@ public enum FailedPart {
         };
     }
 
-    public boolean existsIn(InfrastructureDesign design) {
+    public boolean existsIn(DesignResult result) {
+        InfrastructureDesign design = result.design();
         return switch (this) {
             case NONE, HOST, STORAGE, SITE -> true;
             case WITNESS -> design.witness().isPresent();
-            case WAN_LINK -> design.topology().secondaryHosts() > 0 || design.replicatesTo(ReplicaTarget.AZURE_REGION);
+            case WAN_LINK -> result.hasSecondSite() || design.replicatesTo(ReplicaTarget.AZURE_REGION);
         };
     }
 

@@ -1,13 +1,14 @@
-package io.faultline.report.impact;
+package io.faultline.result.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
-import io.faultline.report.impact.FailureEffect.Status;
 import io.faultline.result.AssessmentSummary;
+import io.faultline.result.ComparedDesigns;
 import io.faultline.result.DesignResult;
+import io.faultline.result.failure.FailureEffect.Status;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.workshop.link.Founding;
 import java.util.Collections;
