@@ -61,6 +61,8 @@ class WorkGateArchitectureTest {
         assertThat(filesWith(ENGINES))
                 .as("Call it in a slot of the WorkGate, and then list the class here")
                 .containsExactlyInAnyOrder(
+                        // It runs the design rules once, while a page is built.
+                        "DesignCalculator",
                         "FailureDetails",
                         "InventoryUploadPane",
                         "ProcessLinter",

@@ -1,16 +1,21 @@
 package io.faultline.assessment;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.RuleResult;
+import io.faultline.assessment.check.DesignRuleRunner;
 import io.faultline.assessment.purchase.OrderedStorage;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.Assessment;
 import io.faultline.result.DesignResult;
+import java.util.Comparator;
 import java.util.List;
 
 /// The entry to the search: plans and assesses designs with the rules and limits of an advisor. Thread-safe.
-public final class Assessor {
+public final class Assessor implements DesignRuleRunner {
     private final Advisor advisor;
     private final long operations;
 
@@ -50,6 +55,18 @@ public final class Assessor {
     public DesignResult assessCurrent(InfrastructureDesign current) {
         var evaluator = new DesignEvaluator(advisor, current.scenario());
         return resultOf(evaluator.evaluate(current), evaluator, true);
+    }
+
+    @Override
+    public ProductLimits limits() {
+        return advisor.library().limits();
+    }
+
+    @Override
+    public List<RuleResult> check(List<DesignFact> facts, List<String> disabledRules) {
+        return advisor.check(facts, disabledRules).stream()
+                .sorted(Comparator.comparing(RuleResult::rule))
+                .toList();
     }
 
     /// Starts the search for the values at which a design stops meeting a requirement.

@@ -2,9 +2,9 @@ package io.faultline.cli;
 
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.environment.Environment;
-import io.faultline.environment.analysis.MigrationMatrix;
-import io.faultline.environment.analysis.MigrationMatrix.ProcessorGroup;
-import io.faultline.environment.analysis.SizingFigure;
+import io.faultline.result.current.MigrationMatrix;
+import io.faultline.result.current.MigrationMatrix.ProcessorGroup;
+import io.faultline.result.current.SizingFigure;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.VmOutcome;
 import io.faultline.source.Quantity;
@@ -19,7 +19,7 @@ final class EnvironmentJson {
 
     private EnvironmentJson() {}
 
-    static ObjectNode of(Environment environment, List<SizingFigure> figures, MigrationMatrix matrix) {
+    static ObjectNode of(Environment environment, List<SizingFigure> figures) {
         ObjectNode node = JsonNodeFactory.instance
                 .objectNode()
                 .put("source", environment.source().title())
@@ -44,6 +44,7 @@ final class EnvironmentJson {
             figure.value().ifPresent(value -> entry.put("value", value));
             entry.put("detail", figure.detail()).put("weak", figure.weak());
         }
+        MigrationMatrix matrix = environment.migrationMatrix();
         ArrayNode migration = node.putArray("liveMigration");
         for (ProcessorGroup from : matrix.groups()) {
             ObjectNode entry = migration.addObject().put("group", from.title());

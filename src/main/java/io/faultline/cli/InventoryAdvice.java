@@ -4,23 +4,25 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Workload;
+import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentOptions;
 import io.faultline.environment.InventoryClusters;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureSweep;
-import io.faultline.environment.analysis.MigrationMatrix;
-import io.faultline.environment.analysis.SizingFigure;
-import io.faultline.environment.analysis.SizingFigures;
+import io.faultline.environment.current.SizingFigures;
 import io.faultline.inventory.Inventory;
 import io.faultline.report.EnvironmentFindings;
 import io.faultline.report.json.AssessmentJson;
 import io.faultline.result.DesignResult;
+import io.faultline.result.current.SizingFigure;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,7 +31,7 @@ record InventoryAdvice(
         Inventory inventory,
         Environment environment,
         List<SizingFigure> figures,
-        MigrationMatrix matrix,
+
         AnalysisSubject current,
         ProductLimits limits) {
 
@@ -55,12 +57,7 @@ record InventoryAdvice(
         environment.assumptions().forEach(assumption -> System.err.println("Assumption: " + assumption));
         AnalysisSubject current = AnalysisSubject.current(environment, advisor);
         return new InventoryAdvice(
-                inventory,
-                environment,
-                SizingFigures.of(current, advisor),
-                MigrationMatrix.of(environment),
-                current,
-                limits);
+                inventory, environment, SizingFigures.of(environment, new Assessor(advisor)), current, limits);
     }
 
     /// Without `match` a workload would have no VMs, and its requirements would go unchecked.
@@ -84,21 +81,18 @@ record InventoryAdvice(
 
     EnvironmentFindings findings(DesignResult design, boolean simulate) {
         return new EnvironmentFindings(
-                        environment,
-                        figures,
-                        matrix.columns(),
-                        matrix.rows(),
-                        simulate ? sweep(current).results() : List.of(),
-                        simulate
-                                ? sweep(AnalysisSubject.proposed(environment, design))
-                                        .results()
-                                : List.of())
-                .withInventory(inventory)
-                .withCurrent(current.assessed());
+                environment,
+                Optional.of(inventory),
+                figures,
+                Optional.of(current.assessed()),
+                simulate ? sweep(current).results() : List.of(),
+                simulate ? sweep(AnalysisSubject.proposed(environment, design)).results() : List.of(),
+                EnvironmentFindings.ONE_CLUSTER,
+                Map.of());
     }
 
     ObjectNode json(List<DesignResult> designs, boolean simulate) {
-        ObjectNode node = EnvironmentJson.of(environment, figures, matrix);
+        ObjectNode node = EnvironmentJson.of(environment, figures);
         node.set("currentDesign", AssessmentJson.design(current.assessed()));
         if (simulate) {
             node.set("current", EnvironmentJson.of(sweep(current)));

@@ -27,6 +27,7 @@
             "design",
             "environment",
             "environment :: analysis",
+            "environment :: current",
             "environment :: migration",
             "inventory",
             "inventory :: *",

@@ -1,5 +1,7 @@
 package io.faultline.environment;
 
+import io.faultline.advisor.Processor;
+import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.design.DesignVm;
@@ -8,6 +10,10 @@ import io.faultline.inventory.InventoryCluster;
 import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.proof.DesignBlueprint;
+import io.faultline.result.current.MigrationMatrix;
+import io.faultline.result.current.PlacedVm;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,6 +76,39 @@ public record Environment(
     /// Returns the name of a VM's tier; empty if there are no tiers.
     public String tierOf(DesignVm vm) {
         return current.group(vm).name();
+    }
+
+    public List<PlacedVm> placedVms() {
+        return vms().stream()
+                .map(vm -> new PlacedVm(
+                        vm.name(),
+                        tierOf(vm),
+                        sourceOf(vm),
+                        listedHostOf(vm),
+                        vm.host(),
+                        vm.running(),
+                        vm.memoryBytes()))
+                .toList();
+    }
+
+    /// Returns the hosts by processor generation.
+    public MigrationMatrix migrationMatrix() {
+        long stated =
+                scenario.have().processors().or(List.of()).stream().distinct().count();
+        Map<Optional<Processor>, List<String>> groups = new LinkedHashMap<>();
+        for (EnvironmentHost host : hosts) {
+            List<String> names =
+                    groups.computeIfAbsent(host.processor().map(ProcessorName::processor), _ -> new ArrayList<>());
+            // Several processors from the scenario are dealt out to the hosts in turn, which is only an assumption.
+            if (stated <= 1
+                    || host.processor().isEmpty()
+                    || ProcessorName.parse(host.source().processor()).isPresent()) {
+                names.add(host.name());
+            }
+        }
+        return new MigrationMatrix(groups.entrySet().stream()
+                .map(entry -> new MigrationMatrix.ProcessorGroup(entry.getKey(), List.copyOf(entry.getValue())))
+                .toList());
     }
 
     public boolean isClustered() {

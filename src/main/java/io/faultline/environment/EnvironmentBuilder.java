@@ -30,7 +30,6 @@ import io.faultline.fabric.Witness;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryCluster;
 import io.faultline.inventory.InventorySource;
-import io.faultline.proof.HostReserve;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.units.Units;
@@ -95,7 +94,7 @@ final class EnvironmentBuilder {
         remarkOnSettings(
                 cluster, hosts, vms.included, recovery.map(RecoverySite::values).orElse(Holdings.UNKNOWN));
         remarks.assume("In the failure results, VM load balancing is off, and each host of known size keeps "
-                + Units.size(HostReserve.bytes(have))
+                + Units.size(have.hostReserveBytes(ProductLimits.shipped()))
                 + " of memory for itself, or what its VMs leave if that is less.");
         var actual = new ActualEnvironmentBuilder(
                 cluster,

@@ -7,9 +7,9 @@ import static io.faultline.advisor.ScenarioField.PROCESSORS;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.environment.ClusterMembers.NamedHost;
 import io.faultline.inventory.InventoryHost;
-import io.faultline.proof.HostReserve;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,8 +51,9 @@ final class HostResolver {
                 .flatMap(host -> Stream.ofNullable(host.source().memoryBytes()))
                 .min(Long::compare)
                 .filter(bytes -> bytes >= fullestHost);
-        long assumedMemory = smallestKnown.orElse(
-                Math.ceilDiv(needed + Math.max(1, HostReserve.bytes(answers)), MEMORY_STEP) * MEMORY_STEP);
+        long assumedMemory = smallestKnown.orElse(Math.ceilDiv(
+                        needed + Math.max(1, answers.hostReserveBytes(ProductLimits.shipped())), MEMORY_STEP)
+                * MEMORY_STEP);
         boolean hasSites =
                 hosts.stream().map(host -> host.source().site()).distinct().count() > 1;
         Map<String, String> sites = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

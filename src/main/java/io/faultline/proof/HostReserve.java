@@ -12,12 +12,12 @@ public final class HostReserve {
 
     private HostReserve() {}
 
-    public static long bytes(Holdings values) {
-        return values.hostReserveBytes(ProductLimits.shipped());
-    }
-
     /// Returns the memory to declare for a host, which is never too little for the VMs that it already has.
     public static long usable(Holdings values, long memoryBytes, long usedBytes) {
-        return Math.min(memoryBytes, Math.max(memoryBytes - bytes(values), Math.max(usedBytes, SMALLEST_HOST)));
+        return Math.min(
+                memoryBytes,
+                Math.max(
+                        memoryBytes - values.hostReserveBytes(ProductLimits.shipped()),
+                        Math.max(usedBytes, SMALLEST_HOST)));
     }
 }

@@ -1,10 +1,10 @@
 package io.faultline.report;
 
 import io.faultline.environment.Environment;
-import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.reader.RoutineNotes;
 import io.faultline.result.DesignResult;
+import io.faultline.result.current.SizingFigure;
 import io.faultline.result.failure.FailureResult;
 import java.util.List;
 import java.util.Map;
@@ -14,99 +14,27 @@ import java.util.stream.Stream;
 
 /// What was calculated and simulated for an imported environment.
 ///
-/// @param matrixColumns   the headings of the live migration table, one for each cell of a row
-/// @param currentFailures of the environment as it is; empty if they were not simulated
-/// @param designFailures  of the selected design; empty if they were not simulated
 /// @param inventory       from which the environment was built
 /// @param current         the verdicts on the environment as it is
+/// @param currentFailures of the environment as it is; empty if they were not simulated
+/// @param designFailures  of the selected design; empty if they were not simulated
 /// @param clusters        the overview of all clusters; without rows if there is only one
 /// @param optionFailures  of each design by its index, as far as they were simulated
 public record EnvironmentFindings(
         Environment environment,
+        Optional<Inventory> inventory,
         List<SizingFigure> figures,
-        List<String> matrixColumns,
-        List<List<String>> matrixRows,
+        Optional<DesignResult> current,
         List<FailureResult> currentFailures,
         List<FailureResult> designFailures,
-        Optional<Inventory> inventory,
-        Optional<DesignResult> current,
         ReportBlock.Table clusters,
         Map<Integer, List<FailureResult>> optionFailures) {
 
-    public EnvironmentFindings(
-            Environment environment,
-            List<SizingFigure> figures,
-            List<String> matrixColumns,
-            List<List<String>> matrixRows,
-            List<FailureResult> currentFailures,
-            List<FailureResult> designFailures) {
-        this(
-                environment,
-                figures,
-                matrixColumns,
-                matrixRows,
-                currentFailures,
-                designFailures,
-                Optional.empty(),
-                Optional.empty(),
-                new ReportBlock.Table(List.of(), List.of()),
-                Map.of());
-    }
-
-    public EnvironmentFindings withInventory(Inventory read) {
-        return new EnvironmentFindings(
-                environment,
-                figures,
-                matrixColumns,
-                matrixRows,
-                currentFailures,
-                designFailures,
-                Optional.of(read),
-                current,
-                clusters,
-                optionFailures);
-    }
-
-    public EnvironmentFindings withCurrent(DesignResult today) {
-        return new EnvironmentFindings(
-                environment,
-                figures,
-                matrixColumns,
-                matrixRows,
-                currentFailures,
-                designFailures,
-                inventory,
-                Optional.of(today),
-                clusters,
-                optionFailures);
-    }
-
-    public EnvironmentFindings withClusters(ReportBlock.Table table) {
-        return new EnvironmentFindings(
-                environment,
-                figures,
-                matrixColumns,
-                matrixRows,
-                currentFailures,
-                designFailures,
-                inventory,
-                current,
-                table,
-                optionFailures);
-    }
+    public static final ReportBlock.Table ONE_CLUSTER = new ReportBlock.Table(List.of(), List.of());
 
     public EnvironmentFindings withOptionFailures(Map<Integer, List<FailureResult>> byDesign) {
         return new EnvironmentFindings(
-                environment,
-                figures,
-                matrixColumns,
-                matrixRows,
-                currentFailures,
-                designFailures,
-                inventory,
-                current,
-                clusters,
-                byDesign);
+                environment, inventory, figures, current, currentFailures, designFailures, clusters, byDesign);
     }
 
     /// Returns what the overview notes about clusters that were not checked together; may be empty.

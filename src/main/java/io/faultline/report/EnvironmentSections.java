@@ -1,27 +1,24 @@
 package io.faultline.report;
 
-import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
-import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.design.DesignVm;
 import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentHost;
-import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.reader.RoutineNotes;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.report.text.EvidenceText;
 import io.faultline.result.DesignResult;
+import io.faultline.result.current.MigrationMatrix;
+import io.faultline.result.current.PlacedVm;
+import io.faultline.result.current.SizingFigure;
 import io.faultline.units.Units;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Writes the sections about an imported environment: what it consists of, and how it is judged today.
 final class EnvironmentSections {
-
-    private static final String UNRELATED_LOAD =
-            "The hosts' CPU usage describes only today, because the VMs name other hosts. The design's CPU load is not checked until you enter the peak.";
 
     private EnvironmentSections() {}
 
@@ -36,12 +33,9 @@ final class EnvironmentSections {
                 findings.figures().stream()
                         .filter(figure -> concerns(figure, design))
                         // The verdict below states the quorum, also if the witness is not known.
-                        .filter(figure ->
-                                findings.current().isEmpty() || !figure.topic().equals(DesignTopic.QUORUM.title()))
+                        .filter(figure -> findings.current().isEmpty() || figure.kind() != SizingFigure.Kind.QUORUM)
                         .map(figure -> TableRow.of(
-                                figure.topic(),
-                                figure.value().orElse(DecisionReport.UNKNOWN),
-                                basis(figure, environment)))
+                                figure.topic(), figure.value().orElse(DecisionReport.UNKNOWN), figure.detail()))
                         .toList());
         findings.current().ifPresent(today -> {
             out.subsection("Verdicts on the current state");
@@ -65,56 +59,34 @@ final class EnvironmentSections {
                         Collectors.mapping(Environment.OmittedVm::name, Collectors.joining(", "))))
                 .forEach((reason, names) -> out.prose(reason + ": " + names + "."));
         out.subsection(InventoryText.listsHosts(environment) ? "Hosts and their VMs" : "Assumed hosts and their VMs");
+        Map<Integer, List<PlacedVm>> vms =
+                environment.placedVms().stream().collect(Collectors.groupingBy(PlacedVm::host));
         out.table(
                 List.of("Host", "Processor", "Cores", "Memory", "VMs", "VM memory"),
                 IntStream.range(0, environment.hosts().size())
-                        .mapToObj(index -> host(environment, index))
+                        .mapToObj(index -> host(environment.hosts().get(index), vms.getOrDefault(index, List.of())))
                         .toList());
-        if (findings.matrixRows().size() > 1) {
+        MigrationMatrix matrix = environment.migrationMatrix();
+        if (matrix.groups().size() > 1) {
             out.subsection("Live migration");
-            out.table(
-                    findings.matrixColumns(),
-                    findings.matrixRows().stream().map(TableRow::of).toList());
+            out.table(matrix.columns(), matrix.rows().stream().map(TableRow::of).toList());
         }
         out.section("All clusters");
         out.table(findings.clusters().columns(), findings.clusters().rows());
     }
 
-    private static String basis(SizingFigure figure, Environment environment) {
-        boolean showsLoad =
-                figure.value().filter(value -> value.endsWith("% load")).isPresent();
-        return figure.detail() + (showsLoad && isLoadUnrelated(environment) ? " " + UNRELATED_LOAD : "");
-    }
-
-    /// Returns whether the hosts have a measured load that designs do not use.
-    private static boolean isLoadUnrelated(Environment environment) {
-        return environment.current().values().isStated(ScenarioField.PEAK_CPU_CORES)
-                && !environment.scenario().have().has(ScenarioField.PEAK_CPU_CORES);
-    }
-
     /// Leaves out the licenses of hosts that are replaced, and pool sizes for hosts that get no pool.
     private static boolean concerns(SizingFigure figure, DesignResult design) {
         boolean replaced = design.design().scenario().target().is(TargetHardware.Strategy.REPLACE);
-        if (figure.topic().startsWith("S2D ")) {
+        if (figure.isAboutPool()) {
             return !replaced && design.design().storage().pool().isPresent();
         }
-        return !replaced || !figure.topic().equals("Cores to license");
+        return !replaced || figure.kind() != SizingFigure.Kind.LICENSES;
     }
 
-    private static int listedOrAssumedHost(Environment environment, DesignVm vm) {
-        int listed = environment.listedHostOf(vm);
-        return listed < 0 ? vm.host() : listed;
-    }
-
-    private static TableRow host(Environment environment, int index) {
-        EnvironmentHost host = environment.hosts().get(index);
-        List<DesignVm> vms = environment.vms().stream()
-                .filter(vm -> listedOrAssumedHost(environment, vm) == index)
-                .toList();
-        long placed =
-                vms.stream().filter(vm -> environment.listedHostOf(vm) < 0).count();
-        boolean memoryKnown =
-                vms.stream().allMatch(vm -> environment.sourceOf(vm).memoryBytes() != null);
+    private static TableRow host(EnvironmentHost host, List<PlacedVm> vms) {
+        long placed = vms.stream().filter(vm -> vm.listedHost() < 0).count();
+        boolean memoryKnown = vms.stream().allMatch(vm -> vm.source().memoryBytes() != null);
         String processor = host.source().processor();
         return TableRow.of(
                 host.name() + (host.site().isEmpty() ? "" : " (" + host.site() + ")"),
@@ -122,6 +94,6 @@ final class EnvironmentSections {
                 host.cores().map(Units::count).orElse(DecisionReport.UNKNOWN),
                 Units.size(host.memoryBytes()) + (host.memoryKnown() ? "" : " (assumed)"),
                 Units.count(vms.size()) + (placed == 0 ? "" : " (" + Units.count(placed) + " assumed)"),
-                Units.size(vms.stream().mapToLong(DesignVm::memoryBytes).sum()) + (memoryKnown ? "" : " (assumed)"));
+                Units.size(vms.stream().mapToLong(PlacedVm::memoryBytes).sum()) + (memoryKnown ? "" : " (assumed)"));
     }
 }

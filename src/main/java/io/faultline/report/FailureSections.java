@@ -1,9 +1,7 @@
 package io.faultline.report;
 
-import io.faultline.advisor.Need;
 import io.faultline.report.ReportBlock.TableRow;
 import io.faultline.result.failure.FailureResult;
-import io.faultline.result.failure.SingleFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,11 +19,6 @@ final class FailureSections {
         failures(findings.currentFailures(), out);
         out.subsection("Failures in the selected design");
         failures(findings.designFailures(), out);
-    }
-
-    /// Returns the need with whose targets a failure is compared.
-    static Need need(FailureResult result) {
-        return result.failure().kind() == SingleFailure.Kind.SITE ? Need.SITE_DISASTER : Need.UNPLANNED_HOST_FAILURE;
     }
 
     /// Failures of one kind with the same result share a row. A note is not repeated in the next row.

@@ -1,11 +1,11 @@
 package io.faultline.report;
 
-import io.faultline.design.DesignVm;
 import io.faultline.environment.Environment;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.report.VmTable.Amount;
 import io.faultline.report.VmTable.Text;
 import io.faultline.report.VmTable.Value;
+import io.faultline.result.current.PlacedVm;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.failure.VmOutcome;
@@ -57,13 +57,13 @@ final class VmTableBuilder {
         List<String> columns = new ArrayList<>(COLUMNS);
         sweeps.forEach(sweep -> RESULT_COLUMNS.forEach(column -> columns.add(sweep.title() + ": " + column)));
         List<List<Value>> rows = new ArrayList<>();
-        for (DesignVm vm : environment.vms()) {
-            InventoryVm source = environment.sourceOf(vm);
+        for (PlacedVm vm : environment.placedVms()) {
+            InventoryVm source = vm.source();
             List<Value> row = new ArrayList<>(List.of(
                     new Text(vm.name()),
                     new Text(source.host()),
-                    new Text(environment.hosts().get(vm.host()).name()),
-                    new Text(environment.tierOf(vm)),
+                    new Text(environment.hosts().get(vm.simulatedHost()).name()),
+                    new Text(vm.tier()),
                     new Text(vm.running() ? source.status().title() : "Not started: fits on no host"),
                     amount(source.processors(), 1),
                     amount(source.memoryBytes(), GB),
@@ -99,7 +99,7 @@ final class VmTableBuilder {
         return sweeps;
     }
 
-    private static List<Value> result(DesignVm vm, Sweep sweep) {
+    private static List<Value> result(PlacedVm vm, Sweep sweep) {
         VmOutcome outcome = sweep.worst().get(vm.name());
         if (outcome == null) {
             // The failure of its own host interrupts every running VM, so that failure was not simulated.

@@ -5,6 +5,8 @@
 @ApplicationModule(
         allowedDependencies = {
             "units",
+            "inventory",
+            "processor",
             "design",
             "advisor",
             "advisor :: *",

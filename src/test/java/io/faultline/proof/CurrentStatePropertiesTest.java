@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Need;
+import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureSweep;
-import io.faultline.environment.analysis.SizingFigures;
+import io.faultline.environment.current.SizingFigures;
 import io.faultline.result.failure.VmOutcome;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.VerdictState;
@@ -32,7 +33,8 @@ class CurrentStatePropertiesTest {
                     .toList();
 
             assertThat(current.assessed().count(VerdictState.MET_IF)).isZero();
-            assertThat(SizingFigures.of(current, Advisor.shipped())).isNotEmpty();
+            assertThat(SizingFigures.of(current.environment(), new Assessor(Advisor.shipped())))
+                    .isNotEmpty();
             assertThat(sweep.run(sweep.failures().getFirst()).interrupted())
                     .as("seed %d", seed)
                     .noneMatch(vm -> vm.target() == VmOutcome.Target.MISSED && metTiers.contains(vm.tier()));

@@ -162,7 +162,7 @@ class ConsistentRecordTest {
         var environment = TestInventories.environment(
                 TestInventories.of(List.of(TestInventories.host("esx1", "Prod", 256)), List.of(vm)),
                 "needs: {unplannedHostFailure: yes}");
-        var findings = new EnvironmentFindings(environment, List.of(), List.of(), List.of(), List.of(), List.of());
+        var findings = TestReports.findings(environment, List.of(), List.of(), List.of());
         return TestReports.of(environment.scenario(), Optional.of(findings), DecisionNotes.NONE)
                 .summary()
                 .toString();

@@ -63,7 +63,7 @@ class RecordMatchesScreensTest {
         var lost = new VmOutcome("VM", "", Optional.empty(), Duration.ZERO, "", VmOutcome.Target.MISSED, "");
         var failure =
                 new FailureResult(new SingleFailure(SingleFailure.Kind.HOST, "esx1"), List.of(lost), List.of(), "");
-        var findings = new EnvironmentFindings(environment, List.of(), List.of(), List.of(), List.of(), List.of())
+        var findings = TestReports.findings(environment, List.of(), List.of(), List.of())
                 .withOptionFailures(Map.of(1, List.of(failure)));
 
         Report report = TestReports.of(environment.scenario(), Optional.of(findings), DecisionNotes.NONE);

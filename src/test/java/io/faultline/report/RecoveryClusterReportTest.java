@@ -34,7 +34,7 @@ class RecoveryClusterReportTest {
                         """.formatted(have)));
         var assessor = new Assessor(Advisor.shipped());
         DesignResult design = assessor.assess(environment.scenario()).recommended();
-        var findings = new EnvironmentFindings(environment, List.of(), List.of(), List.of(), List.of(), List.of());
+        var findings = TestReports.findings(environment, List.of(), List.of(), List.of());
         return DecisionReport.write(
                 environment.scenario(),
                 List.of(design),

@@ -9,7 +9,7 @@ import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
 import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.environment.analysis.FailureSweep;
-import io.faultline.environment.analysis.SizingFigure;
+import io.faultline.environment.current.SizingFigures;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.proof.runbook.RunbookProcedure;
@@ -81,7 +81,7 @@ class ReusedHostsReportTest {
     @Test
     void anUncheckedLoadIsNotCalledThePeak() {
         assertThat(report(measured("other", InventoryVm.Status.RUNNING)))
-                .contains("Basis. The hosts' CPU usage describes only today")
+                .contains("The hosts' CPU usage describes only today")
                 .doesNotContain("taken as the peak");
         assertThat(report(measured("esx1", InventoryVm.Status.RUNNING)))
                 .contains("taken as the peak")
@@ -131,8 +131,8 @@ class ReusedHostsReportTest {
     }
 
     private static String report(Environment environment) {
-        var load = new SizingFigure("N+1 processors", Optional.of("30% load"), "Basis.", false);
-        var findings = new EnvironmentFindings(environment, List.of(load), List.of(), List.of(), List.of(), List.of());
+        var figures = SizingFigures.of(environment, ASSESSOR);
+        var findings = TestReports.findings(environment, figures, List.of(), List.of());
         var notes = new DecisionNotes("", Optional.empty(), "", "", "", Optional.empty(), List.of(), List.of());
         return ReportMarkdown.write(TestReports.of(environment.scenario(), Optional.of(findings), notes));
     }

@@ -20,6 +20,7 @@ import io.faultline.result.verdict.VerdictText;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,8 +39,15 @@ class SummaryPagesTest {
     private static EnvironmentFindings findings(Inventory inventory, FailureResult... failures) {
         Environment environment = TestInventories.environment(
                 inventory, "needs: {unplannedHostFailure: {rto: 10m}}\nhave: {sharedStorage: yes, witness: yes}");
-        return new EnvironmentFindings(environment, List.of(), List.of(), List.of(), List.of(), List.of(failures))
-                .withInventory(inventory);
+        return new EnvironmentFindings(
+                environment,
+                Optional.of(inventory),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(failures),
+                EnvironmentFindings.ONE_CLUSTER,
+                Map.of());
     }
 
     private static Report recordOf(EnvironmentFindings findings) {
@@ -159,8 +167,7 @@ class SummaryPagesTest {
                 policy: {headroomPercent: 10}
                 prices: {currency: CHF, host: 100}
                 """);
-        Report report =
-                recordOf(new EnvironmentFindings(environment, List.of(), List.of(), List.of(), List.of(), List.of()));
+        Report report = recordOf(TestReports.findings(environment, List.of(), List.of(), List.of()));
 
         assertThat(report.summary().getFirst().toString())
                 .contains(

@@ -5,14 +5,15 @@ import io.faultline.advisor.Scenario;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
-import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.result.current.SizingFigure;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.failure.VmOutcome;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Reports for tests, with fixed failure results.
@@ -80,13 +81,12 @@ public final class TestReports {
                 "Backup.",
                 Duration.ZERO,
                 false);
-        EnvironmentFindings findings = new EnvironmentFindings(
+        EnvironmentFindings findings = findings(
                 environment,
                 List.of(
-                        new SizingFigure("N+1 headroom", Optional.of("8 GB short"), "Without the largest host.", true),
-                        new SizingFigure("Replication bandwidth", Optional.empty(), "No write rates.", false)),
-                List.of("From", "To Ice Lake"),
-                List.of(List.of("Ice Lake", "Yes")),
+                        new SizingFigure(
+                                SizingFigure.Kind.MEMORY, Optional.of("8 GB short"), "Without the largest host.", true),
+                        new SizingFigure(SizingFigure.Kind.BANDWIDTH, Optional.empty(), "No write rates.", false)),
                 List.of(failure(SingleFailure.Kind.HOST, "esx1", lost)),
                 List.of(
                         failure(SingleFailure.Kind.HOST, "esx1", back),
@@ -108,5 +108,21 @@ public final class TestReports {
 
     private static FailureResult failure(SingleFailure.Kind kind, String component, VmOutcome outcome) {
         return new FailureResult(new SingleFailure(kind, component), List.of(outcome), List.of(), "");
+    }
+
+    static EnvironmentFindings findings(
+            Environment environment,
+            List<SizingFigure> figures,
+            List<FailureResult> current,
+            List<FailureResult> design) {
+        return new EnvironmentFindings(
+                environment,
+                Optional.empty(),
+                figures,
+                Optional.empty(),
+                current,
+                design,
+                EnvironmentFindings.ONE_CLUSTER,
+                Map.of());
     }
 }

@@ -16,9 +16,11 @@ public enum FactModel {
     /// Adds the facts of a design in `advisor.facts`, which design rules judge. The other facts are those of [#V3].
     V4,
     /// Adds design facts for prerequisites and architectures. The facts of [#V4] keep their meaning.
-    V5;
+    V5,
+    /// Adds design facts about the current state, and further figures. The facts of [#V5] keep their meaning.
+    V6;
 
-    public static final FactModel CURRENT = V5;
+    public static final FactModel CURRENT = V6;
 
     private static final Set<Need> V1_NEEDS =
             EnumSet.range(Need.PLANNED_HOST_MAINTENANCE, Need.STORAGE_MOVE_WITHOUT_DOWNTIME);
@@ -45,6 +47,7 @@ public enum FactModel {
             case V3 -> 3;
             case V4 -> 4;
             case V5 -> 5;
+            case V6 -> 6;
         };
     }
 
@@ -52,14 +55,14 @@ public enum FactModel {
         return switch (this) {
             case V1 -> V1_NEEDS.contains(need);
             case V2 -> V2_NEEDS.contains(need);
-            case V3, V4, V5 -> true;
+            case V3, V4, V5, V6 -> true;
         };
     }
 
     public boolean knows(Processor processor) {
         return switch (this) {
             case V1, V2 -> processor.generation().isEmpty() || V2_GENERATIONS.contains(processor.generation());
-            case V3, V4, V5 -> true;
+            case V3, V4, V5, V6 -> true;
         };
     }
 }

@@ -49,6 +49,10 @@ public final class CheckSteps {
         return step(condition, CheckOutcome.FAILED, remedy, remedy.piece(), reason);
     }
 
+    public CheckSteps failIf(boolean condition, Remedy remedy, String reason, String shortText) {
+        return step(condition, CheckOutcome.FAILED, remedy, remedy.piece(), reason, shortText, "");
+    }
+
     /// Makes the affected requirements Unknown.
     ///
     /// @param piece what an unfavorable answer would require; designs are ranked by it
@@ -56,9 +60,17 @@ public final class CheckSteps {
         return step(condition, CheckOutcome.OPEN, Remedy.NONE, piece, question);
     }
 
+    public CheckSteps askIf(boolean condition, Piece piece, String question, String shortText) {
+        return step(condition, CheckOutcome.OPEN, Remedy.NONE, piece, question, shortText, "");
+    }
+
     /// Settles an open question with a required change, or else asks it.
     public CheckSteps proposeIf(boolean condition, Remedy remedy, String question) {
         return step(condition, CheckOutcome.OPEN, remedy, remedy.piece(), question);
+    }
+
+    public CheckSteps proposeIf(boolean condition, Remedy remedy, String question, String shortText) {
+        return step(condition, CheckOutcome.OPEN, remedy, remedy.piece(), question, shortText, "");
     }
 
     /// Lists a text under Not checked. Summaries show all of it.
@@ -92,6 +104,10 @@ public final class CheckSteps {
 
     public void fail(Remedy remedy, String reason) {
         failIf(true, remedy, reason);
+    }
+
+    public void fail(Remedy remedy, String reason, String shortText) {
+        failIf(true, remedy, reason, shortText);
     }
 
     public void fail(String reason) {

@@ -17,6 +17,7 @@ public sealed interface DesignFact extends DescribedFact
                 WindowsSupport,
                 DesignRequirement,
                 PrerequisiteFact,
+                CurrentStateFact,
                 VolumeReplication,
                 VmRestriction,
                 CpuCapacity,

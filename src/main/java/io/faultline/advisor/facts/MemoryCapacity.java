@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+import io.faultline.units.Units;
 
 /// The memory that remains for VMs in one situation, and the demand on it including growth.
 ///
@@ -62,5 +63,15 @@ public record MemoryCapacity(
                 0,
                 0,
                 hostsSized);
+    }
+
+    /// Returns whether the VMs certainly need more than is available. VMs of unknown size can only add to the demand.
+    public boolean isShort() {
+        return hostsSized && requiredBytes > availableBytes;
+    }
+
+    /// Returns the missing memory as text, such as `at least 32 GB`; empty if there is no shortage.
+    public String shortage() {
+        return isShort() ? (vmsSized ? "" : "at least ") + Units.size(requiredBytes - availableBytes) : "";
     }
 }

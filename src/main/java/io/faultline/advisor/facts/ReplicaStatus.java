@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.units.Plural;
+
 /// The VMs of one requirement whose existing Hyper-V Replica protection is missing or in doubt.
 ///
 /// Present if an inventory has such VMs.
@@ -8,4 +10,10 @@ public record ReplicaStatus(
         @Figure("Replicas suspended, critical or stale") int broken,
         @Figure("Replicas of unknown health") int unknown,
         @Figure("Names in the first of these groups") String names)
-        implements DesignFact {}
+        implements DesignFact {
+
+    /// Returns the number of broken replicas as text, such as `2 VMs`.
+    public String brokenVms() {
+        return Plural.grouped(broken, "VM");
+    }
+}

@@ -8,7 +8,7 @@ import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import io.faultline.advisor.ActualLayout.HostRole;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Holdings;
-import io.faultline.assessment.CurrentAssessment;
+import io.faultline.assessment.Assessor;
 import io.faultline.design.DesignHost;
 import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
@@ -57,7 +57,7 @@ public final class AnalysisSubject {
     }
 
     public static AnalysisSubject current(Environment environment, Advisor advisor) {
-        return new AnalysisSubject(environment, CurrentAssessment.of(advisor, environment.current()));
+        return new AnalysisSubject(environment, new Assessor(advisor).assessCurrent(environment.current()));
     }
 
     public static AnalysisSubject proposed(Environment environment, DesignResult design) {

@@ -29,6 +29,11 @@ public record FailureResult(
 
     public record Command(SimTime at, String text) {}
 
+    /// Returns whether an operator has to act. The first command is the fault itself.
+    public boolean needsOperator() {
+        return commands.size() > 1;
+    }
+
     public long notReturning() {
         return interrupted.stream().filter(vm -> vm.recovery().isEmpty()).count();
     }

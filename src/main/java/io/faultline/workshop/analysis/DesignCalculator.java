@@ -1,15 +1,23 @@
 package io.faultline.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.assessment.Assessor;
+import io.faultline.environment.InventoryClusters;
+import io.faultline.environment.current.OverviewBuilder;
 import io.faultline.result.DesignResult;
+import io.faultline.result.current.EnvironmentOverview;
+import io.faultline.result.failure.FailureResult;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.VerdictText;
 import io.faultline.workshop.InventoryReplacement;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +33,19 @@ public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
     /// Returns the designs for the selected cluster.
     public WorkshopDesigns designs(WorkshopInputs inputs, CalculationProgress progress) {
         return WorkshopDesigns.of(inputs, advisor, analyses, progress);
+    }
+
+    /// Checks the environment as it is, which takes one run of the design rules and needs no requirements.
+    ///
+    /// @return the overview for the failures that have been simulated; empty if the inventory cannot be assessed
+    public Optional<Function<Collection<FailureResult>, EnvironmentOverview>> today(WorkshopInputs inputs) {
+        var rules = new Assessor(advisor);
+        return inputs.inventory()
+                .map(inventory -> inputs.environment()
+                        .map(environment -> OverviewBuilder.of(
+                                environment, InventoryClusters.of(inventory).volumeBytes(inputs.cluster()), rules)))
+                .orElseGet(() -> Optional.of(OverviewBuilder.of(inputs.scenario(), rules)))
+                .map(builder -> builder::build);
     }
 
     /// Assesses each cluster with its own answers. An inventory of one cluster has an empty overview.

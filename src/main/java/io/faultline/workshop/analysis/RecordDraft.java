@@ -4,8 +4,6 @@ import io.faultline.advisor.UnitPrices;
 import io.faultline.coordination.gate.WorkKind;
 import io.faultline.coordination.gate.WorkOwner;
 import io.faultline.coordination.gate.WorkRequest;
-import io.faultline.environment.Environment;
-import io.faultline.environment.analysis.MigrationMatrix;
 import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.EnvironmentFindings;
@@ -54,20 +52,23 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
                 calculator.analyses().gate(),
                 WorkRequest.of(WorkKind.CALCULATION, owner));
         var findings = orNone(current, problems)
-                .thenCombine(orNone(chosen, problems), this::findingsOf)
-                .thenCombine(overview, (found, clusters) -> Optional.of(found.withClusters(clusters.table())));
+                .thenCombine(orNone(chosen, problems), List::of)
+                .thenCombine(
+                        overview,
+                        (both, clusters) -> designs.inputs()
+                                .environment()
+                                .map(environment -> new EnvironmentFindings(
+                                        environment,
+                                        designs.inputs().inventory(),
+                                        designs.sizing(),
+                                        designs.current(),
+                                        both.getFirst(),
+                                        both.getLast(),
+                                        clusters.table(),
+                                        Map.of())));
         var _ = findings.whenComplete(
                 (_, _) -> List.of(current, chosen, overview).forEach(part -> part.cancel(false)));
         return findings;
-    }
-
-    private EnvironmentFindings findingsOf(List<FailureResult> current, List<FailureResult> chosen) {
-        Environment environment = designs.inputs().environment().orElseThrow();
-        MigrationMatrix matrix = MigrationMatrix.of(environment);
-        var findings = new EnvironmentFindings(
-                        environment, designs.sizing(), matrix.columns(), matrix.rows(), current, chosen)
-                .withInventory(designs.inputs().inventory().orElseThrow());
-        return designs.current().map(findings::withCurrent).orElse(findings);
     }
 
     private CompletableFuture<List<FailureResult>> sweep(WorkOwner owner, int subject, CalculationProgress progress) {

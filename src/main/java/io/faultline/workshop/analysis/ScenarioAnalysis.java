@@ -7,12 +7,12 @@ import io.faultline.assessment.ThresholdSearch;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.environment.Environment;
 import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.environment.analysis.SizingFigure;
-import io.faultline.environment.analysis.SizingFigures;
+import io.faultline.environment.current.SizingFigures;
 import io.faultline.proof.DesignProof;
 import io.faultline.proof.Proof;
 import io.faultline.result.Assessment;
 import io.faultline.result.DesignResult;
+import io.faultline.result.current.SizingFigure;
 import io.faultline.result.verdict.Threshold;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ public final class ScenarioAnalysis {
     CurrentState currentState(Environment environment, CalculationProgress listener) {
         return currentState.get(known -> known.subject().environment().equals(environment), listener, _ -> {
             AnalysisSubject subject = AnalysisSubject.current(environment, advisor);
-            return new CurrentState(subject, SizingFigures.of(subject, advisor));
+            return new CurrentState(subject, SizingFigures.of(environment, new Assessor(advisor)));
         });
     }
 

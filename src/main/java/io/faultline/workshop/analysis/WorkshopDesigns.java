@@ -7,8 +7,8 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.environment.analysis.SizingFigure;
 import io.faultline.result.DesignResult;
+import io.faultline.result.current.SizingFigure;
 import io.faultline.source.ProblemException;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public record WorkshopDesigns(
         boolean keepsArray = inputs.scenario().have().told(ScenarioField.SHARED_STORAGE) == Told.YES
                 && !inputs.scenario().together().wanted().contains(Need.NO_EXTERNAL_SAN);
         return sizing.stream()
-                .filter(figure -> !keepsArray || !figure.topic().startsWith("S2D "))
+                .filter(figure -> !keepsArray || !figure.isAboutPool())
                 .toList();
     }
 

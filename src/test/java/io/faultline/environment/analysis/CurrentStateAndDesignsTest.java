@@ -12,6 +12,7 @@ import io.faultline.design.DesignVm;
 import io.faultline.design.StorageLayout;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
+import io.faultline.environment.current.SizingFigures;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryCluster;
 import io.faultline.inventory.InventorySource;
@@ -163,7 +164,7 @@ class CurrentStateAndDesignsTest {
 
     @Test
     void theTotalWriteRateBoundsTheBandwidthOfATier() {
-        assertThat(SizingFigures.of(AnalysisSubject.current(TIERED), Advisor.shipped()))
+        assertThat(SizingFigures.of(TIERED, new Assessor(Advisor.shipped())))
                 .filteredOn(figure -> figure.topic().equals("Replication bandwidth"))
                 .singleElement()
                 .satisfies(figure -> {

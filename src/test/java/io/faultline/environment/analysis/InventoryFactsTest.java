@@ -15,6 +15,7 @@ import io.faultline.design.Origin;
 import io.faultline.design.StorageLayout;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
+import io.faultline.environment.current.SizingFigures;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventorySource;
@@ -73,7 +74,7 @@ class InventoryFactsTest {
 
         assertThat(current.assessed().state()).isEqualTo(verdict);
         assertThat(hostFailure(current).summary()).endsWith(summary);
-        assertThat(SizingFigures.of(current, Advisor.shipped()))
+        assertThat(SizingFigures.of(current.environment(), new Assessor(Advisor.shipped())))
                 .anyMatch(figure -> figure.value().orElse("").endsWith(load));
     }
 

@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.faultline.advisor.Advisor;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.TestInventories;
+import io.faultline.environment.current.SizingFigures;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.result.current.SizingFigure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -130,15 +132,16 @@ class SizingFiguresTest {
 
     @Test
     void theMigrationMatrixGroupsHostsByProcessorGeneration() {
-        var matrix = MigrationMatrix.of(environment(
-                of(List.of(
-                        host("new1", 2, 32, "Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz"),
-                        host("amd", 2, 32, "AMD EPYC 7543 32-Core Processor"),
-                        host("old", 2, 32, "Intel(R) Xeon(R) CPU E5-2680 v4 @ 2.40GHz"),
-                        host("new2", 2, 32, "Intel(R) Xeon(R) Silver 4314 CPU @ 2.40GHz"),
-                        host("odd", 2, 32, "Intel(R) Xeon(R) Future"),
-                        host("blank", 2, 32, ""))),
-                ""));
+        var matrix = environment(
+                        of(List.of(
+                                host("new1", 2, 32, "Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz"),
+                                host("amd", 2, 32, "AMD EPYC 7543 32-Core Processor"),
+                                host("old", 2, 32, "Intel(R) Xeon(R) CPU E5-2680 v4 @ 2.40GHz"),
+                                host("new2", 2, 32, "Intel(R) Xeon(R) Silver 4314 CPU @ 2.40GHz"),
+                                host("odd", 2, 32, "Intel(R) Xeon(R) Future"),
+                                host("blank", 2, 32, ""))),
+                        "")
+                .migrationMatrix();
 
         assertThat(matrix.columns())
                 .containsExactly(
@@ -171,6 +174,6 @@ class SizingFiguresTest {
     }
 
     private static List<SizingFigure> figures(Inventory inventory, String scenario) {
-        return SizingFigures.of(AnalysisSubject.current(environment(inventory, scenario)), Advisor.shipped());
+        return SizingFigures.of(environment(inventory, scenario), new Assessor(Advisor.shipped()));
     }
 }

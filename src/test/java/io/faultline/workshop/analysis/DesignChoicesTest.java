@@ -7,7 +7,7 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
-import io.faultline.assessment.CurrentAssessment;
+import io.faultline.assessment.Assessor;
 import io.faultline.design.Architecture;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.DesignResult;
@@ -89,8 +89,8 @@ class DesignChoicesTest {
                 + ", hostMemory: " + gigabytes + "GB, datacenterEdition: " + datacenter + " }");
         var architecture =
                 new Architecture(Map.of(Need.UNPLANNED_HOST_FAILURE, Technology.FAILOVER_CLUSTERING), pooled);
-        return CurrentAssessment.of(
-                Advisor.shipped(),
-                InfrastructureDesign.build(scenario.have(), scenario, architecture, ProductLimits.shipped()));
+        return new Assessor(Advisor.shipped())
+                .assessCurrent(
+                        InfrastructureDesign.build(scenario.have(), scenario, architecture, ProductLimits.shipped()));
     }
 }

@@ -11,7 +11,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
-import io.faultline.environment.overview.EnvironmentFinding;
+import io.faultline.result.current.EnvironmentFinding;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;

@@ -6,8 +6,8 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.environment.analysis.MigrationMatrix;
-import io.faultline.environment.analysis.SizingFigure;
+import io.faultline.environment.Environment;
+import io.faultline.result.current.SizingFigure;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
@@ -57,7 +57,7 @@ final class SizingDialog extends FlowDialog {
                 known.relevantSizing().stream().map(SizingDialog::figure).toArray(Component[]::new))));
         state.inputs()
                 .environment()
-                .map(MigrationMatrix::of)
+                .map(Environment::migrationMatrix)
                 .filter(matrix -> matrix.groups().size() > 1)
                 .ifPresent(matrix -> {
                     NativeTable table = Controls.table(matrix.columns().toArray(String[]::new));

@@ -6,10 +6,7 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.advisor.ProductLimits;
-import io.faultline.environment.InventoryClusters;
-import io.faultline.environment.overview.EnvironmentFacts;
-import io.faultline.environment.overview.EnvironmentOverview;
+import io.faultline.result.current.EnvironmentOverview;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
@@ -20,6 +17,7 @@ import io.faultline.workshop.ScopedVm;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// The first step: what a host failure does to the environment as it is, and what else matters about it.
 @StyleSheet("flow-today.css")
@@ -38,7 +36,7 @@ public final class TodayStep extends StepPane {
             capacity);
     private final Div start = Pieces.div("today-columns today-start");
     private final InventoryActions inventory = new InventoryActions(state);
-    private Optional<EnvironmentFacts> facts = Optional.empty();
+    private Optional<Function<Collection<FailureResult>, EnvironmentOverview>> checked = Optional.empty();
 
     public TodayStep(FlowState state) {
         super(state);
@@ -55,14 +53,14 @@ public final class TodayStep extends StepPane {
     protected void refresh() {
         WorkshopInputs inputs = state.inputs();
         if (changed("inputs", inputs.revision())) {
-            facts = readFacts(inputs);
+            checked = state.services().calculator().today(inputs);
             showScope(inputs);
         }
         Collection<FailureResult> simulated = failures.update();
         if (!changed("overview", inputs.revision(), simulated.size(), state.section())) {
             return;
         }
-        Optional<EnvironmentOverview> overview = facts.map(known -> EnvironmentOverview.of(known, simulated))
+        Optional<EnvironmentOverview> overview = checked.map(known -> known.apply(simulated))
                 .filter(known ->
                         !known.description().isEmpty() || !known.findings().isEmpty());
         results.setVisible(overview.isPresent());
@@ -76,18 +74,6 @@ public final class TodayStep extends StepPane {
                 openScope();
             }
         }
-    }
-
-    private Optional<EnvironmentFacts> readFacts(WorkshopInputs inputs) {
-        ProductLimits limits = state.services().advisors().current().library().limits();
-        if (inputs.inventory().isEmpty()) {
-            return Optional.of(EnvironmentFacts.of(inputs.scenario(), limits));
-        }
-        return inputs.environment()
-                .map(environment -> EnvironmentFacts.of(
-                        environment,
-                        InventoryClusters.of(inputs.inventory().get()).volumeBytes(inputs.cluster()),
-                        limits));
     }
 
     private void show(EnvironmentOverview overview) {

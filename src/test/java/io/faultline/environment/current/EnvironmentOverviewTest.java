@@ -1,4 +1,4 @@
-package io.faultline.environment.overview;
+package io.faultline.environment.current;
 
 import static io.faultline.environment.TestInventories.GB;
 import static io.faultline.environment.TestInventories.cluster;
@@ -6,8 +6,9 @@ import static io.faultline.environment.TestInventories.host;
 import static io.faultline.environment.TestInventories.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
+import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
 import io.faultline.environment.analysis.AnalysisSubject;
@@ -17,6 +18,9 @@ import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.result.current.CapacitySnapshot;
+import io.faultline.result.current.EnvironmentFinding;
+import io.faultline.result.current.EnvironmentOverview;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -135,7 +139,8 @@ class EnvironmentOverviewTest {
             })
     void aTypedEnvironmentIsJudgedByWhatItStates(String have, String headline) {
         var scenario = Scenario.of("test", "format: faultline/scenario/1\nneeds: {}\nhave: {" + have + "}");
-        var overview = EnvironmentOverview.of(EnvironmentFacts.of(scenario, ProductLimits.shipped()), List.of());
+        var overview =
+                OverviewBuilder.of(scenario, new Assessor(Advisor.shipped())).build(List.of());
         assertThat(overview.headline()).contains(headline);
         assertThat(overview.allUp().hosts()).allMatch(host -> host.vms().isEmpty());
     }
@@ -147,9 +152,8 @@ class EnvironmentOverviewTest {
     private static EnvironmentOverview simulated(Inventory inventory, String have) {
         Environment environment = TestEnvironments.environment(inventory, "have: {" + have + "}");
         var sweep = new FailureSweep(AnalysisSubject.current(environment));
-        return EnvironmentOverview.of(
-                EnvironmentFacts.of(environment, Optional.empty(), ProductLimits.shipped()),
-                sweep.failures().stream().map(sweep::run).toList());
+        return OverviewBuilder.of(environment, Optional.empty(), new Assessor(Advisor.shipped()))
+                .build(sweep.failures().stream().map(sweep::run).toList());
     }
 
     private static List<String> titles(EnvironmentOverview overview) {

@@ -1,9 +1,10 @@
-package io.faultline.environment.overview;
+package io.faultline.environment.current;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
+import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
 import io.faultline.environment.analysis.AnalysisSubject;
@@ -12,6 +13,9 @@ import io.faultline.environment.analysis.TestEnvironments;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.proof.RandomInventories;
 import io.faultline.proof.RandomScenarios;
+import io.faultline.result.current.CapacitySnapshot;
+import io.faultline.result.current.EnvironmentFinding;
+import io.faultline.result.current.EnvironmentOverview;
 import io.faultline.result.failure.SingleFailure;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +31,8 @@ class RandomOverviewTest {
         for (long seed = 1; seed <= 300; seed++) {
             var scenario =
                     Scenario.of("test", seed % 10 == 0 ? RandomScenarios.fullSize(seed) : RandomScenarios.small(seed));
-            assertConsistent(EnvironmentOverview.of(EnvironmentFacts.of(scenario, ProductLimits.shipped()), List.of()));
+            assertConsistent(OverviewBuilder.of(scenario, new Assessor(Advisor.shipped()))
+                    .build(List.of()));
         }
     }
 
@@ -36,9 +41,8 @@ class RandomOverviewTest {
         for (long seed = 1; seed <= 60; seed++) {
             Environment environment = RandomInventories.environment(seed);
             var sweep = new FailureSweep(AnalysisSubject.current(environment));
-            assertConsistent(EnvironmentOverview.of(
-                    EnvironmentFacts.of(environment, Optional.empty(), ProductLimits.shipped()),
-                    sweep.failures().stream()
+            assertConsistent(OverviewBuilder.of(environment, Optional.empty(), new Assessor(Advisor.shipped()))
+                    .build(sweep.failures().stream()
                             .filter(failure -> failure.kind() == SingleFailure.Kind.HOST)
                             .map(sweep::run)
                             .toList()));
@@ -58,9 +62,8 @@ class RandomOverviewTest {
         Environment environment = TestEnvironments.environment(
                 TestInventories.of(TestInventories.cluster(3, 0).hosts(), vms), "");
         var sweep = new FailureSweep(AnalysisSubject.current(environment));
-        return EnvironmentOverview.of(
-                        EnvironmentFacts.of(environment, Optional.empty(), ProductLimits.shipped()),
-                        sweep.failures().stream().map(sweep::run).toList())
+        return OverviewBuilder.of(environment, Optional.empty(), new Assessor(Advisor.shipped()))
+                .build(sweep.failures().stream().map(sweep::run).toList())
                 .headline();
     }
 

@@ -1,4 +1,4 @@
-package io.faultline.environment.overview;
+package io.faultline.environment.current;
 
 import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
 import static io.faultline.advisor.ScenarioField.HOSTS;
@@ -14,6 +14,7 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.figures.DesignFigures;
@@ -24,17 +25,16 @@ import io.faultline.design.ExistingPool;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.VmGroup;
 import io.faultline.environment.Environment;
-import io.faultline.environment.analysis.MigrationMatrix;
 import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.BiPredicate;
 
 /// What an inventory or a typed scenario states about the present environment, as opposed to what a design assumes.
-public final class EnvironmentFacts {
+final class EnvironmentFacts {
 
     final InfrastructureDesign design;
     final Holdings have;
@@ -47,7 +47,7 @@ public final class EnvironmentFacts {
     /// Empty if their number is unknown.
     final List<DesignHost> hosts;
 
-    private EnvironmentFacts(
+    EnvironmentFacts(
             InfrastructureDesign design,
             Optional<Environment> imported,
             Optional<Long> volumeBytes,
@@ -65,15 +65,8 @@ public final class EnvironmentFacts {
         hosts = counted ? design.hosts().subList(0, count) : List.of();
     }
 
-    /// Returns the facts of an imported cluster.
-    ///
-    /// @param volumeBytes the total size of its shared volumes
-    public static EnvironmentFacts of(Environment environment, Optional<Long> volumeBytes, ProductLimits limits) {
-        return new EnvironmentFacts(environment.current(), Optional.of(environment), volumeBytes, limits);
-    }
-
     /// Returns the facts of a typed environment, without growth or planned hosts.
-    public static EnvironmentFacts of(Scenario scenario, ProductLimits limits) {
+    static EnvironmentFacts of(Scenario scenario, ProductLimits limits) {
         Scenario today =
                 scenario.withHoldings(scenario.have().without(GROWTH_PERCENT).without(NEW_HOSTS));
         var architecture = new Architecture(Map.of(), ExistingPool.isStatedIn(today));
@@ -84,8 +77,8 @@ public final class EnvironmentFacts {
                 limits);
     }
 
-    boolean isEnabled(String rule) {
-        return !design.scenario().off().contains(rule);
+    boolean isFrom(InventorySource source) {
+        return imported.filter(environment -> environment.source() == source).isPresent();
     }
 
     boolean isVmware() {
@@ -93,10 +86,16 @@ public final class EnvironmentFacts {
     }
 
     /// Returns the VMs of the inventory that match; none for a typed environment.
-    Stream<DesignVm> vms(Predicate<InventoryVm> selected) {
+    List<String> names(BiPredicate<DesignVm, InventoryVm> selected) {
         return imported.stream()
                 .flatMap(environment ->
-                        environment.vms().stream().filter(vm -> selected.test(environment.sourceOf(vm))));
+                        environment.vms().stream().filter(vm -> selected.test(vm, environment.sourceOf(vm))))
+                .map(DesignVm::name)
+                .toList();
+    }
+
+    CpuCapacity cpu(boolean oneDown) {
+        return oneDown ? DesignFigures.cpuWithOneHostDown(context) : DesignFigures.cpuWithAllHostsUp(context);
     }
 
     Optional<Integer> vmCount() {
@@ -116,11 +115,6 @@ public final class EnvironmentFacts {
         return !hosts.isEmpty() && memoryAllUp.hostsSized() && memoryAllUp.vmsSized();
     }
 
-    /// Returns the bytes that are certainly missing. VMs of unknown size can only add to them.
-    long shortage(MemoryCapacity memory) {
-        return memoryAllUp.hostsSized() ? Math.max(0, memory.requiredBytes() - memory.availableBytes()) : 0;
-    }
-
     Told clustered() {
         if (have.has(ONE_CLUSTER) || imported.isEmpty()) {
             return have.stretched() == Told.YES ? Told.YES : have.told(ONE_CLUSTER);
@@ -131,14 +125,12 @@ public final class EnvironmentFacts {
         }
         // The host sheet of a vSphere export would name the cluster. A list of VMs may just lack the column.
         boolean hostSheet = isVmware()
-                && environment.source() != InventorySource.VMWARE_TABLE
+                && !isFrom(InventorySource.VMWARE_TABLE)
                 && !environment.questions().contains(HOST_MEMORY);
-        return hostSheet
-                        || vms(vm -> !Boolean.FALSE.equals(vm.settings().clustered()))
-                                .findAny()
-                                .isEmpty()
-                ? Told.NO
-                : Told.UNKNOWN;
+        boolean unclustered = names(
+                        (_, row) -> !Boolean.FALSE.equals(row.settings().clustered()))
+                .isEmpty();
+        return hostSheet || unclustered ? Told.NO : Told.UNKNOWN;
     }
 
     /// Returns whether every host reaches the disks, on shared storage or in a pool.
@@ -162,13 +154,6 @@ public final class EnvironmentFacts {
         return have.has(WITNESS_KIND) && !have.has(WITNESS) ? Told.YES : have.witness();
     }
 
-    /// Returns whether one node failure can end quorum, unless the cluster has a witness that nobody stated.
-    boolean isQuorumAtRisk() {
-        return hosts.size() > 1
-                && witness() != Told.YES
-                && design.quorum().filter(votes -> votes.nodes() <= 2).isPresent();
-    }
-
     String storage() {
         if (context.isPooled()) {
             return isVmware() ? "vSAN" : "Storage Spaces Direct";
@@ -180,18 +165,22 @@ public final class EnvironmentFacts {
         };
     }
 
-    MigrationMatrix processors() {
-        return imported.map(MigrationMatrix::of)
-                .orElseGet(() -> new MigrationMatrix(have.processors().or(List.of()).stream()
-                        .distinct()
-                        .map(processor -> new MigrationMatrix.ProcessorGroup(Optional.of(processor), List.of()))
-                        .toList()));
+    /// Returns the VMs that cannot live migrate to some host until they get processor compatibility mode.
+    List<String> withoutCompatibilityMode() {
+        return imported.filter(_ -> isPlacementKnown())
+                .map(environment -> {
+                    Set<String> newer = environment.migrationMatrix().hostsThatNeedMode();
+                    return names((vm, _) -> !vm.settings().processorCompatibility()
+                            && newer.contains(environment
+                                    .hosts()
+                                    .get(environment.listedHostOf(vm))
+                                    .name()));
+                })
+                .orElse(List.of());
     }
 
     /// Returns the VMs that fit on no host even while all are up.
-    List<DesignVm> unstarted() {
-        return design.vms().stream()
-                .filter(vm -> !vm.running() && isMemoryKnown())
-                .toList();
+    List<String> unstarted() {
+        return names((vm, _) -> !vm.running() && isMemoryKnown());
     }
 }

@@ -1,18 +1,14 @@
-package io.faultline.environment.analysis;
+package io.faultline.result.current;
 
 import io.faultline.advisor.Processor;
-import io.faultline.advisor.ProcessorName;
-import io.faultline.environment.Environment;
-import io.faultline.environment.EnvironmentHost;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.processor.CpuCompatibility;
 import io.faultline.units.Plural;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Which hosts can live migrate VMs to which, as far as their processors decide it. Hosts of one processor generation
@@ -57,27 +53,12 @@ public record MigrationMatrix(List<ProcessorGroup> groups) {
         }
     }
 
-    /// Returns the groups by vendor, the oldest generation first.
-    public static MigrationMatrix of(Environment environment) {
-        long stated = environment.scenario().have().processors().or(List.of()).stream()
-                .distinct()
-                .count();
-        Map<Optional<Processor>, List<String>> hosts = new LinkedHashMap<>();
-        for (EnvironmentHost host : environment.hosts()) {
-            List<String> names =
-                    hosts.computeIfAbsent(host.processor().map(ProcessorName::processor), _ -> new ArrayList<>());
-            // Several processors from the scenario are dealt out to the hosts in turn, which is only an assumption.
-            if (stated <= 1
-                    || host.processor().isEmpty()
-                    || ProcessorName.parse(host.source().processor()).isPresent()) {
-                names.add(host.name());
-            }
-        }
-        return new MigrationMatrix(hosts.entrySet().stream()
-                .map(entry -> new ProcessorGroup(entry.getKey(), List.copyOf(entry.getValue())))
+    /// Orders the groups by vendor, the oldest generation first.
+    public MigrationMatrix {
+        groups = groups.stream()
                 .sorted(Comparator.comparingInt(
                         group -> group.processor().map(MigrationMatrix::rank).orElse(Integer.MAX_VALUE)))
-                .toList());
+                .toList();
     }
 
     private static int rank(Processor processor) {
@@ -105,6 +86,15 @@ public record MigrationMatrix(List<ProcessorGroup> groups) {
                     case COLD -> Compatibility.NEVER;
                 })
                 .orElse(Compatibility.UNKNOWN_WITHOUT_MODE);
+    }
+
+    /// Returns the hosts whose VMs reach some other host only in compatibility mode.
+    public Set<String> hostsThatNeedMode() {
+        return groups.stream()
+                .filter(from -> groups.stream()
+                        .anyMatch(to -> compatibility(from, to) == Compatibility.WITH_COMPATIBILITY_MODE))
+                .flatMap(from -> from.hosts().stream())
+                .collect(Collectors.toSet());
     }
 
     /// Returns the headings of [#rows()]: the source, each destination, and the hosts of the source.

@@ -1,12 +1,16 @@
-package io.faultline.environment.overview;
+package io.faultline.environment.current;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Advisor;
+import io.faultline.assessment.Assessor;
 import io.faultline.environment.TestInventories;
 import io.faultline.environment.analysis.TestEnvironments;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.result.current.CapacityBar;
+import io.faultline.result.current.EnvironmentFinding;
+import io.faultline.result.current.EnvironmentOverview;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,14 +39,17 @@ class PolicyFindingsTest {
     }
 
     @Test
-    void anExceptionLiftsAPlanningLimitButNoPhysicalShortage() {
+    void anExceptionHidesTheFindingButNotTheShortage() {
         Inventory cluster = TestInventories.cluster(3, 66);
         String policy = "policy: {vcpusPerCore: 1}";
 
-        assertThat(titles(cluster, policy)).contains("CPUs are oversubscribed");
-        assertThat(titles(cluster, policy + "\noff: [DCU-001, DME-002]"))
-                .contains("Memory is 32 GB short")
-                .doesNotContain("CPUs are oversubscribed");
+        assertThat(titles(cluster, policy)).contains("CPUs are oversubscribed", "Memory is 32 GB short");
+        String exceptions = policy + "\noff: [DCU-001, DME-002]";
+        assertThat(titles(cluster, exceptions)).doesNotContain("CPUs are oversubscribed", "Memory is 32 GB short");
+        assertThat(overview(cluster, exceptions).headline()).startsWith("It is not confirmed");
+        assertThat(overview(cluster, exceptions).oneDown().bars())
+                .extracting(CapacityBar::balance)
+                .startsWith("32 GB short", "Ratio rule disabled");
     }
 
     @Test
@@ -66,10 +73,16 @@ class PolicyFindingsTest {
     }
 
     private static List<String> titles(Inventory inventory, String yaml) {
-        var facts = EnvironmentFacts.of(
-                TestEnvironments.environment(inventory, yaml), Optional.empty(), ProductLimits.shipped());
-        return EnvironmentOverview.of(facts, List.of()).findings().stream()
+        return overview(inventory, yaml).findings().stream()
                 .map(EnvironmentFinding::title)
                 .toList();
+    }
+
+    private static EnvironmentOverview overview(Inventory inventory, String yaml) {
+        return OverviewBuilder.of(
+                        TestEnvironments.environment(inventory, yaml),
+                        Optional.empty(),
+                        new Assessor(Advisor.shipped()))
+                .build(List.of());
     }
 }

@@ -1,4 +1,4 @@
-package io.faultline.environment.analysis;
+package io.faultline.environment.current;
 
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.HOSTS;
@@ -13,7 +13,6 @@ import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 import static io.faultline.advisor.ScenarioField.WRITES;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
@@ -27,7 +26,7 @@ import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.advisor.facts.LinkLoad;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.advisor.facts.QuorumVotes;
-import io.faultline.assessment.CurrentAssessment;
+import io.faultline.assessment.check.DesignRuleRunner;
 import io.faultline.assessment.purchase.CoreLicenses;
 import io.faultline.design.Architecture;
 import io.faultline.design.GroupFigure;
@@ -35,6 +34,8 @@ import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.VmGroup;
 import io.faultline.environment.Environment;
 import io.faultline.environment.EnvironmentHost;
+import io.faultline.result.current.SizingFigure;
+import io.faultline.result.current.SizingFigure.Kind;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
@@ -50,29 +51,27 @@ import java.util.stream.Stream;
 /// rule makes a figure weak. A figure that would rest on an assumed value is unknown.
 public final class SizingFigures {
 
+    private static final String UNRELATED_LOAD =
+            " The hosts' CPU usage describes only today, because the VMs name other hosts. The design's CPU load is not checked until you enter the peak.";
+
     private final Environment environment;
     private final InfrastructureDesign design;
     private final Holdings have;
-    private final Advisor advisor;
+    private final DesignRuleRunner rules;
     private final JudgedFacts judged;
 
-    private SizingFigures(AnalysisSubject current, Advisor advisor) {
-        this.advisor = advisor;
-        environment = current.environment();
-        design = current.assessed().design();
+    private SizingFigures(Environment environment, DesignRuleRunner rules) {
+        this.environment = environment;
+        this.rules = rules;
+        design = environment.current();
         have = design.values().stated();
-        judged = JudgedFacts.of(
-                advisor,
-                design,
-                CurrentAssessment.factsWithOneHostDown(
-                        current.assessed(), advisor.library().limits()));
+        judged = JudgedFacts.withOneHostDown(rules, design);
     }
 
-    /// Returns the figures of a current state that the same advisor has assessed.
-    public static List<SizingFigure> of(AnalysisSubject current, Advisor advisor) {
-        var figures = new SizingFigures(current, advisor);
+    public static List<SizingFigure> of(Environment environment, DesignRuleRunner rules) {
+        var figures = new SizingFigures(environment, rules);
         List<SizingFigure> all = new ArrayList<>(List.of(figures.quorum(), figures.headroom()));
-        all.addAll(new PoolFigures(current.environment(), advisor).calculate());
+        all.addAll(new PoolFigures(environment, rules).calculate());
         all.addAll(List.of(figures.bandwidth(), figures.processors(), figures.licenses()));
         return List.copyOf(all);
     }
@@ -82,13 +81,13 @@ public final class SizingFigures {
     }
 
     /// @param more sentences that follow; may be empty
-    static SizingFigure unknown(String topic, List<ScenarioField<?>> missing, String more) {
+    static SizingFigure unknown(Kind topic, List<ScenarioField<?>> missing, String more) {
         String labels = missing.stream().map(ScenarioField::label).collect(Collectors.joining("; "));
         return new SizingFigure(topic, Optional.empty(), ("Missing: " + labels + ". " + more).strip(), false);
     }
 
     private SizingFigure quorum() {
-        String topic = "Quorum";
+        Kind topic = Kind.QUORUM;
         List<ScenarioField<?>> missing = missing(have, HOSTS);
         if (environment.questions().contains(ONE_CLUSTER)) {
             missing.addAll(missing(have, ONE_CLUSTER));
@@ -132,8 +131,7 @@ public final class SizingFigures {
     }
 
     private QuorumVotes votesIf(boolean witness) {
-        return JudgedFacts.of(
-                        advisor, design.scenario().withHoldings(have.with(WITNESS, witness)), design.architecture())
+        return JudgedFacts.of(rules, design.scenario().withHoldings(have.with(WITNESS, witness)), design.architecture())
                 .find(QuorumVotes.class)
                 .orElseThrow();
     }
@@ -143,7 +141,7 @@ public final class SizingFigures {
     }
 
     private SizingFigure headroom() {
-        String topic = "N+1 headroom";
+        Kind topic = Kind.MEMORY;
         List<ScenarioField<?>> missing = missing(have, HOSTS, VM_MEMORY);
         if (!environment.hosts().stream().allMatch(EnvironmentHost::memoryKnown)) {
             missing.add(HOST_MEMORY);
@@ -163,7 +161,7 @@ public final class SizingFigures {
     }
 
     private SizingFigure processors() {
-        String topic = "N+1 processors";
+        Kind topic = Kind.PROCESSORS;
         List<ScenarioField<?>> missing = missing(have, HOSTS, HOST_CORES, VCPUS);
         if (!missing.isEmpty()) {
             return unknown(topic, missing, "");
@@ -173,7 +171,7 @@ public final class SizingFigures {
             return new SizingFigure(topic, Optional.of("No other host"), "No cores remain with the host down.", false);
         }
         boolean measured = have.has(PEAK_CPU_CORES);
-        return judged.figure(
+        SizingFigure figure = judged.figure(
                 topic,
                 cpu,
                 String.format(Locale.ROOT, "%.1f vCPUs per core", cpu.vcpusPerCore())
@@ -181,10 +179,13 @@ public final class SizingFigures {
                 "With the largest host down, " + Plural.grouped(cpu.vcpus(), "vCPU") + " share "
                         + Plural.grouped(cpu.cores(), "core") + "."
                         + (measured ? "" : " The CPU load is unknown and not assessed."));
+        return measured && !environment.scenario().have().has(PEAK_CPU_CORES)
+                ? new SizingFigure(topic, figure.value(), figure.detail() + UNRELATED_LOAD, figure.weak())
+                : figure;
     }
 
     private SizingFigure bandwidth() {
-        String topic = "Replication bandwidth";
+        Kind topic = Kind.BANDWIDTH;
         List<VmGroup> protectedTiers = design.groups().stream()
                 .filter(group -> group.demands().stream().anyMatch(demand -> demand.need() == Need.SITE_DISASTER))
                 .toList();
@@ -216,7 +217,7 @@ public final class SizingFigures {
             scenario = scenario.withDemands(Map.of(Need.SITE_DISASTER, Demand.of(Need.SITE_DISASTER, Told.YES)));
         }
         return JudgedFacts.of(
-                advisor,
+                rules,
                 scenario,
                 new Architecture(
                         Map.of(Need.SITE_DISASTER, technology),
@@ -224,7 +225,7 @@ public final class SizingFigures {
     }
 
     /// The total of all VMs bounds what the tiers without a rate of their own write.
-    private SizingFigure bandwidthAtMost(String topic, List<VmGroup> protectedTiers) {
+    private SizingFigure bandwidthAtMost(Kind topic, List<VmGroup> protectedTiers) {
         String tiers = Phrases.list(protectedTiers.stream()
                 .filter(tier -> tier.writes().basis() != GroupFigure.Basis.STATED)
                 .map(VmGroup::name)
@@ -245,7 +246,7 @@ public final class SizingFigures {
     private String bandwidthBasis(LinkLoad link) {
         return (link.requiredBitsPerSecond() == link.minimumBitsPerSecond()
                         ? "The figure is the minimum for this replication."
-                        : "The figure adds " + advisor.library().limits().get(ProductLimit.LINK_HEADROOM_PERCENT)
+                        : "The figure adds " + rules.limits().get(ProductLimit.LINK_HEADROOM_PERCENT)
                                 + "% headroom and counts no compression.")
                 + have.get(BETWEEN_SITES)
                         .map(bits -> " The link between the sites has " + LinkSizing.format(bits) + ".")
@@ -253,7 +254,7 @@ public final class SizingFigures {
     }
 
     private SizingFigure licenses() {
-        String topic = "Cores to license";
+        Kind topic = Kind.LICENSES;
         List<EnvironmentHost> hosts = environment.hosts();
         List<ScenarioField<?>> missing = missing(have, HOSTS);
         if (hosts.stream().anyMatch(host -> host.cores().isEmpty())) {

@@ -1,4 +1,4 @@
-package io.faultline.environment.analysis;
+package io.faultline.environment.current;
 
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
@@ -7,11 +7,10 @@ import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.STRETCHED;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
-import static io.faultline.environment.analysis.SizingFigures.missing;
-import static io.faultline.environment.analysis.SizingFigures.unknown;
+import static io.faultline.environment.current.SizingFigures.missing;
+import static io.faultline.environment.current.SizingFigures.unknown;
 
 import io.faultline.advisor.ActualEnvironment;
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
@@ -23,11 +22,15 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.PoolCapacity;
 import io.faultline.advisor.facts.Remedy;
 import io.faultline.advisor.facts.RuleResult;
+import io.faultline.assessment.check.DesignRuleRunner;
 import io.faultline.design.Architecture;
 import io.faultline.environment.Environment;
+import io.faultline.result.current.SizingFigure;
+import io.faultline.result.current.SizingFigure.Kind;
 import io.faultline.spaces.MediaType;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
@@ -40,15 +43,13 @@ import java.util.function.Supplier;
 /// Words what the design rules find if the hosts of an environment keep its VMs in a Storage Spaces Direct pool.
 final class PoolFigures {
 
-    private static final String RAW = "S2D raw capacity needed";
-    private static final String DRIVES = "S2D drives needed";
-    private static final String USABLE = "S2D usable capacity";
     private static final int MOST_DRIVES = 400;
     private static final Architecture POOLED =
             new Architecture(Map.of(Need.NO_EXTERNAL_SAN, Technology.STORAGE_SPACES_DIRECT), true);
 
     /// A pool that can be built, as the rules have judged it.
-    private record JudgedPool(PoolSize size, PoolCapacity capacity, Optional<RuleResult> shortage) {}
+    private record JudgedPool(
+            PoolSize size, PoolCapacity capacity, Optional<RuleResult> shortage, boolean lacksDrives) {}
 
     private final Environment environment;
     private final Holdings have;
@@ -57,12 +58,12 @@ final class PoolFigures {
     private final int hosts;
     private final int servers;
     private final int fewestDrives;
-    private final Advisor advisor;
+    private final DesignRuleRunner rules;
 
-    PoolFigures(Environment environment, Advisor advisor) {
+    PoolFigures(Environment environment, DesignRuleRunner rules) {
         this.environment = environment;
-        this.advisor = advisor;
-        limits = advisor.library().limits();
+        this.rules = rules;
+        limits = rules.limits();
         have = environment.scenario().have();
         stretched = have.told(STRETCHED) == Told.YES;
         int primary = have.get(HOSTS).orElse(0);
@@ -73,7 +74,7 @@ final class PoolFigures {
 
     List<SizingFigure> calculate() {
         if (!have.has(HOSTS)) {
-            return List.of(unknown(RAW, missing(have, HOSTS, VM_STORAGE), ""));
+            return List.of(unknown(Kind.POOL_RAW, missing(have, HOSTS, VM_STORAGE), ""));
         }
         int drives = have.get(CAPACITY_DRIVES).orElse(fewestDrives);
         Optional<JudgedPool> pool = pool(have, drives);
@@ -82,7 +83,7 @@ final class PoolFigures {
             String reason = servers < fewestServers
                     ? "A pool needs at least " + Plural.grouped(fewestServers, "server") + " at one site."
                     : "The volume resiliency is not possible on " + Plural.grouped(servers, "server") + ".";
-            return List.of(new SizingFigure(RAW, Optional.of("Not possible"), reason, false));
+            return List.of(new SizingFigure(Kind.POOL_RAW, Optional.of("Not possible"), reason, false));
         }
         // The efficiency of parity depends on the drives; that of a mirror does not.
         List<ScenarioField<?>> shape = new ArrayList<>();
@@ -93,16 +94,16 @@ final class PoolFigures {
             shape.add(CAPACITY_DRIVES);
         }
         List<SizingFigure> figures = new ArrayList<>();
-        figures.add(figure(RAW, shape, () -> raw(pool.get()), VM_STORAGE));
-        figures.add(figure(DRIVES, shape, () -> drives(pool.get()), VM_STORAGE, CAPACITY_DRIVE_SIZE));
+        figures.add(figure(Kind.POOL_RAW, shape, () -> raw(pool.get()), VM_STORAGE));
+        figures.add(figure(Kind.POOL_DRIVES, shape, () -> drives(pool.get()), VM_STORAGE, CAPACITY_DRIVE_SIZE));
         if (have.has(CAPACITY_DRIVES) && have.has(CAPACITY_DRIVE_SIZE)) {
-            figures.add(figure(USABLE, shape, () -> usable(pool.get())));
+            figures.add(figure(Kind.POOL_USABLE, shape, () -> usable(pool.get())));
         }
         return figures;
     }
 
     private SizingFigure figure(
-            String topic, List<ScenarioField<?>> shape, Supplier<SizingFigure> known, ScenarioField<?>... needed) {
+            Kind topic, List<ScenarioField<?>> shape, Supplier<SizingFigure> known, ScenarioField<?>... needed) {
         List<ScenarioField<?>> missing = missing(have, needed);
         missing.addAll(shape);
         return missing.isEmpty() ? known.get() : unknown(topic, missing, "");
@@ -129,14 +130,17 @@ final class PoolFigures {
                         .with(ScenarioField.VM_COUNT, servers)
                         .with(ScenarioField.SHARED_VOLUMES, servers)
                         .with(CAPACITY_DRIVES, drives));
-        JudgedFacts judged = JudgedFacts.of(advisor, scenario, POOLED);
+        JudgedFacts judged = JudgedFacts.of(rules, scenario, POOLED);
         return judged.find(PoolCapacity.class)
                 .map(capacity -> new JudgedPool(
                         judged.design().storage().pool().orElseThrow(),
                         capacity,
                         judged.failures(capacity)
                                 .filter(result -> result.remedy() == Remedy.ADD_DRIVES)
-                                .findFirst()));
+                                .findFirst(),
+                        judged.results().stream()
+                                .anyMatch(result -> result.outcome() == CheckOutcome.FAILED
+                                        && result.remedy() == Remedy.ADD_DRIVES)));
     }
 
     private SizingFigure raw(JudgedPool judged) {
@@ -151,7 +155,7 @@ final class PoolFigures {
         long usedBytes =
                 used.stream().mapToLong(Long::longValue).sum() + actual.layout().stoppedDiskBytes();
         return new SizingFigure(
-                RAW,
+                Kind.POOL_RAW,
                 Optional.of(Units.size(pool.footprint(required))),
                 Units.size(required) + (required > vmBytes ? " of planned capacity with " : " of virtual disks with ")
                         + pool.resiliency() + " resiliency on "
@@ -173,20 +177,18 @@ final class PoolFigures {
         int each = fewestAcceptedDrives();
         if (each > MOST_DRIVES) {
             return new SizingFigure(
-                    DRIVES,
+                    Kind.POOL_DRIVES,
                     Optional.of("Over " + MOST_DRIVES + " per server"),
                     "Use drives larger than " + size + ".",
                     true);
         }
         return new SizingFigure(
-                DRIVES,
+                Kind.POOL_DRIVES,
                 Optional.of(each + " × " + size + " per server"),
                 Plural.grouped((long) each * servers, "capacity drive") + " in " + Plural.grouped(servers, "server")
                         + ", including the reserve for repairs, any required headroom and at least " + fewestDrives
                         + " per server.",
-                have.has(CAPACITY_DRIVES)
-                        && (present.shortage().isPresent()
-                                || have.get(CAPACITY_DRIVES).orElseThrow() < fewestDrives));
+                have.has(CAPACITY_DRIVES) && present.lacksDrives());
     }
 
     /// Bisects for the number at which the rules stop asking for drives; above [#MOST_DRIVES] if there is none.
@@ -207,7 +209,7 @@ final class PoolFigures {
     private SizingFigure usable(JudgedPool judged) {
         PoolSize pool = judged.size();
         return JudgedFacts.figure(
-                USABLE,
+                Kind.POOL_USABLE,
                 Units.size(judged.capacity().usableBytes()),
                 Units.size(pool.rawBytes()) + " raw, less " + Units.size(pool.reserveBytes()) + " of reserve, with "
                         + pool.resiliency() + " resiliency."

@@ -1,0 +1,51 @@
+package io.faultline.advisor.facts;
+
+import io.faultline.advisor.Told;
+import io.faultline.units.Plural;
+
+/// The facts about what protects an environment today, whatever its requirements are. Proposed designs lack them.
+public sealed interface CurrentStateFact extends DesignFact {
+
+    /// What another host needs to restart the VMs of a failed one.
+    ///
+    /// Present for the current state.
+    record HostFailover(
+            @Figure(value = "Hosts", optional = true) int hosts,
+            @Figure("Hosts are clustered") Told clustered,
+            @Figure("All hosts reach the disks") Told sharedDisks)
+            implements CurrentStateFact {}
+
+    /// The copies of the VMs on other storage.
+    ///
+    /// Present for the current state.
+    record ReplicaCoverage(
+            @Figure("VMs with a replica") int replicated,
+            @Figure("VMs without a replica") int unreplicated,
+            @Figure("Replicas without normal health") int unconfirmed,
+            @Figure("Inventory reports replicas") boolean replicasListed,
+            @Figure("Volumes replicated") Told volumesReplicated,
+            @Figure("Second site exists") Told secondSite,
+            @Figure("Site failure is a requirement") boolean siteRequired)
+            implements CurrentStateFact {
+
+        /// Returns the number of VMs without a replica as text, such as `2 VMs`.
+        public String unreplicatedVms() {
+            return Plural.grouped(unreplicated, "VM");
+        }
+    }
+
+    /// The guests that Microsoft does not list for the Hyper-V version that they would move to.
+    ///
+    /// Present for the current state of a VMware inventory.
+    record GuestSupport(
+            @Figure("Unsupported guests") int unsupported,
+            @Figure("Unsupported guests that are off") int poweredOff,
+            @Figure("Windows Server version of the target") String targetVersion)
+            implements CurrentStateFact {
+
+        /// Returns their number as text, such as `2 unsupported guests`.
+        public String guests() {
+            return Plural.grouped(unsupported, "unsupported guest");
+        }
+    }
+}

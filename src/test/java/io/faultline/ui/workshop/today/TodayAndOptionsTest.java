@@ -1,0 +1,45 @@
+package io.faultline.ui.workshop.today;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.workshop.flow.FlowStep;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.ApplicationContext;
+
+/// One rule judges the CPU load in both steps.
+@NullMarked
+class TodayAndOptionsTest extends TodayFixture {
+
+    TodayAndOptionsTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "38 | policy: {}                    | CPU load reaches 95%",
+                "38 | off: [DCU-002]                | ''",
+                "26 | policy: {}                    | ''",
+                "26 | policy: {headroomPercent: 40} | CPU headroom is below policy"
+            })
+    void anExceptionOrAPolicyChangesBothSteps(int busyCores, String setting, String finding) {
+        SimulatedBrowser visitor = advisor(Scenario.of("test", """
+                format: faultline/scenario/1
+                needs: { unplannedHostFailure: yes }
+                have: { hosts: 3, hostMemory: 256GB, vmMemory: 200GB, hostCores: 20, peakCpuCores: %d, oneCluster: yes,
+                  sharedStorage: yes, witness: yes, secondSite: no, azure: no, buy: nothing }
+                %s
+                """.formatted(busyCores, setting)), FlowStep.TODAY);
+        boolean fails = !finding.isEmpty();
+
+        assertThat(visitor.text()).contains(finding);
+        assertThat(visitor.texts("h1").getFirst().contains("CPU is short")).isEqualTo(fails);
+        assertThat(goTo(visitor, FlowStep.OPTIONS).text().contains("the peak CPU load is"))
+                .isEqualTo(fails);
+    }
+}
