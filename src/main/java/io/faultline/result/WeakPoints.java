@@ -65,9 +65,7 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
         int least = ProductLimits.shipped().get(ProductLimit.LOW_MEMORY_PERCENT);
         return design.configuration().stream()
                 .flatMap(configuration -> configuration.utilization().stream())
-                .filter(use -> use.percent() > 100 - least
-                        && use.percent() <= 100
-                        && !use.resource().equals("Memory"))
+                .filter(use -> use.percent() > 100 - least && use.percent() <= 100 && !use.isMemory())
                 .map(use -> "Little spare capacity: " + use.resource() + " at " + use.text() + ".");
     }
 

@@ -28,10 +28,16 @@ import java.util.stream.Stream;
 /// @param limitPercent the most that the policy and the planning values permit
 public record ResourceUse(String resource, double percent, int limitPercent, String detail) {
 
+    private static final String MEMORY = "Memory";
+
     private static final Comparator<ResourceUse> FULLEST_FIRST = Comparator.comparingDouble(
                     (ResourceUse use) -> use.percent / use.limitPercent)
             .reversed();
     private static final int EXCHANGE_VCPUS_PER_CORE = 2;
+
+    public boolean isMemory() {
+        return resource.equals(MEMORY);
+    }
 
     /// Returns `79% (1.8 TB of 2.2 TB, with one host down)`. The percentage is rounded up.
     public String text() {
@@ -49,7 +55,7 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
                 .filter(memory -> EnumSet.range(CapacityCase.ALL_HOSTS_UP, CapacityCase.SECOND_SITE_DOWN)
                         .contains(memory.situation()))
                 .forEach(memory -> uses.add(bytes(
-                        "Memory", memory.requiredBytes(), memory.availableBytes(), limit, when(memory.description()))));
+                        MEMORY, memory.requiredBytes(), memory.availableBytes(), limit, when(memory.description()))));
         boolean exchange = select(facts, DesignRequirement.class)
                 .anyMatch(requirement -> requirement.kind() == Workload.Kind.EXCHANGE);
         double ratio = exchange
