@@ -122,7 +122,7 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                                 "Also suitable."));
     }
 
-    /// Prefers a requirement that the best plan meets.
+    /// Prefers a requirement that the best plan meets. The short text of a design rule is a heading for Today only.
     private Optional<Check> obstacle(DesignPlan other) {
         List<Architecture.WorkloadNeed> shared = failures(plans.getFirst())
                 .map(result -> result.requirement().key())
@@ -132,6 +132,7 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                                 shared.contains(result.requirement().key()))
                         .thenComparing(result -> result.requirement().need() != Need.SITE_DISASTER))
                 .flatMap(result -> result.hardestObstacle())
+                .map(check -> check.withText(check.text(), ""))
                 .map(check -> StretchClusterLimit.explain(check, other.outline(), evaluator.limits()));
     }
 

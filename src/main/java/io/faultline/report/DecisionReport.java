@@ -156,11 +156,11 @@ public final class DecisionReport {
     private void reasons() {
         out.subsection("Reasons");
         ArchitectureText.reason(design).ifPresent(out::prose);
-        List<String> reasons = TechnologyReasons.of(design);
-        Stream<String> further = advice.design().because().stream()
-                .map(this::cite)
-                .filter(line -> reasons.stream().noneMatch(reason -> reason.endsWith(line)));
-        out.bullets(Stream.concat(reasons.stream(), further).toList());
+        List<String> quoted = TechnologyReasons.quoted(design);
+        Stream<String> further =
+                advice.design().because().stream().map(this::cite).filter(line -> !quoted.contains(line));
+        out.bullets(
+                Stream.concat(TechnologyReasons.of(design).stream(), further).toList());
         lines("Trade-offs", advice.design().despite());
     }
 

@@ -31,12 +31,29 @@ public final class TechnologyReasons {
         return reasons;
     }
 
-    private static String reason(DesignResult design, Technology technology) {
-        List<RequirementVerdict> served = design.requirements().stream()
-                .filter(verdict -> verdict.technology().equals(Optional.of(technology)))
+    /// Returns the statements of rules that the reasons quote.
+    public static List<String> quoted(DesignResult design) {
+        return design.design().technologies().stream()
+                .flatMap(technology -> statement(design, technology).stream())
                 .toList();
+    }
+
+    private static String reason(DesignResult design, Technology technology) {
+        List<String> purposes = served(design, technology)
+                .map(verdict -> Phrases.lowerFirst(ScenarioTerms.title(verdict.need())))
+                .distinct()
+                .toList();
+        return technology.displayName()
+                + (purposes.isEmpty() ? "" : ", for " + Phrases.list(purposes))
+                + (technology == Technology.HYPER_V_REPLICA && hasCluster(design.design())
+                        ? " (each cluster requires the Hyper-V Replica Broker role)"
+                        : "")
+                + statement(design, technology).map(text -> ": " + text).orElse(".");
+    }
+
+    private static Optional<String> statement(DesignResult design, Technology technology) {
         List<Need> needs =
-                served.stream().map(RequirementVerdict::need).distinct().toList();
+                served(design, technology).map(RequirementVerdict::need).toList();
         Stream<String> stated = Stream.concat(design.advice().options().stream(), design.advice().further().stream())
                 .filter(option -> option.technology() == technology)
                 .flatMap(option -> option.because().stream())
@@ -44,23 +61,16 @@ public final class TechnologyReasons {
                 .sorted(Comparator.comparing(line -> line.kind()))
                 .map(Phrases::cite);
         // The scenario rules can be silent about a technology that only some workloads use.
-        Stream<String> checked = served.stream()
+        Stream<String> checked = served(design, technology)
                 .flatMap(verdict -> verdict.trace().stream())
                 .filter(check -> check.topic() == DesignTopic.RPO || check.topic() == DesignTopic.RTO)
                 .map(Phrases::cite);
-        List<String> purposes = needs.stream()
-                .map(ScenarioTerms::title)
-                .map(title -> Character.toLowerCase(title.charAt(0)) + title.substring(1))
-                .toList();
-        return technology.displayName()
-                + (purposes.isEmpty() ? "" : ", for " + Phrases.list(purposes))
-                + (technology == Technology.HYPER_V_REPLICA && hasCluster(design.design())
-                        ? " (each cluster requires the Hyper-V Replica Broker role)"
-                        : "")
-                + Stream.concat(stated, checked)
-                        .findFirst()
-                        .map(text -> ": " + text)
-                        .orElse(".");
+        return Stream.concat(stated, checked).findFirst();
+    }
+
+    private static Stream<RequirementVerdict> served(DesignResult design, Technology technology) {
+        return design.requirements().stream()
+                .filter(verdict -> verdict.technology().equals(Optional.of(technology)));
     }
 
     private static boolean hasCluster(InfrastructureDesign design) {

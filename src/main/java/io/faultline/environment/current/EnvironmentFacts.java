@@ -154,6 +154,10 @@ final class EnvironmentFacts {
         return have.has(WITNESS_KIND) && !have.has(WITNESS) ? Told.YES : have.witness();
     }
 
+    boolean isVsan() {
+        return context.isPooled() && isVmware();
+    }
+
     String storage() {
         if (context.isPooled()) {
             return isVmware() ? "vSAN" : "Storage Spaces Direct";

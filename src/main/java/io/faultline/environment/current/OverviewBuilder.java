@@ -83,6 +83,7 @@ public final class OverviewBuilder {
                 unknown(),
                 facts.storage(),
                 facts.sharedDisks() == Told.YES,
+                facts.isVsan(),
                 capacity.allUp(),
                 capacity.oneDown(worst, recovers),
                 worst);

@@ -19,6 +19,7 @@ public record EnvironmentOverview(
         List<String> unknown,
         String storage,
         boolean sharedStorage,
+        boolean vsan,
         CapacitySnapshot allUp,
         CapacitySnapshot oneDown,
         Optional<FailureResult> failure) {}

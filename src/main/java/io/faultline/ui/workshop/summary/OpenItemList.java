@@ -39,7 +39,7 @@ final class OpenItemList extends UnorderedList {
                         || !OpenQuestions.fieldsOf(check, design, state.inputs().scenario())
                                 .isEmpty())) {
             NativeButton answer = Controls.button("Answer", "small", () -> QuestionDialog.open(state, check));
-            answer.setAriaLabel("Answer: " + check.summary());
+            answer.setAriaLabel("Answer: " + (hasSubject ? check.shortText() : check.text()));
             item.add(answer);
         }
         add(item);

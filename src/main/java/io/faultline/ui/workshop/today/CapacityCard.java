@@ -72,7 +72,7 @@ final class CapacityCard extends FlowCard {
                 Pieces.div("today-storage", new Span(shown.storage().isEmpty() ? "Storage unknown" : shown.storage())),
                 Controls.hint(snapshot.note()));
         picture.setClassName("shared", shown.sharedStorage());
-        picture.setClassName("vmware-pool", shown.storage().equals("vSAN"));
+        picture.setClassName("vmware-pool", shown.vsan());
         content.removeAll();
         content.add(picture);
         snapshot.bars().forEach(bar -> content.add(bar(bar)));
