@@ -21,7 +21,6 @@ import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -87,8 +86,7 @@ record InventoryAdvice(
                 Optional.of(current.assessed()),
                 simulate ? sweep(current).results() : List.of(),
                 simulate ? sweep(AnalysisSubject.proposed(environment, design)).results() : List.of(),
-                EnvironmentFindings.ONE_CLUSTER,
-                Map.of());
+                EnvironmentFindings.ONE_CLUSTER);
     }
 
     ObjectNode json(List<DesignResult> designs, boolean simulate) {

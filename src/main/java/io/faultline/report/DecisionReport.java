@@ -101,10 +101,9 @@ public final class DecisionReport {
         proof.ifPresent(finished -> options.set(selected, finished.design()));
         AssessmentSummary screens = AssessmentSummary.of(
                 options,
-                index -> findings.map(found -> index == selected
-                                ? found.designFailures()
-                                : found.optionFailures().get(index))
-                        .orElse(List.of()));
+                index -> findings.filter(_ -> index == selected)
+                        .map(EnvironmentFindings::designFailures)
+                        .orElse(designs.get(index).failures()));
         DesignResult design = screens.designs().get(selected);
         WeakPoints weakPoints = new WeakPoints(design, thresholds);
         DecisionReport report = new DecisionReport(scenario, design);

@@ -7,7 +7,6 @@ import io.faultline.result.DesignResult;
 import io.faultline.result.current.SizingFigure;
 import io.faultline.result.failure.FailureResult;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 /// @param currentFailures of the environment as it is; empty if they were not simulated
 /// @param designFailures  of the selected design; empty if they were not simulated
 /// @param clusters        the overview of all clusters; without rows if there is only one
-/// @param optionFailures  of each design by its index, as far as they were simulated
 public record EnvironmentFindings(
         Environment environment,
         Optional<Inventory> inventory,
@@ -27,15 +25,9 @@ public record EnvironmentFindings(
         Optional<DesignResult> current,
         List<FailureResult> currentFailures,
         List<FailureResult> designFailures,
-        ReportBlock.Table clusters,
-        Map<Integer, List<FailureResult>> optionFailures) {
+        ReportBlock.Table clusters) {
 
     public static final ReportBlock.Table ONE_CLUSTER = new ReportBlock.Table(List.of(), List.of());
-
-    public EnvironmentFindings withOptionFailures(Map<Integer, List<FailureResult>> byDesign) {
-        return new EnvironmentFindings(
-                environment, inventory, figures, current, currentFailures, designFailures, clusters, byDesign);
-    }
 
     /// Returns what the overview notes about clusters that were not checked together; may be empty.
     String clusterWarnings() {

@@ -14,8 +14,8 @@ import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.failure.VmOutcome;
 import io.faultline.result.verdict.VerdictState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -63,10 +63,19 @@ class RecordMatchesScreensTest {
         var lost = new VmOutcome("VM", "", Optional.empty(), Duration.ZERO, "", VmOutcome.Target.MISSED, "");
         var failure =
                 new FailureResult(new SingleFailure(SingleFailure.Kind.HOST, "esx1"), List.of(lost), List.of(), "");
-        var findings = TestReports.findings(environment, List.of(), List.of(), List.of())
-                .withOptionFailures(Map.of(1, List.of(failure)));
+        var findings = TestReports.findings(environment, List.of(), List.of(), List.of());
+        List<DesignResult> designs = new ArrayList<>(
+                new Assessor(Advisor.shipped()).assess(environment.scenario()).allDesigns());
+        designs.set(1, designs.get(1).withSweep(List.of(failure)));
 
-        Report report = TestReports.of(environment.scenario(), Optional.of(findings), DecisionNotes.NONE);
+        Report report = DecisionReport.write(
+                environment.scenario(),
+                designs,
+                0,
+                Optional.empty(),
+                List.of(),
+                Optional.of(findings),
+                DecisionNotes.NONE);
 
         assertThat(DecisionReportTest.rows(report, "Options"))
                 .map(row -> row.verdict().orElseThrow())

@@ -20,7 +20,6 @@ import io.faultline.result.verdict.VerdictText;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,8 +45,7 @@ class SummaryPagesTest {
                 Optional.empty(),
                 List.of(),
                 List.of(failures),
-                EnvironmentFindings.ONE_CLUSTER,
-                Map.of());
+                EnvironmentFindings.ONE_CLUSTER);
     }
 
     private static Report recordOf(EnvironmentFindings findings) {

@@ -13,7 +13,6 @@ import io.faultline.result.failure.VmOutcome;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Reports for tests, with fixed failure results.
@@ -122,7 +121,6 @@ public final class TestReports {
                 Optional.empty(),
                 current,
                 design,
-                EnvironmentFindings.ONE_CLUSTER,
-                Map.of());
+                EnvironmentFindings.ONE_CLUSTER);
     }
 }

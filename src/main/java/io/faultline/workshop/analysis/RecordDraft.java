@@ -8,17 +8,16 @@ import io.faultline.report.DecisionNotes;
 import io.faultline.report.DecisionReport;
 import io.faultline.report.EnvironmentFindings;
 import io.faultline.report.Report;
+import io.faultline.result.DesignResult;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.source.ProblemException;
 import io.faultline.workshop.Workshop;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Gathers the evidence for one design and writes its record, without storing anything.
 ///
@@ -64,8 +63,7 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
                                         designs.current(),
                                         both.getFirst(),
                                         both.getLast(),
-                                        clusters.table(),
-                                        Map.of())));
+                                        clusters.table())));
         var _ = findings.whenComplete(
                 (_, _) -> List.of(current, chosen, overview).forEach(part -> part.cancel(false)));
         return findings;
@@ -94,21 +92,24 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
         ScenarioAnalysis.Progress progress = analysis().progress();
         return DecisionReport.write(
                 designs.inputs().scenario().withPrices(prices),
-                designs.all(),
+                withFinishedSweeps(),
                 index,
                 Optional.of(progress.proofs().get(index)),
                 progress.thresholds().get(index),
-                findings.map(found -> found.withOptionFailures(finishedSweeps())),
+                findings,
                 notes);
     }
 
-    /// Returns the sweeps that the screens show too. A record does not wait for those of the other designs.
-    private Map<Integer, List<FailureResult>> finishedSweeps() {
-        return IntStream.range(1, designs.subjects().size())
-                .boxed()
-                .collect(Collectors.toMap(
-                        subject -> subject - 1,
-                        subject -> sweeps.finishedResults(designs.subjects().get(subject))));
+    /// Returns the designs with the sweeps that the screens show too. A record waits only for that of its design.
+    private List<DesignResult> withFinishedSweeps() {
+        List<DesignResult> all = new ArrayList<>(designs.all());
+        for (int subject = 1; subject < designs.subjects().size(); subject++) {
+            all.set(
+                    subject - 1,
+                    all.get(subject - 1)
+                            .withSweep(sweeps.finishedResults(designs.subjects().get(subject))));
+        }
+        return all;
     }
 
     /// Adds the workshop's title, actions and revealed positions to what the facilitator has entered.
