@@ -10,6 +10,8 @@ import io.faultline.environment.EnvironmentOptions;
 import io.faultline.environment.InventoryClusters;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.proof.DesignBlueprint;
+import io.faultline.result.current.PlacedVm;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.units.Plural;
@@ -74,7 +76,9 @@ final class ImportCommand implements Callable<Integer> {
             List<Environment> environments = cluster.isEmpty()
                     ? clusters.environments(includePoweredOff, noAnswers)
                     : List.of(clusters.environment(new EnvironmentOptions(cluster, includePoweredOff), noAnswers));
-            String blueprint = Environment.blueprint(environments);
+            String blueprint = DesignBlueprint.write(
+                    environments.size() == 1 ? environments.getFirst().title() : "Imported inventory",
+                    environments.stream().map(Environment::current).toList());
             int hosts = clusters.summaries().stream()
                     .mapToInt(InventoryClusters.Summary::hosts)
                     .sum();
@@ -123,7 +127,7 @@ final class ImportCommand implements Callable<Integer> {
                 environment.vms().stream().mapToLong(DesignVm::memoryBytes).sum();
         long disks = environment.vms().stream().mapToLong(DesignVm::diskBytes).sum();
         List<InventoryVm> rows =
-                environment.vms().stream().map(environment::sourceOf).toList();
+                environment.placedVms().stream().map(PlacedVm::source).toList();
         System.err.println(name + ": " + Plural.grouped(environment.hosts().size(), "host")
                 + (environment.questions().contains(ScenarioField.HOSTS) ? " (assumed)" : "")
                 + " with " + total(hostMemory) + " of memory"

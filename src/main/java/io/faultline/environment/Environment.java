@@ -9,14 +9,12 @@ import io.faultline.design.InfrastructureDesign;
 import io.faultline.inventory.InventoryCluster;
 import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
-import io.faultline.proof.DesignBlueprint;
 import io.faultline.result.current.MigrationMatrix;
 import io.faultline.result.current.PlacedVm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /// One cluster, or the standalone hosts, of an inventory as it is simulated.
@@ -24,7 +22,7 @@ import java.util.Optional;
 /// @param cluster     its settings; the name is unique and valid in a blueprint, and empty without a cluster
 /// @param hosts       the cluster's own, which are the first hosts of `current`
 /// @param current     the environment as it is, including the VMs that are out of scope
-/// @param listed      by the name of each VM of `current`
+/// @param placedVms   the VMs of `current`, each with its row in the inventory
 /// @param secondSite  the title of the imported cluster that is the second site; may be empty
 /// @param recovery    the environment of that cluster
 /// @param scenario    the given scenario with the inventory's figures, one workload per tier that has VMs, and the
@@ -37,7 +35,7 @@ public record Environment(
         InventoryCluster cluster,
         List<EnvironmentHost> hosts,
         InfrastructureDesign current,
-        Map<String, VmRow> listed,
+        List<PlacedVm> placedVms,
         List<OmittedVm> omitted,
         String secondSite,
         Optional<Environment> recovery,
@@ -53,42 +51,9 @@ public record Environment(
         public static final String OUT_OF_SCOPE = "Out of scope";
     }
 
-    /// The row of a VM in the inventory.
-    ///
-    /// @param host index into the hosts; -1 if the row names none of them
-    public record VmRow(InventoryVm source, int host) {}
-
     /// Returns the VMs of the current state, in the order of the inventory.
     public List<DesignVm> vms() {
         return current.vms();
-    }
-
-    /// Returns the host that the inventory names for a VM, or -1. The simulation may have to use another.
-    public int listedHostOf(DesignVm vm) {
-        return Objects.requireNonNull(listed.get(vm.name())).host();
-    }
-
-    /// Returns what the inventory states about a VM.
-    public InventoryVm sourceOf(DesignVm vm) {
-        return Objects.requireNonNull(listed.get(vm.name())).source();
-    }
-
-    /// Returns the name of a VM's tier; empty if there are no tiers.
-    public String tierOf(DesignVm vm) {
-        return current.group(vm).name();
-    }
-
-    public List<PlacedVm> placedVms() {
-        return vms().stream()
-                .map(vm -> new PlacedVm(
-                        vm.name(),
-                        tierOf(vm),
-                        sourceOf(vm),
-                        listedHostOf(vm),
-                        vm.host(),
-                        vm.running(),
-                        vm.memoryBytes()))
-                .toList();
     }
 
     /// Returns the hosts by processor generation.
@@ -125,18 +90,6 @@ public record Environment(
                 ? Optional.of("This is a VMware inventory. The results describe the same hardware and VMs under "
                         + "Hyper-V, not the behavior of vSphere.")
                 : Optional.empty();
-    }
-
-    /// Returns the current state in the format that `simulate` reads.
-    public String blueprint() {
-        return blueprint(List.of(this));
-    }
-
-    /// Returns one blueprint for the result of [InventoryClusters#environments].
-    public static String blueprint(List<Environment> environments) {
-        return DesignBlueprint.write(
-                environments.size() == 1 ? environments.getFirst().title() : "Imported inventory",
-                environments.stream().map(Environment::current).toList());
     }
 
     @Override

@@ -15,7 +15,6 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
-import io.faultline.advisor.ActualEnvironment.ActualVm;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
@@ -23,6 +22,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Told;
 import io.faultline.design.CurrentDesign;
+import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.environment.ClusterMembers.NamedVm;
 import io.faultline.fabric.WindowsVersion;
@@ -30,16 +30,14 @@ import io.faultline.fabric.Witness;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryCluster;
 import io.faultline.inventory.InventorySource;
+import io.faultline.result.current.PlacedVm;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
@@ -113,19 +111,18 @@ final class EnvironmentBuilder {
             inScope = inScope.withHoldings(inScope.have().without(ScenarioField.NEW_HOSTS));
         }
         CurrentStateRemarks.add(current, remarks);
-        Map<String, Environment.VmRow> listed = new HashMap<>();
-        List<ActualVm> placed = current.scenario().actual().vms();
-        for (int vm = 0; vm < placed.size(); vm++) {
-            listed.put(
-                    placed.get(vm).name(),
-                    new Environment.VmRow(vms.source(vm), placed.get(vm).host()));
+        List<PlacedVm> placed = new ArrayList<>();
+        for (int index = 0; index < current.vms().size(); index++) {
+            DesignVm vm = current.vms().get(index);
+            int listed = current.scenario().actual().vms().get(index).host();
+            placed.add(new PlacedVm(vm, current.group(vm).name(), vms.source(index), listed));
         }
         return new Environment(
                 inventory.source(),
                 cluster,
                 hosts,
                 current,
-                Collections.unmodifiableMap(listed),
+                List.copyOf(placed),
                 List.copyOf(vms.omitted),
                 recovery.map(site -> site.members().title()).orElse(""),
                 recovery.map(RecoverySite::environment),

@@ -8,6 +8,7 @@ import io.faultline.environment.Environment;
 import io.faultline.environment.Environment.OmittedVm;
 import io.faultline.environment.EnvironmentHost;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.result.current.PlacedVm;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,10 +53,10 @@ public final class ImportTotals {
         return totals;
     }
 
-    private static List<DesignVm> inScope(Environment environment) {
+    private static List<PlacedVm> inScope(Environment environment) {
         Set<String> omitted =
                 environment.omitted().stream().map(OmittedVm::name).collect(Collectors.toSet());
-        return environment.vms().stream()
+        return environment.placedVms().stream()
                 .filter(vm -> !omitted.contains(vm.name()))
                 .toList();
     }
@@ -63,7 +64,7 @@ public final class ImportTotals {
     private static String total(
             Environment environment, ScenarioField<Long> field, Function<InventoryVm, @Nullable Long> size) {
         long listed = inScope(environment).stream()
-                .flatMap(vm -> Stream.ofNullable(size.apply(environment.sourceOf(vm))))
+                .flatMap(vm -> Stream.ofNullable(size.apply(vm.source())))
                 .mapToLong(Long::longValue)
                 .sum();
         return environment

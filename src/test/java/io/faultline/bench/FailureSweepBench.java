@@ -36,7 +36,9 @@ final class FailureSweepBench {
         try {
             Files.writeString(
                     script,
-                    "blueprint:\n" + environment.blueprint().indent(2) + "script:\n  - at 10s Invoke-Fault -PowerLoss "
+                    "blueprint:\n"
+                            + TestInventories.blueprint(List.of(environment)).indent(2)
+                            + "script:\n  - at 10s Invoke-Fault -PowerLoss "
                             + environment.hosts().getFirst().name() + "\n  - +5m\n");
             int times = options.number("--times", FreshJvm.TIMES);
             double[] simulate = new double[times];

@@ -209,7 +209,7 @@ class EnvironmentTest {
                 hosts,
                 List.of(vm("a", "esx1.example.org", 4), vm("a", "esx1.lab.example.org", 4), vm("b", "10.0.0.7", 4)));
 
-        String text = Environment.blueprint(InventoryClusters.of(inventory).environments(false, NO_ANSWERS));
+        String text = TestInventories.blueprint(InventoryClusters.of(inventory).environments(false, NO_ANSWERS));
 
         FabricState state = Blueprint.read("all.yaml", text).state();
         assertThat(state.clusters()).extracting(one -> one.nodes().size()).containsExactlyInAnyOrder(35, 35, 1);
@@ -260,6 +260,7 @@ class EnvironmentTest {
     }
 
     private static FabricState state(Environment environment) {
-        return Blueprint.read("import.yaml", environment.blueprint()).state();
+        return Blueprint.read("import.yaml", TestInventories.blueprint(List.of(environment)))
+                .state();
     }
 }

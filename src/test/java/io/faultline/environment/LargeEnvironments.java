@@ -41,9 +41,8 @@ public final class LargeEnvironments {
         List<InventoryVm> guests = IntStream.range(0, vms)
                 .mapToObj(vm -> vm(vm, hostName(vm % hosts), random))
                 .toList();
-        return InventoryClusters.of(TestInventories.of(members, guests))
-                .environment(EnvironmentOptions.DEFAULT, TestInventories.NO_ANSWERS)
-                .blueprint();
+        return TestInventories.blueprint(List.of(InventoryClusters.of(TestInventories.of(members, guests))
+                .environment(EnvironmentOptions.DEFAULT, TestInventories.NO_ANSWERS)));
     }
 
     private static InventoryVm vm(int index, String host, Random random) {

@@ -25,7 +25,7 @@ class PartialInventoryTest {
                 "needs: {}");
 
         assertThat(environment.hosts().getLast().memoryKnown()).isFalse();
-        assertThat(environment.blueprint().lines().filter(line -> line.contains("name: 'b'")))
+        assertThat(TestInventories.blueprint(List.of(environment)).lines().filter(line -> line.contains("name: 'b'")))
                 .singleElement()
                 .asString()
                 .contains("memory: 256GB", "cpu: 'AMD EPYC 7543'");

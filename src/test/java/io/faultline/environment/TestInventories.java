@@ -6,6 +6,7 @@ import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventorySource;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.proof.DesignBlueprint;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -58,5 +59,12 @@ public final class TestInventories {
                 .environment(
                         EnvironmentOptions.DEFAULT,
                         Scenario.of("test.yaml", "format: faultline/scenario/1\n" + scenario));
+    }
+
+    /// Returns the blueprint that `import` writes.
+    public static String blueprint(List<Environment> environments) {
+        return DesignBlueprint.write(
+                "Imported inventory",
+                environments.stream().map(Environment::current).toList());
     }
 }

@@ -199,8 +199,8 @@ class WorkshopsTest {
                 scenario -> Tiers.assign(
                         Tiers.save(scenario, "", "Gold", List.of(), Answer.unknown()), "Gold", List.of("SQL0")));
         facilitation.inject(id, Optional.of(new SingleFailure(SingleFailure.Kind.HOST, "esx0")));
-        String blueprint =
-                services.workshops.inputs(id, ann).environment().orElseThrow().blueprint();
+        String blueprint = TestInventories.blueprint(
+                List.of(services.workshops.inputs(id, ann).environment().orElseThrow()));
         facilitation
                 .openSandbox(id, 3, new Prepared("Current", blueprint, List.of(), SimTime.ZERO))
                 .join();

@@ -79,10 +79,10 @@ record CapacityFigures(EnvironmentFacts facts, CurrentChecks checks) {
         if (facts.imported.isEmpty()) {
             spread(counts);
         } else {
-            facts.design.vms().stream()
+            facts.vms.stream()
                     .filter(vm -> (vm.running() || !facts.isMemoryKnown()) && !interrupted.contains(vm.name()))
                     .forEach(vm -> counts.computeIfPresent(
-                            facts.design.hosts().get(vm.host()).name(), (_, count) -> count + 1));
+                            facts.design.hosts().get(vm.simulatedHost()).name(), (_, count) -> count + 1));
         }
         return counts;
     }

@@ -83,15 +83,16 @@ final class CurrentChecks {
 
     /// Only the collector reports that no VM has a replica, and a stretch cluster needs none.
     private void addReplicas() {
-        List<String> broken = facts.names((vm, row) -> vm.settings().hasReplica(ReplicaHealth.BROKEN)
-                || (row.replication() != null && row.replication().health().equals("Critical")));
+        List<String> broken = facts.names(vm -> vm.simulated().settings().hasReplica(ReplicaHealth.BROKEN)
+                || (vm.source().replication() != null
+                        && vm.source().replication().health().equals("Critical")));
         if (!broken.isEmpty()) {
             subjects.put(new ReplicaStatus(0, broken.size(), 0, Phrases.shortList(broken)), broken);
         }
-        List<String> without = facts.names((_, row) ->
-                row.replication() == null && row.settings().replicaServer().isEmpty());
-        List<String> unconfirmed = facts.names((vm, _) -> !vm.settings().hasReplica(ReplicaHealth.NORMAL));
-        int replicated = facts.names((_, _) -> true).size() - without.size();
+        List<String> without = facts.names(vm -> vm.source().replication() == null
+                && vm.source().settings().replicaServer().isEmpty());
+        List<String> unconfirmed = facts.names(vm -> !vm.simulated().settings().hasReplica(ReplicaHealth.NORMAL));
+        int replicated = facts.vms.size() - without.size();
         subjects.put(
                 new ReplicaCoverage(
                         replicated,
@@ -105,7 +106,7 @@ final class CurrentChecks {
     }
 
     private void addGuests(MigrationPlan plan) {
-        Set<String> running = Set.copyOf(facts.names((_, _) -> true));
+        Set<String> running = Set.copyOf(facts.names(_ -> true));
         List<String> all = plan.vms().stream()
                 .filter(vm -> vm.support() == VmReadiness.Support.NOT_SUPPORTED)
                 .map(VmReadiness::name)

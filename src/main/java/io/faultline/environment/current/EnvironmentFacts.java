@@ -20,18 +20,17 @@ import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.figures.DesignFigures;
 import io.faultline.design.Architecture;
 import io.faultline.design.DesignHost;
-import io.faultline.design.DesignVm;
 import io.faultline.design.ExistingPool;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.VmGroup;
 import io.faultline.environment.Environment;
 import io.faultline.inventory.InventorySource;
-import io.faultline.inventory.InventoryVm;
+import io.faultline.result.current.PlacedVm;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /// What an inventory or a typed scenario states about the present environment, as opposed to what a design assumes.
 final class EnvironmentFacts {
@@ -39,6 +38,7 @@ final class EnvironmentFacts {
     final InfrastructureDesign design;
     final Holdings have;
     final Optional<Environment> imported;
+    final List<PlacedVm> vms;
     final CheckContext context;
     final MemoryCapacity memoryAllUp;
     final MemoryCapacity memoryOneDown;
@@ -54,6 +54,7 @@ final class EnvironmentFacts {
             ProductLimits limits) {
         this.design = design;
         this.imported = imported;
+        vms = imported.map(Environment::placedVms).orElse(List.of());
         this.volumeBytes = volumeBytes;
         have = design.values().stated();
         context = new CheckContext(design, limits);
@@ -86,12 +87,8 @@ final class EnvironmentFacts {
     }
 
     /// Returns the VMs of the inventory that match; none for a typed environment.
-    List<String> names(BiPredicate<DesignVm, InventoryVm> selected) {
-        return imported.stream()
-                .flatMap(environment ->
-                        environment.vms().stream().filter(vm -> selected.test(vm, environment.sourceOf(vm))))
-                .map(DesignVm::name)
-                .toList();
+    List<String> names(Predicate<PlacedVm> selected) {
+        return vms.stream().filter(selected).map(PlacedVm::name).toList();
     }
 
     CpuCapacity cpu(boolean oneDown) {
@@ -106,9 +103,7 @@ final class EnvironmentFacts {
     }
 
     boolean isPlacementKnown() {
-        return imported.filter(
-                        environment -> environment.vms().stream().allMatch(vm -> environment.listedHostOf(vm) >= 0))
-                .isPresent();
+        return imported.isPresent() && vms.stream().allMatch(vm -> vm.listedHost() >= 0);
     }
 
     boolean isMemoryKnown() {
@@ -128,7 +123,7 @@ final class EnvironmentFacts {
                 && !isFrom(InventorySource.VMWARE_TABLE)
                 && !environment.questions().contains(HOST_MEMORY);
         boolean unclustered = names(
-                        (_, row) -> !Boolean.FALSE.equals(row.settings().clustered()))
+                        vm -> !Boolean.FALSE.equals(vm.source().settings().clustered()))
                 .isEmpty();
         return hostSheet || unclustered ? Told.NO : Told.UNKNOWN;
     }
@@ -171,20 +166,15 @@ final class EnvironmentFacts {
 
     /// Returns the VMs that cannot live migrate to some host until they get processor compatibility mode.
     List<String> withoutCompatibilityMode() {
-        return imported.filter(_ -> isPlacementKnown())
-                .map(environment -> {
-                    Set<String> newer = environment.migrationMatrix().hostsThatNeedMode();
-                    return names((vm, _) -> !vm.settings().processorCompatibility()
-                            && newer.contains(environment
-                                    .hosts()
-                                    .get(environment.listedHostOf(vm))
-                                    .name()));
-                })
-                .orElse(List.of());
+        Set<String> newer = imported.filter(_ -> isPlacementKnown())
+                .map(environment -> environment.migrationMatrix().hostsThatNeedMode())
+                .orElse(Set.of());
+        return names(vm -> !vm.simulated().settings().processorCompatibility()
+                && newer.contains(design.hosts().get(vm.host()).name()));
     }
 
     /// Returns the VMs that fit on no host even while all are up.
     List<String> unstarted() {
-        return names((vm, _) -> !vm.running() && isMemoryKnown());
+        return names(vm -> !vm.running() && isMemoryKnown());
     }
 }

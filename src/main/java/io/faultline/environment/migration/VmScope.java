@@ -20,7 +20,7 @@ public record VmScope(List<Member> members) {
 
     public static VmScope of(Environment environment) {
         Map<String, Member> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        environment.vms().forEach(vm -> byName.put(vm.name(), new Member(vm.name(), environment.sourceOf(vm), true)));
+        environment.placedVms().forEach(vm -> byName.put(vm.name(), new Member(vm.name(), vm.source(), true)));
         for (Environment.OmittedVm vm : environment.omitted()) {
             InventoryVm.Status status = vm.source().status();
             if (status == InventoryVm.Status.RUNNING || status == InventoryVm.Status.POWERED_OFF) {

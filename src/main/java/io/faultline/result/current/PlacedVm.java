@@ -1,25 +1,34 @@
 package io.faultline.result.current;
 
+import io.faultline.design.DesignVm;
 import io.faultline.inventory.InventoryVm;
 
 /// A VM of an inventory, and where it runs today.
 ///
-/// @param tier          empty if there are no tiers
-/// @param listedHost    index into the hosts; -1 if the inventory names none of them
-/// @param simulatedHost index into the hosts
-/// @param running       false if it fits on no host
-/// @param memoryBytes   as simulated; assumed if `source` has none
-public record PlacedVm(
-        String name,
-        String tier,
-        InventoryVm source,
-        int listedHost,
-        int simulatedHost,
-        boolean running,
-        long memoryBytes) {
+/// @param tier       empty if there are no tiers
+/// @param listedHost index into the hosts; -1 if the inventory names none. The simulation may have to use another.
+public record PlacedVm(DesignVm simulated, String tier, InventoryVm source, int listedHost) {
+
+    public String name() {
+        return simulated.name();
+    }
+
+    public int simulatedHost() {
+        return simulated.host();
+    }
 
     /// Returns the listed host, or else the assumed one.
     public int host() {
-        return listedHost < 0 ? simulatedHost : listedHost;
+        return listedHost < 0 ? simulated.host() : listedHost;
+    }
+
+    /// Returns false if it fits on no host.
+    public boolean running() {
+        return simulated.running();
+    }
+
+    /// Returns the simulated memory, which is assumed if the inventory has none.
+    public long memoryBytes() {
+        return simulated.memoryBytes();
     }
 }

@@ -10,6 +10,7 @@ import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryHost;
 import io.faultline.inventory.InventoryVm;
+import io.faultline.result.current.PlacedVm;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.SingleFailure;
 import io.faultline.source.Problem;
@@ -96,7 +97,7 @@ public final class FailureSweeps {
     /// Stops and drops the sweeps of an environment, also those with other answers, tiers or designs.
     public void forget(Environment environment) {
         Set<InventoryVm> vms =
-                environment.vms().stream().map(environment::sourceOf).collect(Collectors.toSet());
+                environment.placedVms().stream().map(PlacedVm::source).collect(Collectors.toSet());
         forgetIf(other -> other.equals(environment) || hasAny(other, vms));
     }
 
@@ -110,7 +111,7 @@ public final class FailureSweeps {
     }
 
     private static boolean hasAny(Environment environment, Set<InventoryVm> vms) {
-        return environment.vms().stream().anyMatch(vm -> vms.contains(environment.sourceOf(vm)));
+        return environment.placedVms().stream().anyMatch(vm -> vms.contains(vm.source()));
     }
 
     private void forgetIf(Predicate<Environment> deleted) {

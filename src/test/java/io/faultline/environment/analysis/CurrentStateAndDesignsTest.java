@@ -142,7 +142,7 @@ class CurrentStateAndDesignsTest {
                 .filteredOn(VmOutcome::isLost)
                 .extracting(VmOutcome::vm)
                 .containsExactly("APP2", "SQL2");
-        assertThat(TIERED.blueprint()).contains("memory: 128GB");
+        assertThat(TestInventories.blueprint(List.of(TIERED))).contains("memory: 128GB");
     }
 
     @Test
@@ -181,7 +181,7 @@ class CurrentStateAndDesignsTest {
         assertThat(environment.vms())
                 .extracting(DesignVm::writeBytesPerSecond)
                 .containsExactly(4L << 20, 4L << 20, 1L << 20, 1L << 20, 1L << 20, 1L << 20, 1L << 20);
-        assertThat(environment.blueprint()).contains("changeRate: 4MB/s");
+        assertThat(TestInventories.blueprint(List.of(environment))).contains("changeRate: 4MB/s");
     }
 
     @Test

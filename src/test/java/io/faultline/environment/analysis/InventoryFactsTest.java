@@ -24,6 +24,7 @@ import io.faultline.inventory.InventoryVm.Settings;
 import io.faultline.inventory.InventoryVm.Status;
 import io.faultline.inventory.InventoryVolume;
 import io.faultline.proof.DesignBlueprint;
+import io.faultline.result.current.PlacedVm;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.verdict.VerdictState;
@@ -131,7 +132,7 @@ class InventoryFactsTest {
                 TestInventories.of(HOSTS, List.of(vm("x", "b", 40), vm("y", "b", 40), vm("z", "b", 40))), NEED);
 
         assertThat(environment.vms()).extracting(DesignVm::host).containsExactly(1, 0, 1);
-        assertThat(environment.vms()).extracting(environment::listedHostOf).containsExactly(1, 1, 1);
+        assertThat(environment.placedVms()).extracting(PlacedVm::listedHost).containsExactly(1, 1, 1);
     }
 
     private static Inventory onVolume(InventoryVolume.Kind kind, List<InventoryHost> hosts) {

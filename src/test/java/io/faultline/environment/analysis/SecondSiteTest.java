@@ -145,8 +145,8 @@ class SecondSiteTest {
     @Test
     void bothClustersAreWrittenOnceWithTheirReplicas() {
         Inventory inventory = inventory(128, NORMAL, TestInventories.vm("own", "DR1", 8));
-        String text =
-                Environment.blueprint(InventoryClusters.of(inventory).environments(false, TestInventories.NO_ANSWERS));
+        String text = TestInventories.blueprint(
+                InventoryClusters.of(inventory).environments(false, TestInventories.NO_ANSWERS));
         FabricState state = Blueprint.read("all.yaml", text).state();
 
         assertThat(state.hosts())

@@ -41,7 +41,7 @@ class CollectorReaderTest {
 
     /// Returns the blueprint, which the simulator has accepted.
     private static String blueprint(Inventory inventory) {
-        String text = environment(inventory).blueprint();
+        String text = TestInventories.blueprint(List.of(environment(inventory)));
         assertThat(Blueprint.read("blueprint.yaml", text).state().hosts())
                 .hasSizeGreaterThanOrEqualTo(inventory.hosts().size());
         return text;
