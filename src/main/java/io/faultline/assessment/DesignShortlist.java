@@ -1,11 +1,14 @@
 package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.assessment.check.HostSizes;
 import io.faultline.assessment.sizing.HardwareOrder;
 import io.faultline.assessment.sizing.HardwareSearch;
 import io.faultline.design.Architecture;
@@ -16,11 +19,14 @@ import io.faultline.result.DesignResult;
 import io.faultline.result.DesignTitle;
 import io.faultline.result.hardware.ArchitectureName;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -54,15 +60,9 @@ final class DesignShortlist {
                 plans.stream().filter(DesignPlan::isNamed).findFirst().orElse(plans.getFirst());
         listRecommendation(first);
         offer(plans.getFirst());
-        new DesignVariants(evaluator, first)
-                .find()
-                .filter(_ -> listed.size() < MOST_DESIGNS)
-                .ifPresent(variant -> listed.add(new Listed(
-                        variant.plan(),
-                        name(variant.plan()),
-                        ", " + variant.difference(),
-                        ArchitectureReasons.statement(CheckOutcome.PASSED, variant.reason()),
-                        variant.aims())));
+        if (listed.size() < MOST_DESIGNS) {
+            findVariant(first).ifPresent(listed::add);
+        }
         List<DesignPlan> winners = ordersHosts(first)
                 ? List.of()
                 : DesignAim.RANKED.stream()
@@ -86,10 +86,110 @@ final class DesignShortlist {
         Optional<DesignPlan> fewer = FewerHosts.find(first);
         listed.add(new Listed(fewer.orElse(first), name(first), "", reasons.ofRecommendation(first), aims(first)));
         if (fewer.isPresent()) {
-            Check reason = ArchitectureReasons.statement(
-                    CheckOutcome.PASSED, "It also works with all hosts, but each needs licenses.");
-            listed.add(new Listed(first, name(first), ", all hosts", reason, List.of()));
+            listed.add(
+                    variant(first, "all hosts", "It also works with all hosts, but each needs licenses.", List.of()));
         }
+    }
+
+    /// Returns the most useful other size of a plan. Only prices can decide between the two.
+    private Optional<Listed> findVariant(DesignPlan original) {
+        if (original.order().isEmpty()) {
+            return otherPurchase(original);
+        }
+        HardwareOrder order = original.order().get();
+        var search = new HardwareSearch(order.trial());
+        if (original.unmet() > 0 || !original.design().conflicts().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<HardwareOrder> matching = Optional.of(search.presentModel())
+                .filter(_ -> order.baseline().target().is(Strategy.EXTEND))
+                .map(search::size);
+        return onOtherHardware(original, matching, "matching hosts", "", DesignAim.MATCHING_HOSTS)
+                .or(() -> onOtherHardware(
+                        original,
+                        order.trial().withDatacenterAtSimilarCost(order),
+                        "Datacenter edition",
+                        " Datacenter costs about as much for this many VMs, and covers further ones."))
+                .or(() -> onOtherHardware(
+                        original, search.withSmallerHosts(order), "smaller hosts", "", DesignAim.SMALLER_HOSTS));
+    }
+
+    private Optional<Listed> onOtherHardware(
+            DesignPlan original, Optional<HardwareOrder> order, String difference, String remark, DesignAim... aims) {
+        HardwareOrder first = original.order().orElseThrow();
+        return order.filter(other -> !other.hardware().equals(first.hardware()))
+                .map(new HardwareSizer(evaluator, first.trial(), List.of())::judge)
+                .filter(other -> other.unmet() == 0)
+                .map(other -> variant(
+                        other.from(original.outline()),
+                        difference,
+                        "It also works with " + hosts(other.design())
+                                + (other.design().topology().stretched()
+                                                && first.baseline().newSecondSite()
+                                        ? " per site"
+                                        : "")
+                                + smallerPart(original.design(), other.design(), List.of(aims)) + "." + remark,
+                        List.of(aims)));
+    }
+
+    /// Adds hosts instead of memory, or memory instead of hosts.
+    private Optional<Listed> otherPurchase(DesignPlan original) {
+        boolean addsMemory = sets(original, HOST_MEMORY);
+        if (!addsMemory && !sets(original, HOSTS)) {
+            return Optional.empty();
+        }
+        DesignPlanner planner = DesignPlanner.withinBudget(evaluator, evaluator.scenario());
+        DesignPlan other = planner.resolve(
+                original.design().architecture(),
+                List.of(),
+                Map.of(),
+                change -> !change.values().has(addsMemory ? HOST_MEMORY : HOSTS));
+        if (!sets(other, addsMemory ? HOSTS : HOST_MEMORY) || !other.isAsGoodAs(original)) {
+            return Optional.empty();
+        }
+        DesignPlan plan = planner.withoutUnnecessaryChanges(other).inPlaceOf(original);
+        return Optional.of(variant(
+                plan,
+                addsMemory ? "more hosts" : "more memory",
+                addsMemory
+                        ? "It also works with " + plan.design().get(HOSTS)
+                                + " hosts and no memory upgrade, but hosts need licenses and switch ports."
+                        : "It also works with " + Phrases.size(plan.design().get(HOST_MEMORY))
+                                + " of memory per host and no further host, if the slots allow it.",
+                List.of()));
+    }
+
+    private static boolean sets(DesignPlan plan, ScenarioField<?> field) {
+        return plan.changes().stream().anyMatch(change -> change.values().has(field));
+    }
+
+    private static String hosts(InfrastructureDesign design) {
+        return design.values().isStated(HOST_MEMORY)
+                ? new HostSizes(design, true).describe()
+                : Plural.of(design.get(HOSTS), "host");
+    }
+
+    /// Says what is smaller about hosts that have as much memory as the original ones.
+    private static String smallerPart(InfrastructureDesign first, InfrastructureDesign other, List<DesignAim> aims) {
+        if (!aims.contains(DesignAim.SMALLER_HOSTS) || other.get(HOST_MEMORY) < first.get(HOST_MEMORY)) {
+            return "";
+        }
+        int cores = other.hosts().getFirst().cores();
+        int before = first.hosts().getFirst().cores();
+        if (cores < before) {
+            return ", each with " + cores + " cores instead of " + before;
+        }
+        var drive = other.values().find(ScenarioField.CAPACITY_DRIVE_SIZE);
+        var driveBefore = first.values().find(ScenarioField.CAPACITY_DRIVE_SIZE);
+        return drive.isPresent() && driveBefore.isPresent() && drive.get() < driveBefore.get()
+                ? ", each with smaller drives"
+                : "";
+    }
+
+    /// Lists another design of the same architecture, with a few words on the difference.
+    private Listed variant(DesignPlan plan, String difference, String reason, List<DesignAim> aims) {
+        return new Listed(
+                plan, name(plan), ", " + difference, ArchitectureReasons.statement(CheckOutcome.PASSED, reason), aims);
     }
 
     private void offer(DesignPlan other) {

@@ -102,7 +102,7 @@ public final class ThresholdSearch {
         for (ScenarioField<Boolean> field :
                 List.of(SHARED_STORAGE, WITNESS, COMPATIBILITY_MODE, DATACENTER_EDITION, DOMAIN)) {
             if (design.values().isYes(field)) {
-                axes.add(new Axis(field.key(), field.label(), 1, 0, yes -> with(field, yes == 1), _ -> "required"));
+                add(field, 1, 0, yes -> yes == 1, _ -> "required");
             }
         }
     }
@@ -151,24 +151,14 @@ public final class ThresholdSearch {
                 .filter(field -> !built.actual().hasHostsAt(field.equals(HOST_MEMORY)))
                 .forEach(field -> addAmount(field, GB, false, Phrases::size));
         for (ScenarioField<Integer> field : List.of(HOSTS, SECOND_SITE_HOSTS)) {
-            stated.get(field)
-                    .ifPresent(count -> axes.add(new Axis(
-                            field.key(),
-                            field.label(),
-                            count,
-                            1,
-                            hosts -> with(field, (int) hosts),
-                            hosts -> "at least " + hosts)));
+            stated.get(field).ifPresent(now -> add(field, now, 1, Math::toIntExact, hosts -> "at least " + hosts));
         }
         for (ScenarioField<Integer> field : List.of(VCPUS, PEAK_CPU_CORES, GROWTH_PERCENT)) {
+            LongFunction<String> limit =
+                    count -> "at most " + field.type().formatter().apply((int) count);
             stated.get(field)
-                    .ifPresent(now -> axes.add(new Axis(
-                            field.key(),
-                            field.label(),
-                            now,
-                            field.equals(GROWTH_PERCENT) ? 1_000 : 16L * now,
-                            count -> with(field, (int) count),
-                            count -> "at most " + field.type().formatter().apply((int) count))));
+                    .ifPresent(now -> add(
+                            field, now, field.equals(GROWTH_PERCENT) ? 1_000 : 16L * now, count -> (int) count, limit));
         }
         addTime(DECISION, design.values().find(DECISION), Duration.ofSeconds(1), Duration.ofDays(7));
         addTime(GUEST_BOOT, design.values().find(GUEST_BOOT), Duration.ofSeconds(1), Duration.ofDays(7));
@@ -183,24 +173,27 @@ public final class ThresholdSearch {
 
     private void addAmount(ScenarioField<Long> field, long step, boolean upwards, LongFunction<String> format) {
         stated.get(field)
-                .ifPresent(now -> axes.add(new Axis(
-                        field.key(),
-                        field.label(),
+                .ifPresent(now -> add(
+                        field,
                         upwards ? now / step : Math.ceilDiv(now, step),
                         upwards ? Math.max(now / step, 240L << 10) : 1,
-                        steps -> with(field, steps * step),
-                        steps -> (upwards ? "at most " : "at least ") + format.apply(steps * step))));
+                        steps -> steps * step,
+                        steps -> (upwards ? "at most " : "at least ") + format.apply(steps * step)));
     }
 
     private void addTime(ScenarioField<Duration> field, Optional<Duration> now, Duration step, Duration most) {
         now.filter(time -> time.compareTo(most) < 0)
-                .ifPresent(time -> axes.add(new Axis(
-                        field.key(),
-                        field.label(),
+                .ifPresent(time -> add(
+                        field,
                         time.dividedBy(step),
                         most.dividedBy(step),
-                        steps -> with(field, step.multipliedBy(steps)),
-                        steps -> "at most " + Times.words(step.multipliedBy(steps)))));
+                        step::multipliedBy,
+                        steps -> "at most " + Times.words(step.multipliedBy(steps))));
+    }
+
+    private <T> void add(
+            ScenarioField<T> field, long start, long end, LongFunction<T> value, LongFunction<String> limit) {
+        axes.add(new Axis(field.key(), field.label(), start, end, steps -> with(field, value.apply(steps)), limit));
     }
 
     private <T> Scenario with(ScenarioField<T> field, T value) {

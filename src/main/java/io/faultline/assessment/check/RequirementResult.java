@@ -14,35 +14,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The checks on one requirement of one design.
-public final class RequirementResult {
-
-    private final Requirement requirement;
-    private final RecoveryEstimate estimate;
-    private final List<RemediableCheck> designChecks;
-    private final List<RemediableCheck> reported = new ArrayList<>();
+///
+/// @param designChecks what the design rules report
+/// @param reported what the scenario rules report, once they have run
+public record RequirementResult(
+        Requirement requirement,
+        RecoveryEstimate estimate,
+        List<RemediableCheck> designChecks,
+        List<RemediableCheck> reported) {
 
     public RequirementResult(Requirement requirement, RecoveryEstimate estimate, List<RemediableCheck> designChecks) {
-        this.requirement = requirement;
-        this.estimate = estimate;
-        this.designChecks = designChecks;
-    }
-
-    public Requirement requirement() {
-        return requirement;
-    }
-
-    public RecoveryEstimate estimate() {
-        return estimate;
-    }
-
-    /// Returns what the design rules report.
-    public List<RemediableCheck> designChecks() {
-        return designChecks;
-    }
-
-    /// Returns what the scenario rules report.
-    public List<RemediableCheck> reported() {
-        return reported;
+        this(requirement, estimate, designChecks, new ArrayList<>());
     }
 
     /// Adds what the scenario rules report, except a prerequisite about which a design rule already fails or asks.
