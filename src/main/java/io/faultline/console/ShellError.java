@@ -2,6 +2,8 @@ package io.faultline.console;
 
 import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.RealCmdlet;
+import io.faultline.fabric.Refusal;
+import io.faultline.fabric.RefusalParts;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 /// @param name    what was looked for and not found; empty when it is about something else
 /// @param figures what can be told all the same, by name, for programs
 /// @param givenCategory the category that a script gave to `Write-Error`; otherwise empty
+/// @param parts of the text, if Windows reports only some of it
 public record ShellError(
         Kind kind,
         String code,
@@ -26,7 +29,8 @@ public record ShellError(
         Where where,
         String name,
         SortedMap<String, Number> figures,
-        String givenCategory) {
+        String givenCategory,
+        RefusalParts parts) {
     private static final int LONGEST_TEXT = 4_000;
     private static final int LONGEST_QUOTE = 1_000;
 
@@ -44,7 +48,7 @@ public record ShellError(
     }
 
     public ShellError(Kind kind, String code, String reason, String text, String maybe, Where where, String name) {
-        this(kind, code, reason, text, maybe, where, name, new TreeMap<>(), "");
+        this(kind, code, reason, text, maybe, where, name, new TreeMap<>(), "", RefusalParts.NONE);
     }
 
     public ShellError(Kind kind, String code, String reason, String text, String maybe, Where where) {
@@ -52,7 +56,26 @@ public record ShellError(
     }
 
     public ShellError with(SortedMap<String, Number> told) {
-        return new ShellError(kind, code, reason, text, maybe, where, name, told, givenCategory);
+        return new ShellError(kind, code, reason, text, maybe, where, name, told, givenCategory, parts);
+    }
+
+    /// Returns the error that reports a refusal.
+    public static ShellError of(Kind kind, Refusal refusal, String maybe, Where where) {
+        return new ShellError(
+                kind,
+                refusal.code(),
+                refusal.reason(),
+                refusal.text(),
+                maybe,
+                where,
+                "",
+                refusal.figures(),
+                "",
+                refusal.parts());
+    }
+
+    public Refusal refusal() {
+        return new Refusal(code, reason, text, figures, parts);
     }
 
     /// Returns the part of the line that the error is about, shortened for a message.

@@ -98,11 +98,9 @@ public final class OperationFailures {
                 .mapToObj(i -> "\n" + failed.staying().get(i).title() + ": "
                         + SimulatorDetails.summarize(failed.refusals().get(i)))
                 .collect(Collectors.joining());
-        return Optional.of(new Refusal(
-                "DrainFailed",
-                "DrainFailed",
-                "An error occurred pausing node '" + node + "'. One or more roles were not moved from this node."
-                        + roles));
+        String message =
+                "An error occurred pausing node '" + node + "'. One or more roles were not moved from this node";
+        return Optional.of(new Refusal("DrainFailed", "DrainFailed", message + "." + roles).reportedAs(message));
     }
 
     private static Optional<Refusal> ofMove(Command command, VmId vm, Event event) {

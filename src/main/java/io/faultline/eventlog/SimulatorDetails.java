@@ -1,6 +1,7 @@
 package io.faultline.eventlog;
 
 import io.faultline.fabric.Refusal;
+import io.faultline.fabric.RefusalParts;
 import io.faultline.processor.CpuCompatibility;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,11 +15,18 @@ public final class SimulatorDetails {
 
     /// Returns the cause and the suggested fix as sentences, or nothing if Windows says it all.
     public static Optional<String> of(Refusal error) {
-        String windows = WindowsErrors.of(error).text().replaceFirst("\\.$", "");
+
         Number features = error.figures().get(CpuCompatibility.MISSING_FEATURES);
         if (features != null) {
             return Optional.of("The destination lacks " + features + " of the processor features that the guest uses.");
         }
+        RefusalParts parts = error.parts();
+        if (parts.text().equals(error.text())) {
+            String cause = parts.cause().isEmpty() ? "" : capitalize(parts.cause()) + ". ";
+            return Optional.of((cause + parts.fix()).strip()).filter(details -> !details.isEmpty());
+        }
+        // The whole text explains the error. Its beginning is left out only if it would be shown twice.
+        String windows = WindowsErrors.of(error).text().replaceFirst("\\.$", "");
         String text = error.text();
         String rest =
                 text.startsWith(windows) ? text.substring(windows.length()).replaceFirst("^[.:]\\s*", "") : text;
@@ -26,10 +34,11 @@ public final class SimulatorDetails {
             return Optional.empty();
         }
         // The rest of a sentence is a sentence only after a colon.
-        return Optional.of(
-                rest.startsWith(" ") || rest.startsWith(",")
-                        ? text
-                        : rest.substring(0, 1).toUpperCase(Locale.ROOT) + rest.substring(1));
+        return Optional.of(rest.startsWith(" ") || rest.startsWith(",") ? text : capitalize(rest));
+    }
+
+    private static String capitalize(String text) {
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
     /// Returns the whole error, with a count in place of a long list.

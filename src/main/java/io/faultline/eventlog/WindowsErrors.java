@@ -1,6 +1,7 @@
 package io.faultline.eventlog;
 
 import io.faultline.fabric.Refusal;
+import io.faultline.fabric.RefusalParts;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -13,8 +14,6 @@ public final class WindowsErrors {
     /// Replaces the simulator's reason, which PowerShell would show as the ID of the error.
     private static final String FAILED = "OperationFailed";
     private static final Pattern HRESULT = Pattern.compile("0x\\p{XDigit}{8}");
-    private static final Pattern ADVICE = Pattern.compile(
-            "(?s)(?<=\\.)\\s+(Run|To|Wait|Bring|Restore|Remove|Move|Configure|Use|Turn|Erase|Get-\\w+) .*");
     private static final String WRONG_STATE =
             "The operation cannot be performed while the object is in its current state.";
     private static final Set<String> USAGE_CODES = Set.of(
@@ -24,6 +23,7 @@ public final class WindowsErrors {
             "0x80041017",
             "InvalidParameter",
             "ObjectNotFound",
+            // A limit of the simulator must not look like a fault of the environment.
             "NotModelled",
             "NotSupported");
 
@@ -64,7 +64,6 @@ public final class WindowsErrors {
             "NotEnoughSpace",
             "NothingToRepair",
             "PausedCritical",
-            "Paused-Critical",
             "ProcessorNotCompatible",
             "ReadOnly",
             "ReplicaTakesNothing",
@@ -85,22 +84,19 @@ public final class WindowsErrors {
         }
         boolean aboutState = ABOUT_STATE.contains(error.reason())
                 || HRESULT.matcher(error.code()).matches();
-        // A limit of the simulator must not look like a fault of the environment.
-        boolean unsupported = error.text().endsWith("is not supported in this simulator.");
-        if (unsupported || !aboutState || USAGE_CODES.contains(error.code()) || UNCHANGED.contains(error.reason())) {
+        if (!aboutState || USAGE_CODES.contains(error.code()) || UNCHANGED.contains(error.reason())) {
             return error;
         }
         return new Refusal(Character.isDigit(error.code().charAt(0)) ? error.code() : FAILED, FAILED, text(error));
     }
 
     private static String text(Refusal error) {
-        String text = error.text();
+        if (!error.parts().equals(RefusalParts.NONE)) {
+            return error.parts().message() + ".";
+        }
         return switch (error.reason()) {
             case "NothingToRepair" ->
                 "The technician found nothing wrong with this part. This counts as a wrong guess.";
-            case "DrainFailed" -> text.lines().findFirst().orElse(text);
-            case "ProcessorNotCompatible", "ReplicaTakesNothing", "DiskSizeMismatch", "StorageNotSafe" ->
-                withoutCause(text);
             case "SpaceDegraded" ->
                 "A clustered space is in a degraded condition and the requested action cannot be completed at this time.";
             case "PausedCritical" -> systemMessage(error.code()).orElse(WRONG_STATE);
@@ -108,35 +104,8 @@ public final class WindowsErrors {
                 systemMessage(error.code())
                         .orElse(
                                 "Virtual machine migration operation failed at migration source. Failed to establish a connection with the destination host.");
-            case "NodeQuarantined" -> text.replaceFirst(" until .*", ".");
-            case "StorageUnavailable" -> systemMessage(error.code()).orElseGet(() -> withoutCause(text));
-            case "IsoAttached" ->
-                text.replaceFirst(
-                        "(.*?): the DVD drive of .* contains ('.*'), which .*", "Failed to open attachment $2. $1.");
-            // The system message of this code says "storage", but Hyper-V names the memory.
-            case "NotEnoughMemory" ->
-                error.code().equals("0x8007000E")
-                        ? "Not enough memory in the system to start the virtual machine."
-                        : withoutCause(text);
-            case "Firewall" ->
-                (error.code().equals("0x8007274C")
-                                ? text.replaceFirst(
-                                        ".* of (.*) drops .*", "Failed to establish a connection with host '$1': ")
-                                : "")
-                        + systemMessage(error.code()).orElseThrow();
-            case "FileInUse" -> text.replaceFirst("(another process): .*", "$1.");
-            // Windows names the host, file or account in these.
-            case "DestinationNotEnabled", "LogonRightMissing", "ShareNotDelegated" -> text;
-            default ->
-                text.contains(error.code() + ")")
-                        ? text
-                        : systemMessage(error.code())
-                                .orElseGet(() -> ADVICE.matcher(text).replaceFirst(""));
+            default -> systemMessage(error.code()).orElse(error.text());
         };
-    }
-
-    private static String withoutCause(String text) {
-        return text.replaceFirst("(?s): .*", ".");
     }
 
     /// Returns the system message of an HRESULT such as `0x80070005`, as a sentence.

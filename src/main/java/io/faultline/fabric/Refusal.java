@@ -11,14 +11,35 @@ import java.util.TreeMap;
 /// @param reason  one stable word for programs, as `NotAPossibleOwner`
 /// @param text    what a person reads
 /// @param figures what can be told all the same, by name, for programs
+/// @param parts   of the text, if Windows reports only some of it
 public record Refusal(
         String code,
         String reason,
         @Aside String text,
-        @Aside SortedMap<String, Number> figures) {
+        @Aside SortedMap<String, Number> figures,
+        @Aside RefusalParts parts) {
     private static final SortedMap<String, Number> NONE = Collections.unmodifiableSortedMap(new TreeMap<>());
 
     public Refusal(String code, String reason, String text) {
         this(code, reason, text, NONE);
+    }
+
+    public Refusal(String code, String reason, String text, SortedMap<String, Number> figures) {
+        this(code, reason, text, figures, RefusalParts.NONE);
+    }
+
+    /// Returns a refusal whose text consists of the [parts][RefusalParts].
+    public static Refusal of(String code, String reason, String message, String cause, String fix) {
+        var parts = new RefusalParts(message, cause, fix);
+        return new Refusal(code, reason, parts.text(), NONE, parts);
+    }
+
+    /// Returns this refusal with the message of Windows, for a text that does not begin with it.
+    public Refusal reportedAs(String message) {
+        return new Refusal(code, reason, text, figures, new RefusalParts(message, "", ""));
+    }
+
+    public Refusal with(SortedMap<String, Number> values) {
+        return new Refusal(code, reason, text, values, parts);
     }
 }

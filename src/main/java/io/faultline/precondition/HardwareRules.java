@@ -71,11 +71,14 @@ public final class HardwareRules {
     private static Optional<Refusal> image(Vm vm, HostId to) {
         return vm.spec().hardware().hasLocalImage()
                 ? Optional.of(new Refusal(
-                        "0xC03A0014",
-                        "IsoAttached",
-                        "A virtual disk support provider for the specified file was not found: the DVD drive of '"
-                                + vm.id() + "' contains '"
-                                + vm.spec().hardware().iso() + "', which " + to + " cannot access."))
+                                "0xC03A0014",
+                                "IsoAttached",
+                                "A virtual disk support provider for the specified file was not found: the DVD drive of '"
+                                        + vm.id() + "' contains '"
+                                        + vm.spec().hardware().iso() + "', which " + to + " cannot access.")
+                        .reportedAs("Failed to open attachment '"
+                                + vm.spec().hardware().iso()
+                                + "'. A virtual disk support provider for the specified file was not found"))
                 : Optional.empty();
     }
 
@@ -95,11 +98,15 @@ public final class HardwareRules {
         }
         return state.host(to).software().hyperV().migrationPort()
                 ? Optional.empty()
-                : Optional.of(new Refusal(
-                        "0x8007274C",
-                        "Firewall",
-                        "A connection attempt failed because the connected party did not properly respond after a"
-                                + " period of time: the firewall of " + to + " drops TCP 6600."));
+                : Optional.of(
+                        new Refusal(
+                                        "0x8007274C",
+                                        "Firewall",
+                                        "A connection attempt failed because the connected party did not properly respond after a"
+                                                + " period of time: the firewall of " + to + " drops TCP 6600.")
+                                .reportedAs(
+                                        "Failed to establish a connection with host '" + to
+                                                + "': A connection attempt failed because the connected party did not properly respond after a period of time, or established connection failed because connected host has failed to respond"));
     }
 
     /// Returns the error for connecting a VM to a virtual switch that its host does not have.

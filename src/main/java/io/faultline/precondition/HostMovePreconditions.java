@@ -123,16 +123,19 @@ public final class HostMovePreconditions {
     /// not set up.
     private static Refusal notEnabled(HostId host, boolean source) {
         return source
-                ? new Refusal(
+                ? Refusal.of(
                         "MigrationDisabled",
                         "SourceNotEnabled",
-                        "Virtual machine migration is not enabled on " + host
-                                + ". Run Enable-VMMigration to enable incoming and outgoing live migrations.")
-                : new Refusal(
+                        "Virtual machine migration is not enabled on " + host,
+                        "",
+                        "Run Enable-VMMigration to enable incoming and outgoing live migrations.")
+                : Refusal.of(
                         "0x8007274D",
                         "DestinationNotEnabled",
                         "Failed to establish a connection with host '" + host
-                                + "': No connection could be made because the target machine actively refused it.");
+                                + "': No connection could be made because the target machine actively refused it",
+                        "",
+                        "");
     }
 
     private static void guest(FabricState state, Vm vm, HostId to, List<Refusal> found) {

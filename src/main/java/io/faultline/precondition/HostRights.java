@@ -31,12 +31,13 @@ public final class HostRights {
     public static Optional<Refusal> refusal(FabricState state, Vm vm, HostId host) {
         return state.directory().hasLogonRight(host)
                 ? files(state, vm, host)
-                : Optional.of(new Refusal(
+                : Optional.of(Refusal.of(
                         "0x80070569",
                         "LogonRightMissing",
                         "'" + vm.id() + "' failed to start worker process on " + host
-                                + ": Logon failure: the user has not been granted the requested logon type at this"
-                                + " computer."));
+                                + ": Logon failure: the user has not been granted the requested logon type at this computer",
+                        "",
+                        ""));
     }
 
     /// The computer account of a host needs full control of the files on a share.

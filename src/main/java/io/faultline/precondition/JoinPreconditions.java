@@ -37,12 +37,12 @@ public final class JoinPreconditions {
                             + name + "."));
         }
         if (name.isBlank() || name.length() > 15 || name.chars().anyMatch(c -> " \\/:*?\"<>|.".indexOf(c) >= 0)) {
-            found.add(
-                    new Refusal(
-                            "0x8007007B",
-                            "BadName",
-                            "'" + name
-                                    + "' is not a valid computer name. Use 1 to 15 characters, without spaces or any of these characters: \\ / : * ? \" < > | ."));
+            found.add(Refusal.of(
+                    "0x8007007B",
+                    "BadName",
+                    "'" + name + "' is not a valid computer name",
+                    "",
+                    "Use 1 to 15 characters, without spaces or any of these characters: \\ / : * ? \" < > | ."));
         }
         if (hosts.isEmpty()) {
             found.add(new Refusal(

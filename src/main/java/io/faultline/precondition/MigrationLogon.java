@@ -122,11 +122,13 @@ public final class MigrationLogon {
                 || any && account.known().names(Delegation.CIFS, volume.storage());
         return may
                 ? Optional.empty()
-                : Optional.of(new Refusal(
+                : Optional.of(Refusal.of(
                         NO_CREDENTIALS,
                         "ShareNotDelegated",
                         host + " failed to create a file on '" + path(volume)
-                                + "': No credentials are available in the security package (0x8009030E)."));
+                                + "': No credentials are available in the security package (0x8009030E)",
+                        "",
+                        ""));
     }
 
     /// `\\FS1\VMs`
@@ -155,12 +157,13 @@ public final class MigrationLogon {
         }
         return gap.isOpen()
                 ? Optional.empty()
-                : Optional.of(new Refusal(
+                : Optional.of(Refusal.of(
                         NO_CREDENTIALS,
                         gap.reason(),
-                        "Virtual machine migration operation failed at migration source. Failed to establish a"
-                                + " connection with host '" + to
-                                + "': No credentials are available in the security package (0x8009030E)."));
+                        "Virtual machine migration operation failed at migration source. Failed to establish a connection with host '"
+                                + to + "': No credentials are available in the security package (0x8009030E)",
+                        "",
+                        ""));
     }
 
     /// Refuses a live migration between nodes without a common domain. From Windows Server 2025 on, they authenticate

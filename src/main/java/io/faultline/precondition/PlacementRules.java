@@ -158,12 +158,13 @@ public final class PlacementRules {
     static Optional<Refusal> memory(Vm vm, HostId node, long free) {
         return vm.needs() <= free
                 ? Optional.empty()
-                : Optional.of(new Refusal(
+                : Optional.of(Refusal.of(
                         "0x800705AA",
                         "NotEnoughMemory",
-                        "Insufficient system resources exist to complete the requested service: " + vm.id()
-                                + " requires " + gib(vm.needs()) + " of memory, but " + node + " has "
-                                + gib(Math.max(0, free)) + " available."));
+                        "Insufficient system resources exist to complete the requested service",
+                        vm.id() + " requires " + gib(vm.needs()) + " of memory, but " + node + " has "
+                                + gib(Math.max(0, free)) + " available",
+                        ""));
     }
 
     /// Not `Units.size`: checkpoints of the first release hash sizes in exactly this format (`first-refusals.txt`).

@@ -128,11 +128,12 @@ public final class ReplicationPreconditions {
                             + "."));
         }
         if (followsThere(state, vm, to.id())) {
-            return Optional.of(new Refusal(
+            return Optional.of(Refusal.of(
                     "32768",
                     "ReplicationRemains",
-                    "Replication of virtual machine '" + title + "' is still enabled on " + to.id()
-                            + ". Run Remove-VMReplication on that server too."));
+                    "Replication of virtual machine '" + title + "' is still enabled on " + to.id(),
+                    "",
+                    "Run Remove-VMReplication on that server too."));
         }
         return ReplicaReceiver.volume(state, from.id(), to.id()).isPresent()
                 ? HardwareRules.role(state, to.id())

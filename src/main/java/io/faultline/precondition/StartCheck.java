@@ -69,9 +69,10 @@ public final class StartCheck {
         }
         return freeBytes < vm.needs()
                 ? Optional.of(new Refusal(
-                        "0x8007000E",
-                        "NotEnoughMemory",
-                        "'" + vm.id() + "' could not initialize: not enough memory in the system."))
+                                "0x8007000E",
+                                "NotEnoughMemory",
+                                "'" + vm.id() + "' could not initialize: not enough memory in the system.")
+                        .reportedAs("Not enough memory in the system to start the virtual machine"))
                 : Optional.empty();
     }
 

@@ -286,11 +286,12 @@ public final class VhdPreconditions {
     ///
     /// @param holder completes "it is …"
     public static Refusal inUse(VhdPath path, String holder) {
-        return new Refusal(
+        return Refusal.of(
                 "0x80070020",
                 "FileInUse",
-                "The process cannot access the file '" + path + "' because it is being used by another process: it is "
-                        + holder + ".");
+                "The process cannot access the file '" + path + "' because it is being used by another process",
+                "it is " + holder,
+                "");
     }
 
     private static Refusal inUse(VhdInventory.Mount mount) {

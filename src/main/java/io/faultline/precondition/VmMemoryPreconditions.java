@@ -50,11 +50,12 @@ public final class VmMemoryPreconditions {
                     failed + "The virtual machine is starting, migrating or not responding."));
         }
         if (bytes - vm.spec().memory().bytes() > Math.max(0, state.memoryFree(vm.owner()))) {
-            return Optional.of(new Refusal(
+            return Optional.of(Refusal.of(
                     "0x800705AA",
                     "NotEnoughMemory",
-                    "Insufficient system resources exist to complete the requested service: " + vm.owner()
-                            + " has too little free memory for " + vm.id() + "."));
+                    "Insufficient system resources exist to complete the requested service",
+                    vm.owner() + " has too little free memory for " + vm.id(),
+                    ""));
         }
         long used = state.memory(vm.id()).workingSetBytes();
         return bytes >= used

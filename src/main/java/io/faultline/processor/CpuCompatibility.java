@@ -105,12 +105,14 @@ public final class CpuCompatibility {
         }
         return why.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Refusal(
-                        code,
-                        "ProcessorNotCompatible",
-                        "The virtual machine '" + vm.id()
-                                + "' is using processor-specific features not supported on physical computer '" + to
-                                + "': " + why + ".",
-                        Collections.unmodifiableSortedMap(figures)));
+                : Optional.of(Refusal.of(
+                                code,
+                                "ProcessorNotCompatible",
+                                "The virtual machine '" + vm.id()
+                                        + "' is using processor-specific features not supported on physical computer '"
+                                        + to + "'",
+                                why,
+                                "")
+                        .with(Collections.unmodifiableSortedMap(figures)));
     }
 }

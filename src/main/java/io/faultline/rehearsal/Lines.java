@@ -179,7 +179,7 @@ final class Lines {
     }
 
     static Refusal refusal(ShellError error) {
-        return new Refusal(error.code(), error.reason(), error.text(), error.figures());
+        return error.refusal();
     }
 
     static Problem problem(ScriptLine line, ShellError error) {

@@ -193,11 +193,13 @@ public record Call(
     }
 
     public ShellFailure fails(Kind kind, String code, String reason, String text, String maybe) {
-        Refusal error = new Refusal(code, reason, text);
+        return fails(kind, new Refusal(code, reason, text), maybe);
+    }
+
+    public ShellFailure fails(Kind kind, Refusal error, String maybe) {
         Refusal shown =
                 kind == Kind.CLUSTER || kind == Kind.STATE ? variables.options().disclose(error) : error;
-        return new ShellFailure(new ShellError(
-                kind, shown.code(), shown.reason(), shown.text(), shown.equals(error) ? maybe : "", where));
+        return new ShellFailure(ShellError.of(kind, shown, shown.equals(error) ? maybe : "", where));
     }
 
     /// @param what the subject of the sentence "… is not supported in this simulator."

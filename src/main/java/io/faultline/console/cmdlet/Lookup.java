@@ -9,6 +9,7 @@ import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.NetworkId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.SiteId;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.VolumeId;
@@ -104,9 +105,12 @@ public final class Lookup {
         if (known != null && !(known instanceof Computer.Management || known instanceof Computer.Nobody)) {
             return missing(
                     call,
-                    "0x80070035",
-                    "ComputerNotFound",
-                    "Running this command on '" + name + "' is not supported in this simulator.",
+                    Refusal.of(
+                            "0x80070035",
+                            "ComputerNotFound",
+                            "Running this command on '" + name + "' is not supported in this simulator",
+                            "",
+                            ""),
                     known instanceof Computer.FileServer
                             ? "Manage its shares with Invoke-Command or -CimSession, as in Get-SmbShare -CimSession "
                                     + name + "."
@@ -341,7 +345,21 @@ public final class Lookup {
     }
 
     private static ShellFailure missing(Call call, String code, String reason, String text, String maybe, String name) {
-        return new ShellFailure(new ShellError(Kind.CLUSTER, code, reason, text, maybe, call.where(), name));
+        return missing(call, new Refusal(code, reason, text), maybe, name);
+    }
+
+    private static ShellFailure missing(Call call, Refusal error, String maybe, String name) {
+        return new ShellFailure(new ShellError(
+                Kind.CLUSTER,
+                error.code(),
+                error.reason(),
+                error.text(),
+                maybe,
+                call.where(),
+                name,
+                error.figures(),
+                "",
+                error.parts()));
     }
 
     /// The host that the console is on, as the prompt says. From the management computer, a cmdlet that names no host

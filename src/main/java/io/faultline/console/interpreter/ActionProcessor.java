@@ -226,7 +226,6 @@ final class ActionProcessor {
     }
 
     static ShellError error(Refusal refusal, Where where) {
-        return new ShellError(ShellError.Kind.CLUSTER, refusal.code(), refusal.reason(), refusal.text(), "", where)
-                .with(refusal.figures());
+        return ShellError.of(ShellError.Kind.CLUSTER, refusal, "", where);
     }
 }

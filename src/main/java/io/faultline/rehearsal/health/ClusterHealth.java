@@ -46,7 +46,7 @@ final class ClusterHealth {
         for (Network network : state.networks()) {
             var readings = new ObjectReadings(
                     target, network.id().index(), network.id().name());
-            readings.condition(NETWORK, network.up(), "%s is down.");
+            readings.condition(NETWORK, network.up(), "%s {is|are} down.");
             readQuality(NETWORK, network.line(), readings);
         }
         for (SiteLine link : state.places().lines()) {
@@ -68,14 +68,14 @@ final class ClusterHealth {
         readings.causedBy(HOST_ONLINE, HOST_NETWORK, CLUSTER_NETWORK, NETWORK, SITE_LINK)
                 .condition(CLUSTER_ONLINE, cluster.up(), "The cluster %s is not running.");
         Quorum quorum = cluster.quorum();
-        readings.condition(CLUSTER_SETTINGS, !quorum.forced(), "%s is running with forced quorum.");
+        readings.condition(CLUSTER_SETTINGS, !quorum.forced(), "%s {is|are} running with forced quorum.");
         readings.condition(CLUSTER_SETTINGS, !quorum.diskOnly(), "The quorum of %s depends on one disk.");
         readings.condition(
                 CLUSTER_SETTINGS, isOn(cluster, ClusterProperty.DYNAMIC_QUORUM), "Dynamic quorum is turned off on %s.");
         readings.condition(
                 CLUSTER_SETTINGS,
                 isOn(cluster, ClusterProperty.DRAIN_ON_SHUTDOWN),
-                "%s does not drain a node that shuts down.");
+                "%s {does|do} not drain a node that shuts down.");
         readings.condition(
                 CLUSTER_SETTINGS,
                 cluster.rules().offline().stream().allMatch(CoreResource.WITNESS::equals),
@@ -93,20 +93,24 @@ final class ClusterHealth {
         readings.option(
                 REPLICA_SERVER,
                 state.replicas().ground().broker(cluster.id()).isPresent(),
-                "%s has no Hyper-V Replica Broker.");
+                "%s {has|have} no Hyper-V Replica Broker.");
 
         // Windows Server's defaults range from 5 to 20 seconds.
         long detection = cluster.settings().detection(Route.SAME_SUBNET).toSeconds();
         // A lab about heartbeats exempts that fact, but not a tolerance that every network pause exceeds.
         readings.condition(
-                CLUSTER_SETTINGS, detection >= 2, "%s removes a node after less than 2 seconds without heartbeats.");
+                CLUSTER_SETTINGS,
+                detection >= 2,
+                "%s {removes|remove} a node after less than 2 seconds without heartbeats.");
         readings.causedBy(CLUSTER_SETTINGS)
                 .condition(
-                        HEARTBEAT, detection >= 5, "%s removes a node after less than 5 seconds without heartbeats.");
-        readings.condition(HEARTBEAT, detection <= 60, "%s needs more than a minute to detect a failed node.");
+                        HEARTBEAT,
+                        detection >= 5,
+                        "%s {removes|remove} a node after less than 5 seconds without heartbeats.");
+        readings.condition(HEARTBEAT, detection <= 60, "%s {needs|need} more than a minute to detect a failed node.");
 
         Witness witness = quorum.witness();
-        readings.option(WITNESS, witness != null, "%s has no witness.");
+        readings.option(WITNESS, witness != null, "%s {has|have} no witness.");
         if (witness != null) {
             ObjectReadings access = cluster.rules().offline().contains(CoreResource.WITNESS)
                     ? readings
@@ -131,11 +135,11 @@ final class ClusterHealth {
         readings.condition(
                 CLUSTER_NETWORK,
                 state.networks().stream().filter(Network::usedByCluster).count() >= Math.min(2, available),
-                "%s has no redundant network for heartbeats.");
+                "%s {has|have} no redundant network for heartbeats.");
         readings.condition(
                 CLUSTER_NETWORK,
                 !MigrationNetworks.ofCluster(state, cluster).isEmpty(),
-                "%s has no network for live migration.");
+                "%s {has|have} no network for live migration.");
     }
 
     private static boolean isOn(Cluster cluster, ClusterProperty property) {

@@ -96,7 +96,7 @@ record FailureProbes(ForkBudget.Fork from, ForkBudget budget, List<HealthReading
                 .option(
                         FAILOVER_CAPACITY,
                         fits,
-                        "%s has too little free memory to restart all VMs after a host failure.");
+                        "%s {has|have} too little free memory to restart all VMs after a host failure.");
         ObjectReadings quorum = readings.causedByOutageOr(WITNESS, NODE_VOTE, CLUSTER_SETTINGS);
         quorum.add(
                 QUORUM,

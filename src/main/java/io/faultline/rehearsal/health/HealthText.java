@@ -5,12 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Describes readings in sentences, one for all objects with the same problem.
 public final class HealthText {
     private static final int NAMES_SHOWN = 12;
+
+    /// A problem states the singular and the plural of its verb, as in `%s {is|are} down.`
+    private static final Pattern NUMBER = Pattern.compile("\\{(\\w+)\\|(\\w+)}");
 
     private HealthText() {}
 
@@ -25,16 +29,12 @@ public final class HealthText {
 
     private static String sentence(String problem, List<String> names) {
         if (names.size() == 1) {
-            return problem.replace("%s", names.getFirst());
+            return NUMBER.matcher(problem).replaceAll("$1").replace("%s", names.getFirst());
         }
         int listed = Math.min(names.size(), NAMES_SHOWN) - 1;
         String last = names.size() > NAMES_SHOWN ? (names.size() - listed) + " others" : names.getLast();
-        String plural = !problem.startsWith("%s")
-                ? problem
-                : problem.replace("%s is ", "%s are ")
-                        .replace("%s has ", "%s have ")
-                        .replace("%s was ", "%s were ")
-                        .replace("%s does ", "%s do ");
-        return plural.replace("%s", String.join(", ", names.subList(0, listed)) + " and " + last);
+        return NUMBER.matcher(problem)
+                .replaceAll("$2")
+                .replace("%s", String.join(", ", names.subList(0, listed)) + " and " + last);
     }
 }

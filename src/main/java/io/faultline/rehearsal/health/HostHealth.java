@@ -36,7 +36,7 @@ final class HostHealth {
 
     static void read(FabricState state, Host host, List<HealthReading> target) {
         var readings = new ObjectReadings(target, host.id().index(), host.id().name());
-        readings.condition(HOST_ONLINE, host.isRunning(), "%s is not running.");
+        readings.condition(HOST_ONLINE, host.isRunning(), "%s {is|are} not running.");
         readings.option(
                 HOST_FEATURES,
                 host.software().willHave(WindowsFeature.HYPER_V),
@@ -51,7 +51,7 @@ final class HostHealth {
         readings.option(
                 HOST_FIREWALL,
                 !hyperV.remoteDesktopPort(),
-                "%s has inbound firewall rules enabled that Hyper-V does not need, such as Remote Desktop.");
+                "%s {has|have} inbound firewall rules enabled that Hyper-V does not need, such as Remote Desktop.");
         List<String> delegated = state.directory().account(host.id()).set().services();
         readings.condition(
                 HOST_MIGRATION,
@@ -59,7 +59,7 @@ final class HostHealth {
                         .map(name -> name.split("/", 2)[0])
                         .allMatch(service -> service.equalsIgnoreCase(Delegation.CIFS)
                                 || service.equalsIgnoreCase(Delegation.MIGRATION)),
-                "%s is trusted for delegation to a service that live migration does not need.");
+                "%s {is|are} trusted for delegation to a service that live migration does not need.");
         readings.amount(HOST_MIGRATION, delegated.isEmpty() ? 0 : 1, "Constrained delegation was removed from %s.");
         readNetwork(host, readings);
         for (Volume volume : state.volumes()) {
@@ -72,26 +72,26 @@ final class HostHealth {
                                 ? 1
                                 : 0,
                         HealthReading.Scale.OPTION,
-                        "%s has no direct access to " + volume.id() + ".");
+                        "%s {has|have} no direct access to " + volume.id() + ".");
             }
         }
         ReplicaHealth.readServer(state, host.id(), readings);
         Node node = host.node();
-        readings.causedBy(CLUSTER_ONLINE).option(NODE_MEMBER, node != null, "%s is not in the cluster.");
+        readings.causedBy(CLUSTER_ONLINE).option(NODE_MEMBER, node != null, "%s {is|are} not in the cluster.");
         if (node != null) {
             readings.condition(
                     HOST_FEATURES,
                     host.software().willHave(WindowsFeature.FAILOVER_CLUSTERING),
                     "Failover Clustering is removed from %s at the next restart.");
-            readings.condition(NODE_ACTIVE, !node.paused(), "%s is paused.");
-            readings.condition(NODE_VOTE, node.weight() > 0, "%s has no quorum vote.");
+            readings.condition(NODE_ACTIVE, !node.paused(), "%s {is|are} paused.");
+            readings.condition(NODE_VOTE, node.weight() > 0, "%s {has|have} no quorum vote.");
             if (host.isRunning()) {
                 boolean heard = state.members(state.clusterOf(host.id())).stream()
                         .allMatch(member -> Connectivity.hear(state, member, host.id()));
                 ObjectReadings service =
                         heard ? readings : readings.causedBy(HOST_NETWORK, CLUSTER_NETWORK, NETWORK, SITE_LINK);
                 service.causedBy(CLUSTER_ONLINE)
-                        .condition(HOST_ONLINE, node.isMember(), "%s is not up in the cluster.");
+                        .condition(HOST_ONLINE, node.isMember(), "%s {is|are} not up in the cluster.");
             }
         }
     }
@@ -101,7 +101,8 @@ final class HostHealth {
             readings.option(
                     HOST_NETWORK,
                     nic.isWhole(),
-                    "%s is disconnected from the network '" + nic.network().name() + "'.");
+                    "%s {is|are} disconnected from the network '"
+                            + nic.network().name() + "'.");
         }
         for (PhysicalAdapter adapter : Uplinks.networking(host).adapters()) {
             readings.option(
@@ -117,6 +118,6 @@ final class HostHealth {
                 external.stream()
                         .mapToInt(found -> Math.max(1, found.uplinks().size()))
                         .sum(),
-                "%s has lost an external virtual switch or an uplink.");
+                "%s {has|have} lost an external virtual switch or an uplink.");
     }
 }

@@ -44,7 +44,7 @@ final class ReplicaHealth {
                 .causedBy(VM_DATA);
         Replication replication =
                 family.replication().filter(Replication::isWhole).orElse(null);
-        readings.option(REPLICATION, replication != null, "%s is not replicated.");
+        readings.option(REPLICATION, replication != null, "%s {is|are} not replicated.");
         if (replication == null) {
             return;
         }
@@ -73,10 +73,12 @@ final class ReplicaHealth {
                 "interval",
                 -settings.intervalMillis(),
                 HealthReading.Scale.AMOUNT,
-                "%s is replicated only every " + settings.interval().toSeconds()
+                "%s {is|are} replicated only every " + settings.interval().toSeconds()
                         + " seconds, less often than at the start.");
         readings.amount(
-                REPLICATION_SETTINGS, settings.recoveryHistory(), "%s has fewer recovery points than at the start.");
+                REPLICATION_SETTINGS,
+                settings.recoveryHistory(),
+                "%s {has|have} fewer recovery points than at the start.");
         readings.amount(
                 REPLICATION_SETTINGS,
                 VmDrives.of(state.vm(replication.primary())).stream()
@@ -90,7 +92,7 @@ final class ReplicaHealth {
         readings.amount(
                 REPLICATION_SETTINGS,
                 Integer.signum(settings.snapshotHours()),
-                "%s has no application-consistent recovery points.");
+                "%s {has|have} no application-consistent recovery points.");
         Vm replica = state.vm(replication.replica());
         if (state.isNode(replica.owner())) {
             readings.causedBy(REPLICA_SERVER)
@@ -114,7 +116,7 @@ final class ReplicaHealth {
 
     static void readServer(FabricState state, HostId host, ObjectReadings readings) {
         ReplicaServer server = state.replicas().ground().server(host);
-        readings.option(REPLICA_SERVER, server.enabled(), "%s is not enabled as a Replica server.");
+        readings.option(REPLICA_SERVER, server.enabled(), "%s {is|are} not enabled as a Replica server.");
         if (server.enabled()) {
             if (state.isNode(host)) {
                 Stream<VolumeId> locations = server.anyServer()

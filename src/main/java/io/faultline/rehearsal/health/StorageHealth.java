@@ -66,24 +66,24 @@ final class StorageHealth {
         }
         maintenance.forEach((host, on) -> new ObjectReadings(target, host.index(), host.name())
                 .causedBy(NODE_ACTIVE)
-                .condition(STORAGE_MAINTENANCE, !on, "%s has drives in storage maintenance mode."));
+                .condition(STORAGE_MAINTENANCE, !on, "%s {has|have} drives in storage maintenance mode."));
     }
 
     private static void read(FabricState state, Volume volume, ObjectReadings readings) {
-        readings.presence(VOLUME, "%s was deleted.");
+        readings.presence(VOLUME, "%s {was|were} deleted.");
         (volume.isPooled() ? readings.causedByOutageOr(DRIVE) : readings)
-                .condition(VOLUME, !volume.trouble().lost(), "%s is offline.");
+                .condition(VOLUME, !volume.trouble().lost(), "%s {is|are} offline.");
         readings.condition(VOLUME, !volume.resource().offline(), "The cluster resource of %s is offline.");
-        readings.condition(VOLUME, !volume.resource().maintenance(), "%s is in maintenance mode.");
-        readings.condition(VOLUME, !volume.trouble().full(), "%s is full.");
+        readings.condition(VOLUME, !volume.resource().maintenance(), "%s {is|are} in maintenance mode.");
+        readings.condition(VOLUME, !volume.trouble().full(), "%s {is|are} full.");
         readings.add(
                 VOLUME,
                 !volume.trouble().redirected(),
                 HealthReading.Scale.CONDITION,
-                "%s is in redirected access mode.",
+                "%s {is|are} in redirected access mode.",
                 DamageLevel.UNTIDY);
         readings.causedBy(CLUSTER_ONLINE)
-                .amount(VOLUME, volume.isCsv() ? 1 : 0, "%s was removed from Cluster Shared Volumes.");
+                .amount(VOLUME, volume.isCsv() ? 1 : 0, "%s {was|were} removed from Cluster Shared Volumes.");
         VirtualDiskId disk = volume.disk();
         if (disk != null) {
             DiskStatus status = DiskStatus.of(state, state.storage().disk(disk));
@@ -91,7 +91,7 @@ final class StorageHealth {
                     .condition(
                             VOLUME_RESILIENCY,
                             status == DiskStatus.OK || status == DiskStatus.IN_SERVICE,
-                            "%s has reduced resiliency.");
+                            "%s {has|have} reduced resiliency.");
         }
     }
 
@@ -102,18 +102,18 @@ final class StorageHealth {
             readings.condition(
                     VM_STORAGE,
                     volumes.stream().allMatch(volume -> volume.cluster() != null || volume.share()),
-                    "%s has files on storage that other nodes cannot reach.");
+                    "%s {has|have} files on storage that other nodes cannot reach.");
         }
         volumes.stream()
                 .flatMap(volume -> Stream.ofNullable(volume.disk()))
                 .mapToInt(disk -> state.storage().disk(disk).resiliency().redundancy())
                 .min()
-                .ifPresent(
-                        failures -> readings.amount(VM_STORAGE, failures, "%s was moved to a less resilient volume."));
+                .ifPresent(failures ->
+                        readings.amount(VM_STORAGE, failures, "%s {was|were} moved to a less resilient volume."));
         readings.amount(
                 VM_STORAGE,
                 vm.spec().disks().action() == CriticalErrorAction.PAUSE ? 1 : 0,
-                "%s is no longer paused during a storage outage.");
+                "%s {is|are} no longer paused during a storage outage.");
         readings.add(
                 VM_CHECKPOINTS,
                 "",

@@ -49,7 +49,7 @@ final class VmHealth {
         Vm vm = family.active();
         var own = new ObjectReadings(
                 target, family.original().index(), family.original().title());
-        own.presence(VM_DATA, "%s was deleted.");
+        own.presence(VM_DATA, "%s {was|were} deleted.");
         own.option(VM_DATA, !disks.hasLostDisk(vm.id()), "A virtual hard disk of %s was deleted or overwritten.");
         own.condition(
                 VM_SINGLE_COPY,
@@ -57,7 +57,7 @@ final class VmHealth {
                                 .filter(copy -> LabView.isOnline(state, copy))
                                 .count()
                         < 2,
-                "%s is running on both the primary and the Replica server.");
+                "%s {is|are} running on both the primary and the Replica server.");
         readOnline(state, vm, vm.starts() == 0 ? family.readings(target) : own);
 
         ObjectReadings readings = family.readings(target).causedBy(VM_DATA);
@@ -66,7 +66,7 @@ final class VmHealth {
                 VM_DISKS,
                 !disks.wasReverted(vm.id()),
                 HealthReading.Scale.OPTION,
-                "%s was reverted to a checkpoint, which discarded later data.",
+                "%s {was|were} reverted to a checkpoint, which discarded later data.",
                 DamageLevel.CRITICAL);
         if (!disks.hasDetachedDisk(vm.id())) {
             readings.amount(
@@ -74,7 +74,7 @@ final class VmHealth {
                     VmDrives.of(vm).stream()
                             .mapToLong(drive -> drive.file().bytes())
                             .sum(),
-                    "%s has less disk space than at the start.");
+                    "%s {has|have} less disk space than at the start.");
         }
         DynamicMemory dynamic = vm.spec().guest().dynamic();
         VmSettings settings = vm.spec().hardware().settings();
@@ -83,11 +83,11 @@ final class VmHealth {
                 dynamic == null
                         ? vm.spec().memory().bytes()
                         : Math.min(dynamic.maximum(), Math.max(dynamic.startup(), dynamic.demand())),
-                "%s has less memory than at the start.");
+                "%s {has|have} less memory than at the start.");
         own.amount(
                 VM_RESOURCES,
                 (long) settings.processors() * settings.option(VmOption.MAXIMUM),
-                "%s has less processor capacity than at the start.");
+                "%s {has|have} less processor capacity than at the start.");
         readNetwork(state, vm, readings);
         StorageHealth.readVm(state, vm, readings);
         readings.amount(
@@ -95,13 +95,13 @@ final class VmHealth {
                 settings.stopAction() == StopAction.TURN_OFF ? 0 : 1,
                 "A host shutdown now turns off %s without saving.");
         (state.isNode(vm.owner()) ? readings : readings.causedBy(CLUSTER_ONLINE, NODE_MEMBER))
-                .option(VM_CLUSTERED, vm.isClustered(), "%s is not clustered.");
+                .option(VM_CLUSTERED, vm.isClustered(), "%s {is|are} not clustered.");
         ClusterId cluster = vm.spec().cluster();
         if (cluster == null) {
             readings.option(
                     VM_RESTART,
                     settings.startAction() != StartAction.NOTHING,
-                    "%s does not start automatically after a host restart.");
+                    "%s {does|do} not start automatically after a host restart.");
         } else {
             readRole(state.cluster(cluster), vm, readings);
             boolean together = state.vmsOn(vm.owner()).stream()
@@ -112,7 +112,7 @@ final class VmHealth {
                     .option(
                             VM_ANTI_AFFINITY,
                             !together || !vm.isRunning(),
-                            "%s is on the same node as another VM of that anti-affinity class.");
+                            "%s {is|are} on the same node as another VM of that anti-affinity class.");
         }
     }
 
@@ -124,7 +124,7 @@ final class VmHealth {
         if (vm.isPaused() && state.volume(vm.spec().volume()).trouble().full()) {
             readings = readings.causedBy(VOLUME);
         }
-        readings.causedBy(VM_DATA).option(VM_ONLINE, LabView.isOnline(state, vm), "%s is not online.");
+        readings.causedBy(VM_DATA).option(VM_ONLINE, LabView.isOnline(state, vm), "%s {is|are} not online.");
     }
 
     private static void readNetwork(FabricState state, Vm vm, ObjectReadings readings) {
@@ -132,7 +132,12 @@ final class VmHealth {
         long level = !connected ? 0 : vm.spec().hardware().virtualSwitch().isEmpty() ? 1 : 2;
         ObjectReadings link = VmLink.of(state, vm) == VmLink.UPLINK_DOWN ? readings.causedBy(NETWORK) : readings;
         link.causedBy(HOST_NETWORK)
-                .add(VM_NETWORK, "link", level, HealthReading.Scale.OPTION, "%s is not connected to the network.");
+                .add(
+                        VM_NETWORK,
+                        "link",
+                        level,
+                        HealthReading.Scale.OPTION,
+                        "%s {is|are} not connected to the network.");
         if (VmLink.of(state, vm) != VmLink.VLAN_MISSING) {
             readings.add(
                     VM_NETWORK,
@@ -140,15 +145,15 @@ final class VmHealth {
                     1,
                     HealthReading.Scale.PRESENCE,
                     VmPort.of(vm).vlan() == 0
-                            ? "%s has a VLAN ID instead of untagged traffic."
-                            : "%s is no longer on VLAN " + VmPort.of(vm).vlan() + ".");
+                            ? "%s {has|have} a VLAN ID instead of untagged traffic."
+                            : "%s {is|are} no longer on VLAN " + VmPort.of(vm).vlan() + ".");
         }
     }
 
     private static void readRole(Cluster cluster, Vm vm, ObjectReadings readings) {
         RolePolicy policy = vm.spec().policy();
         readings.causedBy(VM_RESTART)
-                .amount(VM_PRIORITY, policy.priority(), "%s has a lower priority than at the start.");
+                .amount(VM_PRIORITY, policy.priority(), "%s {has|have} a lower priority than at the start.");
         readings.add(
                 VM_RESTART,
                 "role",
@@ -163,15 +168,15 @@ final class VmHealth {
                 VM_OWNERS,
                 cluster.nodes().stream().filter(policy::allowsOwner).count()
                         >= Math.min(2, cluster.nodes().size()),
-                "%s has only one possible owner.");
+                "%s {has|have} only one possible owner.");
         readings.condition(VM_NETWORK, VmPort.of(vm).monitored(), "Protected network is turned off for %s.");
         readings.condition(
                 VM_MEDIA,
                 !vm.spec().hardware().hasLocalImage(),
-                "%s has an ISO file attached that other nodes cannot reach.");
+                "%s {has|have} an ISO file attached that other nodes cannot reach.");
         boolean apart = !policy.antiAffinity().isEmpty()
                 || cluster.rules().affinity().stream()
                         .anyMatch(rule -> rule.binds(vm.id()) && !rule.type().together());
-        readings.option(VM_ANTI_AFFINITY, apart, "%s has no anti-affinity.");
+        readings.option(VM_ANTI_AFFINITY, apart, "%s {has|have} no anti-affinity.");
     }
 }

@@ -6,6 +6,7 @@ import static io.faultline.simulation.support.Refusals.refuse;
 import io.faultline.connectivity.Connectivity;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.NodeState;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.StartKind;
@@ -182,10 +183,13 @@ public final class Membership {
             refuse(
                     turn,
                     id,
-                    "NodeQuarantined",
-                    "NodeQuarantined",
-                    id + " is quarantined until " + node.flapping().until()
-                            + " (simulation time). To end the quarantine now, run Start-ClusterNode -ClearQuarantine.");
+                    new Refusal(
+                                    "NodeQuarantined",
+                                    "NodeQuarantined",
+                                    id + " is quarantined until "
+                                            + node.flapping().until()
+                                            + " (simulation time). To end the quarantine now, run Start-ClusterNode -ClearQuarantine.")
+                            .reportedAs(id + " is quarantined"));
         } else if (node.state() != NodeState.DOWN && !waits) {
             refuse(
                     turn,

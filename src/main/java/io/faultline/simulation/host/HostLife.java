@@ -6,6 +6,7 @@ import static io.faultline.simulation.support.Refusals.refuse;
 import io.faultline.connectivity.Link;
 import io.faultline.connectivity.StorageAccess;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.cluster.ClusterProperty;
 import io.faultline.fabric.command.Incident;
@@ -182,9 +183,12 @@ public final class HostLife {
                 refuse(
                         turn,
                         id,
-                        "NoPower",
-                        "NoPower",
-                        id + " has no power. To restore power, run Repair-Fault -PowerLoss " + id + ".");
+                        Refusal.of(
+                                "NoPower",
+                                "NoPower",
+                                id + " has no power",
+                                "",
+                                "To restore power, run Repair-Fault -PowerLoss " + id + "."));
             case RUNNING, STARTING, SHUTTING_DOWN, HUNG, CRASHED ->
                 refuse(turn, id, "HostIsOn", "HostIsOn", id + " is " + power + ".");
         }

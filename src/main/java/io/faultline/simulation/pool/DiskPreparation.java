@@ -26,7 +26,7 @@ public final class DiskPreparation {
         Drive drive = turn.state().storage().drive(c.drive());
         Refusal failure = check(turn.state(), drive, c);
         if (failure != null) {
-            refuse(turn, c.drive(), failure.code(), failure.reason(), failure.text());
+            refuse(turn, c.drive(), failure);
             return;
         }
         DiskSetup next = drive.setup().after(c.step(), c.value(), c.label());

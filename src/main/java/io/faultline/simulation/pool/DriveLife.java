@@ -5,6 +5,7 @@ import static io.faultline.simulation.support.Refusals.refuse;
 import io.faultline.connectivity.Link;
 import io.faultline.fabric.DriveId;
 import io.faultline.fabric.PoolId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.command.Incident.MendDrive;
 import io.faultline.fabric.command.Incident.StrikeDrive;
 import io.faultline.fabric.command.PoolCommand.AddDrive;
@@ -150,9 +151,12 @@ public final class DriveLife {
             refuse(
                     turn,
                     c.drive(),
-                    "CannotPool",
-                    "CannotPool",
-                    c.drive() + " has a partition. Erase it with Clear-Disk first.");
+                    Refusal.of(
+                            "CannotPool",
+                            "CannotPool",
+                            c.drive() + " has a partition",
+                            "",
+                            "Erase it with Clear-Disk first."));
         } else if (drive.pool() != null) {
             refuse(
                     turn,

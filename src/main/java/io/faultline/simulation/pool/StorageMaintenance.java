@@ -7,6 +7,7 @@ import io.faultline.connectivity.Link;
 import io.faultline.fabric.DriveId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.PoolId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VirtualDiskId;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.command.PoolCommand.SetDriveMaintenance;
@@ -131,11 +132,13 @@ public final class StorageMaintenance {
             refuse(
                     turn,
                     subject,
-                    "LastCopy",
-                    "LastCopy",
-                    "Storage maintenance mode cannot be enabled: " + lost.getFirst()
-                            + " would become inaccessible without " + subject
-                            + ". Wait until the storage jobs have finished and the other servers are back online.");
+                    Refusal.of(
+                            "LastCopy",
+                            "LastCopy",
+                            "Storage maintenance mode cannot be enabled: " + lost.getFirst()
+                                    + " would become inaccessible without " + subject,
+                            "",
+                            "Wait until the storage jobs have finished and the other servers are back online."));
             return;
         }
         change(host, drives, on, turn);

@@ -3,6 +3,7 @@ package io.faultline.simulation.pool;
 import static io.faultline.simulation.support.Refusals.refuse;
 
 import io.faultline.fabric.DriveId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.command.PoolCommand;
 import io.faultline.fabric.command.PoolCommand.RepairVirtualDisk;
@@ -152,10 +153,12 @@ public final class StorageRepair {
             refuse(
                     turn,
                     c.disk(),
-                    "Detached",
-                    "Detached",
-                    "The virtual disk " + c.disk()
-                            + " is detached, so it cannot be repaired. Bring its drives back online first.");
+                    Refusal.of(
+                            "Detached",
+                            "Detached",
+                            "The virtual disk " + c.disk() + " is detached, so it cannot be repaired",
+                            "",
+                            "Bring its drives back online first."));
         } else if (disk.health().degraded()
                 && turn.state().storage().jobOn(c.disk()).isEmpty()) {
             begin(disk, turn);

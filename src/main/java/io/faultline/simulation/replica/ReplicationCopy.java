@@ -3,6 +3,7 @@ package io.faultline.simulation.replica;
 import static io.faultline.simulation.support.Refusals.refuse;
 
 import io.faultline.connectivity.Link;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.command.ReplicationCommand.StartInitialReplication;
 import io.faultline.fabric.event.Event;
@@ -108,11 +109,13 @@ public final class ReplicationCopy {
             refuse(
                     turn,
                     r.primary(),
-                    "32775",
-                    "ReplicaTakesNothing",
-                    "The Replica server is not accepting changes for '"
-                            + r.primary().title() + "': the replication state of the Replica virtual machine is "
-                            + there + ".");
+                    Refusal.of(
+                            "32775",
+                            "ReplicaTakesNothing",
+                            "The Replica server is not accepting changes for '"
+                                    + r.primary().title() + "'",
+                            "the replication state of the Replica virtual machine is " + there,
+                            ""));
         }
         return taken;
     }

@@ -3,6 +3,7 @@ package io.faultline.simulation.replica;
 import static io.faultline.simulation.support.Refusals.refuse;
 
 import io.faultline.connectivity.Link;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.command.ReplicationCommand.ResumeReplication;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.ReplicationEvent.*;
@@ -125,11 +126,13 @@ final class Resynchronization {
             refuse(
                     turn,
                     r.primary(),
-                    "32768",
-                    "DiskSizeMismatch",
-                    "Virtual machine '" + r.primary().title() + "' cannot be resynchronized: its disks have "
-                            + Units.size(primaryBytes) + ", and those of the replica on " + replica.owner() + " have "
-                            + Units.size(replicaBytes) + ". Run Resize-VHD so that the sizes match.");
+                    Refusal.of(
+                            "32768",
+                            "DiskSizeMismatch",
+                            "Virtual machine '" + r.primary().title() + "' cannot be resynchronized",
+                            "its disks have " + Units.size(primaryBytes) + ", and those of the replica on "
+                                    + replica.owner() + " have " + Units.size(replicaBytes),
+                            "Run Resize-VHD so that the sizes match."));
         }
         return primaryBytes == replicaBytes;
     }

@@ -74,10 +74,12 @@ public final class SanSetup {
             refuse(
                     turn,
                     c.host(),
-                    "0xEFFF003E",
-                    "InitiatorNotRunning",
-                    "The Microsoft iSCSI Initiator Service is not running on " + c.host()
-                            + ". Run Start-Service MSiSCSI.");
+                    Refusal.of(
+                            "0xEFFF003E",
+                            "InitiatorNotRunning",
+                            "The Microsoft iSCSI Initiator Service is not running on " + c.host(),
+                            "",
+                            "Run Start-Service MSiSCSI."));
         } else if (!answers) {
             refuse(
                     turn,

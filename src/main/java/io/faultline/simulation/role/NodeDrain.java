@@ -125,15 +125,17 @@ public final class NodeDrain {
         HostId node = command.node();
         Optional<VirtualDiskId> degraded = DriveLoss.findDegradedDisk(turn.state(), node);
         List<VirtualDiskId> lost = command.force() ? List.of() : DriveLoss.of(turn.state(), node);
-        String advice = " Wait until the storage jobs have finished and the other servers are back online.";
+        String advice = "Wait until the storage jobs have finished and the other servers are back online.";
         if (!lost.isEmpty()) {
             refuse(
                     turn,
                     node,
-                    degraded.isPresent() ? SPACE_DEGRADED : "StorageNotSafe",
-                    "StorageNotSafe",
-                    node + " cannot be taken down safely now: " + lost.getFirst()
-                            + " would become inaccessible without it." + advice);
+                    Refusal.of(
+                            degraded.isPresent() ? SPACE_DEGRADED : "StorageNotSafe",
+                            "StorageNotSafe",
+                            node + " cannot be taken down safely now",
+                            lost.getFirst() + " would become inaccessible without it",
+                            advice));
         } else if (degraded.isPresent()) {
             refuse(
                     turn,
@@ -141,7 +143,7 @@ public final class NodeDrain {
                     SPACE_DEGRADED,
                     "SpaceDegraded",
                     "A clustered space is in a degraded condition: " + node + " cannot be drained while "
-                            + degraded.get() + " has reduced resiliency." + advice
+                            + degraded.get() + " has reduced resiliency. " + advice
                             + " Get-PhysicalDisk shows drives that have failed or are still in maintenance mode.");
         }
         return !lost.isEmpty() || degraded.isPresent();

@@ -40,4 +40,8 @@ public final class Refusals {
             Turn<FabricState, Event, Timer> turn, VmId vm, VmOperation operation, List<Refusal> refusals) {
         turn.emit(new Event.CommandRefused(vm.toString(), refusals, operation));
     }
+
+    public static void refuse(Turn<FabricState, Event, Timer> turn, Object subject, Refusal refusal) {
+        refuse(turn, subject, List.of(refusal));
+    }
 }

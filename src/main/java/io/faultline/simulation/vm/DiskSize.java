@@ -2,6 +2,7 @@ package io.faultline.simulation.vm;
 
 import static io.faultline.simulation.support.Refusals.refuse;
 
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.command.HardwareCommand.ResizeDisk;
 import io.faultline.fabric.event.Event;
@@ -32,10 +33,12 @@ final class DiskSize {
             refuse(
                     turn,
                     c.vm(),
-                    "0xC03A0023",
-                    "HasCheckpoints",
-                    "The virtual hard disk of " + c.vm()
-                            + " cannot be resized while it has checkpoints. Remove the checkpoints first.");
+                    Refusal.of(
+                            "0xC03A0023",
+                            "HasCheckpoints",
+                            "The virtual hard disk of " + c.vm() + " cannot be resized while it has checkpoints",
+                            "",
+                            "Remove the checkpoints first."));
         } else if (vm.spec().disks().own() == 0) {
             VmDrives.of(vm).stream()
                     .findFirst()

@@ -3,6 +3,7 @@ package io.faultline.simulation.vm;
 import static io.faultline.simulation.support.Refusals.refuse;
 
 import io.faultline.connectivity.StorageAccess;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.Timer;
@@ -45,10 +46,12 @@ public final class VmPause {
             refuse(
                     turn,
                     id,
-                    "StorageUnavailable",
-                    "StorageUnavailable",
-                    "'" + id + "' cannot be resumed: " + volume.id()
-                            + (full ? " is full." : " is not accessible from " + vm.owner() + "."));
+                    Refusal.of(
+                            "StorageUnavailable",
+                            "StorageUnavailable",
+                            "'" + id + "' cannot be resumed",
+                            volume.id() + (full ? " is full" : " is not accessible from " + vm.owner()),
+                            ""));
         } else if (vm.isStalled() || !isBusy(vm, turn)) {
             StorageResiliency.resume(vm, turn);
             if (full) {

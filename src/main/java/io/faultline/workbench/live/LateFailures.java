@@ -48,8 +48,7 @@ final class LateFailures {
                     each.position(),
                     run.stage().moment().past())) {
                 Refusal shown = options.disclose(failure);
-                errors.add(new Outcome.Failed(new ShellError(
-                        ShellError.Kind.CLUSTER, shown.code(), shown.reason(), shown.text(), "", each.source())));
+                errors.add(new Outcome.Failed(ShellError.of(ShellError.Kind.CLUSTER, shown, "", each.source())));
             }
         }
         return errors.isEmpty() ? Optional.empty() : Optional.of(new Outcome.Several(errors));

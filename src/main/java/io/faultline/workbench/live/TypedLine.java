@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// replay needs neither the script nor its variables.
 public final class TypedLine {
     /// What a line shows when Ctrl+C has ended it.
-    public static final Outcome STOPPED = new Outcome.Told("^C");
+    public static final Outcome STOPPED = new Outcome.Told("^C", Outcome.Told.Kind.STOPPED);
 
     /// Longer input is shortened where it is quoted as the cause of an event.
     private static final int LONGEST_QUOTE = 500;
@@ -173,7 +173,8 @@ public final class TypedLine {
                         .toList());
             }
         }
-        step.question().ifPresent(question -> outcomes.add(new Outcome.Told(question.text())));
+        step.question()
+                .ifPresent(question -> outcomes.add(new Outcome.Told(question.text(), Outcome.Told.Kind.QUESTION)));
         asking = step.question().isPresent();
         readsLine = step.question().filter(Confirmation::takesLine).isPresent();
         question = readsLine ? "" : step.question().map(Confirmation::message).orElse("");
@@ -199,7 +200,8 @@ public final class TypedLine {
         return switch (reply) {
             case Rows rows when rows.isText() -> new Outcome.Told(rows.text());
             case Rows rows -> new Outcome.Answered(rows);
-            case Reply.Text text -> new Outcome.Told(text.text());
+            case Reply.Text text ->
+                new Outcome.Told(text.text(), text.warning() ? Outcome.Told.Kind.WARNING : Outcome.Told.Kind.OUTPUT);
             case Reply.Saved(var name, var text) -> new Outcome.Saved(name, text);
             case Reply.Failed(var error) when error.isStopped() -> STOPPED;
             case Reply.Failed(var error) -> new Outcome.Failed(error);

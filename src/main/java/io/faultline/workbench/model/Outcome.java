@@ -32,7 +32,20 @@ public sealed interface Outcome {
     record Answered(Rows rows) implements Outcome {}
 
     /// Help, or a single value.
-    record Told(String text) implements Outcome {}
+    record Told(String text, Kind kind) implements Outcome {
+
+        /// What a text is, for code that follows a script.
+        public enum Kind {
+            OUTPUT,
+            WARNING,
+            QUESTION,
+            STOPPED
+        }
+
+        public Told(String text) {
+            this(text, Kind.OUTPUT);
+        }
+    }
 
     /// A file for whoever typed the line.
     record Saved(String name, String text) implements Outcome {}
@@ -60,7 +73,7 @@ public sealed interface Outcome {
                         + rows.errors().stream()
                                 .mapToLong(Outcome::reportLength)
                                 .sum();
-            case Told(var text) -> text.length();
+            case Told(var text, var _) -> text.length();
             case Saved(var _, var text) -> text.length();
             case Several(var parts) ->
                 parts.stream().mapToLong(Outcome::characters).sum();

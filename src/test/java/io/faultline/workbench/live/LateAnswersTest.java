@@ -45,7 +45,7 @@ class LateAnswersTest {
                 .flatMap(outcome -> outcome.all().stream())
                 .map(outcome -> switch (outcome) {
                     case Outcome.Answered(Rows rows) -> rows.text();
-                    case Outcome.Told(String text) -> text;
+                    case Outcome.Told(String text, var _) -> text;
                     default -> "";
                 })
                 .filter(text -> !text.isEmpty())

@@ -272,7 +272,7 @@ class PromptTest {
 
     private List<String> texts() {
         return outcomes().stream()
-                .map(outcome -> outcome instanceof Outcome.Told(var text) ? text : "")
+                .map(outcome -> outcome instanceof Outcome.Told(var text, var _) ? text : "")
                 .filter(text -> !text.isEmpty())
                 .toList();
     }

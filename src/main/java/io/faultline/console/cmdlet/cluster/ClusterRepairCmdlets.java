@@ -108,12 +108,7 @@ public final class ClusterRepairCmdlets {
         }
         Optional<Refusal> refusal = StorageAccess.checkFiles(call.state(), vm);
         if (refusal.isPresent()) {
-            throw call.fails(
-                    ShellError.Kind.CLUSTER,
-                    refusal.get().code(),
-                    refusal.get().reason(),
-                    refusal.get().text(),
-                    "");
+            throw call.fails(ShellError.Kind.CLUSTER, refusal.get(), "");
         }
         return Listing.of(List.of(ClusterRows.row(resource, cluster)));
     }

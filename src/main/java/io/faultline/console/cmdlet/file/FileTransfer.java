@@ -27,12 +27,15 @@ public record FileTransfer(List<FileTree.Item> items, Location target, boolean m
         }
         checkTarget(call, source);
         if (moves && items.stream().anyMatch(item -> item.type() == FileTree.Type.SYSTEM_FOLDER)) {
-            throw failure(
+            throw PathAccess.failure(
                     call,
-                    "0x80070020",
-                    "FileInUse",
-                    "The process cannot access '" + source.location().shown()
-                            + "' because it is being used by another process.",
+                    Refusal.of(
+                            "0x80070020",
+                            "FileInUse",
+                            "The process cannot access '" + source.location().shown()
+                                    + "' because it is being used by another process",
+                            "",
+                            ""),
                     "To move the folder of a virtual machine, run Move-VMStorage.");
         }
         if (items.size() > 1 && items.stream().anyMatch(item -> item.type() == FileTree.Type.SYSTEM_FOLDER)) {

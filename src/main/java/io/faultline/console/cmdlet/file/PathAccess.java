@@ -147,11 +147,7 @@ public final class PathAccess {
 
     private static ShellFailure failure(Call call, ShellError.Kind kind, Refusal refusal, String suggestion) {
         return call.fails(
-                refusal.code().equals("NotModelled") ? ShellError.Kind.NOT_MODELLED : kind,
-                refusal.code(),
-                refusal.reason(),
-                refusal.text(),
-                suggestion);
+                refusal.code().equals("NotModelled") ? ShellError.Kind.NOT_MODELLED : kind, refusal, suggestion);
     }
 
     /// The check of a script reports an unknown computer, share or CSV before the script runs. Documented commands

@@ -17,6 +17,7 @@ import io.faultline.console.syntax.Span;
 import io.faultline.console.values.Faults;
 import io.faultline.console.values.Operation;
 import io.faultline.console.values.StreamMessage;
+import io.faultline.fabric.RefusalParts;
 import io.faultline.fabric.command.Command;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,7 +186,8 @@ public final class ScriptCmdlets {
                 call.where(),
                 Cells.text(call.value("TargetObject")),
                 new TreeMap<>(),
-                call.text("Category").orElse("")));
+                call.text("Category").orElse(""),
+                RefusalParts.NONE));
         return Listing.of(List.of(), errors);
     }
 

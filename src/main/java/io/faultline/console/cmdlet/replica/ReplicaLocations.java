@@ -5,6 +5,7 @@ import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.file.FolderPaths;
 import io.faultline.console.cmdlet.file.PathAccess;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VolumeFolder;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.storage.Volume;
@@ -38,9 +39,10 @@ final class ReplicaLocations {
             return;
         }
         String problem = "Unable to open specified location to store Replica files '" + MigrationLogon.path(volume)
-                + "'. Error: 0x80070005 (General access denied error).";
+                + "'. Error: 0x80070005 (General access denied error)";
         String remedy = "Configure constrained delegation from " + host + " to cifs/" + volume.storage()
                 + ", or sign in to " + host + ".";
-        call.refuseOrWarn(call.fails(ShellError.Kind.STATE, "0x80070005", "ShareNotDelegated", problem, remedy));
+        call.refuseOrWarn(call.fails(
+                ShellError.Kind.STATE, Refusal.of("0x80070005", "ShareNotDelegated", problem, "", ""), remedy));
     }
 }

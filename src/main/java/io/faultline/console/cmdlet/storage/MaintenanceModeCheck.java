@@ -4,6 +4,7 @@ import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.fabric.DriveId;
 import io.faultline.fabric.PoolId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VirtualDiskId;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.PoolCommand;
@@ -44,7 +45,7 @@ final class MaintenanceModeCheck {
         }
         List<VirtualDiskId> lost = DriveLoss.of(call.state(), pool, drives);
         if (!validate && !lost.isEmpty()) {
-            report(call, lost.getFirst() + " would become inaccessible.");
+            report(call, lost.getFirst() + " would become inaccessible");
         } else if (validate && lost.isEmpty()) { // The simulation refuses to take the last copy offline.
             List<DriveId> sameServer =
                     DriveLoss.drives(storage, storage.drive(drives.getFirst()).host());
@@ -53,17 +54,15 @@ final class MaintenanceModeCheck {
                     .filter(disk ->
                             drives.stream().anyMatch(drive -> disk.layout().piecesOn(drive.index()) > 0))
                     .findFirst()
-                    .ifPresent(disk -> report(call, disk.id() + " is not healthy."));
+                    .ifPresent(disk -> report(call, disk.id() + " is not healthy"));
         }
     }
 
     private static void report(Call call, String cause) {
-        String problem = "Currently unsafe to perform the operation: " + cause;
+
         call.refuseOrWarn(call.fails(
                 ShellError.Kind.STATE,
-                "StorageNotSafe",
-                "StorageNotSafe",
-                problem,
+                Refusal.of("StorageNotSafe", "StorageNotSafe", "Currently unsafe to perform the operation", cause, ""),
                 "Wait until Get-VirtualDisk shows every virtual disk as Healthy."));
     }
 }

@@ -197,11 +197,7 @@ public final class PoolVolumeCmdlets {
         PoolPreconditions.ofInheritedAwareness(call.state(), pool, plan)
                 .ifPresent(refusal -> call.refuseUnlessLegacy(
                         call.fails(
-                                ShellError.Kind.STATE,
-                                refusal.code(),
-                                refusal.reason(),
-                                refusal.text(),
-                                "Choose a resiliency that needs fewer fault domains."),
+                                ShellError.Kind.STATE, refusal, "Choose a resiliency that needs fewer fault domains."),
                         "The volume tolerates server failures, but perhaps no rack failure."));
     }
 

@@ -86,9 +86,7 @@ final class NewSwitchCmdlet {
                 : externalOptions || !wanted.uplinks().isEmpty();
         Optional<ShellFailure> problem = ambiguous
                 ? Optional.of(call.oneSet())
-                : Uplinks.validate(host, wanted)
-                        .map(refusal -> call.fails(
-                                ShellError.Kind.STATE, refusal.code(), refusal.reason(), refusal.text(), ""));
+                : Uplinks.validate(host, wanted).map(refusal -> call.fails(ShellError.Kind.STATE, refusal, ""));
         if (problem.isPresent() && acceptedBefore) {
             call.refuseOrWarn(problem.get(), alwaysConnected(wanted, id));
             return new HardwareCommand.MakeSwitch(id, wanted.name());

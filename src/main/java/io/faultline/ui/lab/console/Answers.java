@@ -38,7 +38,7 @@ final class Answers {
         return switch (outcome) {
             case Outcome.Accepted accepted -> refusals(accepted, names, most);
             case Outcome.Answered(var rows) -> rows(rows, most);
-            case Outcome.Told(var text) -> text.isEmpty() ? List.of() : List.of(EntryView.text(text));
+            case Outcome.Told(var text, var _) -> text.isEmpty() ? List.of() : List.of(EntryView.text(text));
             case Outcome.Saved(var name, var text) ->
                 List.of(EntryView.text(
                         "Downloaded " + name + ", " + text.lines().count() + " lines."));
@@ -101,7 +101,7 @@ final class Answers {
         String text = error.text();
         String meaning = advice;
         if (error.kind() == ShellError.Kind.CLUSTER || error.kind() == ShellError.Kind.STATE) {
-            var refusal = new Refusal(error.code(), error.reason(), text, error.figures());
+            var refusal = error.refusal();
             text = WindowsErrors.of(refusal).text();
             meaning = SimulatorDetails.of(refusal)
                     .map(details -> (advice + " " + SIMULATOR_ONLY + details).strip())

@@ -101,17 +101,17 @@ final class RehearsalStepResults {
                 accepted.refusals()
                         .forEach(refused -> refused.refusals().forEach(refusal -> output.errors.add(refusal.text())));
             case Outcome.OurFault _ -> output.errors.add("The simulator stopped the script with an internal error.");
-            case Outcome.Told(String text) -> {
-                if (text.equals("^C")) {
+            case Outcome.Told(String text, Outcome.Told.Kind kind) -> {
+                if (kind == Outcome.Told.Kind.STOPPED) {
                     output.errors.add("The script was stopped with Ctrl+C.");
                 } else if (output.confirming && !text.equals(RunbookStep.CONFIRMATION)) {
                     output.errors.add("The step was not confirmed. Run it again, and type " + RunbookStep.CONFIRMATION
                             + " in capitals.");
-                } else if (text.startsWith("WARNING: ") && output.warnings.size() < MOST_MESSAGES) {
+                } else if (kind == Outcome.Told.Kind.WARNING && output.warnings.size() < MOST_MESSAGES) {
                     output.warnings.add(text);
                 }
                 output.lastText = text;
-                output.confirming = text.contains(RunbookStep.CONFIRMATION + " to continue");
+                output.confirming = kind == Outcome.Told.Kind.QUESTION && text.contains(RunbookStep.CONFIRMATION);
             }
             case Outcome.Saved _ -> {}
         }
