@@ -6,6 +6,7 @@ import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignCondition;
+import io.faultline.result.verdict.DesignCondition.Kind;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,19 +22,21 @@ final class DesignConditions {
     /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
     static List<DesignCondition> of(InfrastructureDesign design, List<Change> changes, Bill bill, List<Check> limits) {
         return Stream.of(
-                        bill.notes(PurchaseNote.Kind.HOSTS).stream()
-                                .map(note -> new DesignCondition(note.summary(), note.text(), List.of())),
+                        bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
                         limits.stream()
                                 .map(limit -> new DesignCondition(
-                                        "Confirm that " + limit.condition() + ".", limit.text(), limit.fields())),
+                                        Kind.LIMIT,
+                                        "Confirm that " + limit.condition() + ".",
+                                        limit.text(),
+                                        limit.rule(),
+                                        limit.fields())),
                         changes.stream()
                                 .sorted(Comparator.comparing((Change change) -> !change.isUncertain())
                                         .thenComparing(Change.IN_SETUP_ORDER))
                                 .flatMap(change -> DesignCondition.of(change).stream()),
                         DesignCondition.missingWitness(design).stream(),
                         conversion(design),
-                        bill.notes(PurchaseNote.Kind.EQUIPMENT).stream()
-                                .map(note -> new DesignCondition(note.summary(), note.text(), List.of())))
+                        bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
                 .flatMap(Function.identity())
                 .collect(Collectors.toMap(
                         DesignCondition::text, Function.identity(), DesignConditions::merge, LinkedHashMap::new))
@@ -42,10 +45,19 @@ final class DesignConditions {
                 .toList();
     }
 
+    private static DesignCondition ofNote(PurchaseNote note) {
+        return new DesignCondition(Kind.EQUIPMENT, note.summary(), note.text(), "", List.of());
+    }
+
     private static DesignCondition merge(DesignCondition first, DesignCondition sameText) {
         return first.equals(sameText)
                 ? first
-                : new DesignCondition(first.text(), first.detail() + " " + sameText.detail(), first.fields());
+                : new DesignCondition(
+                        first.kind(),
+                        first.text(),
+                        first.detail() + " " + sameText.detail(),
+                        first.rule(),
+                        first.fields());
     }
 
     private static Stream<DesignCondition> conversion(InfrastructureDesign design) {
@@ -53,8 +65,13 @@ final class DesignConditions {
                         && !design.isCurrent()
                         && !design.technologies().isEmpty()
                 ? Stream.of(new DesignCondition(
+                        Kind.CONVERSION,
                         "Convert the VMs from VMware.",
-                        "Convert the VMs from VMware to Hyper-V. The decision record lists the work.",
+                        "Convert the VMs from VMware to Hyper-V"
+                                + (design.layout().stoppedDiskBytes() > 0
+                                        ? ", including those that are off, which get disk space but no memory or CPU."
+                                        : "."),
+                        "",
                         List.of()))
                 : Stream.empty();
     }

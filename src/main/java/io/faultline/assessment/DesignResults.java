@@ -4,6 +4,7 @@ import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.facts.CapacityCase;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
@@ -60,7 +61,7 @@ public final class DesignResults {
                 changes,
                 requirements,
                 cpuCompatibility,
-                quorum,
+                design.scenario().target().is(TargetHardware.Strategy.REPLACE) ? quorum.forNewCluster() : quorum,
                 findings,
                 facts,
                 cost,

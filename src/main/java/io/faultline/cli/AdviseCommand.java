@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -201,9 +202,21 @@ final class AdviseCommand implements Callable<Integer> {
                         .map(design -> DesignProof.run(design, limits, seed))
                         .toList()
                 : List.of();
+        // Only the JSON has the failures of the alternatives.
+        List<InventoryAdvice.Sweep> sweeps = imported.stream()
+                .flatMap(advice -> proofs.stream()
+                        .limit(output == Format.JSON ? proofs.size() : 1)
+                        .map(proof -> advice.sweep(proof.design())))
+                .toList();
         Assessment assessment = prove
-                ? calculated.withSimulated(
-                        proofs.stream().map(DesignProof::design).toList())
+                ? calculated.withSimulated(IntStream.range(0, proofs.size())
+                        .mapToObj(index -> proofs.get(index)
+                                .design()
+                                .withSweep(
+                                        index < sweeps.size()
+                                                ? sweeps.get(index).results()
+                                                : List.of()))
+                        .toList())
                 : calculated;
         if (billOfMaterials != null) {
             BillOfMaterialsFile.write(billOfMaterials, assessment.recommended());
@@ -212,7 +225,7 @@ final class AdviseCommand implements Callable<Integer> {
         switch (output) {
             case JSON -> {
                 ObjectNode answer = json(assessment, proofs, assessor);
-                imported.ifPresent(advice -> answer.set("environment", advice.json(assessment.designs(), prove)));
+                imported.ifPresent(advice -> answer.set("environment", advice.json(sweeps)));
                 Answers.print(Stream.of(answer));
             }
             case SUMMARY -> System.out.print(AdviceSummary.write(assessment));
@@ -225,7 +238,10 @@ final class AdviseCommand implements Callable<Integer> {
         VerdictState worst = assessment.recommended().state();
         if (failing.isPresent() && worst.compareTo(failing.get()) >= 0) {
             System.err.println(worst.title() + ": " + assessment.recommended().count(worst) + " of "
-                    + assessment.recommended().requirements().size() + " requirements in the recommended design.");
+                    + assessment.recommended().requirements().size() + " requirements in the recommended design."
+                    + (assessment.recommended().finalState() == VerdictState.MET
+                            ? " They need only the purchases that you asked for."
+                            : ""));
             verdictCode = REQUIREMENT_NOT_MET;
         }
     }

@@ -85,18 +85,25 @@ record InventoryAdvice(
                 figures,
                 Optional.of(current.assessed()),
                 simulate ? sweep(current).results() : List.of(),
-                simulate ? sweep(AnalysisSubject.proposed(environment, design)).results() : List.of(),
+                design.failures(),
                 EnvironmentFindings.ONE_CLUSTER);
     }
 
-    ObjectNode json(List<DesignResult> designs, boolean simulate) {
+    /// Simulates the failure of each host, storage system and site of a design.
+    Sweep sweep(DesignResult design) {
+        return sweep(AnalysisSubject.proposed(environment, design));
+    }
+
+    /// Returns the `environment` object.
+    ///
+    /// @param sweeps one for each design; empty without `--prove`
+    ObjectNode json(List<Sweep> sweeps) {
         ObjectNode node = EnvironmentJson.of(environment, figures);
         node.set("currentDesign", AssessmentJson.design(current.assessed()));
-        if (simulate) {
+        if (!sweeps.isEmpty()) {
             node.set("current", EnvironmentJson.of(sweep(current)));
             ArrayNode array = node.putArray("designs");
-            designs.forEach(
-                    design -> array.add(EnvironmentJson.of(sweep(AnalysisSubject.proposed(environment, design)))));
+            sweeps.forEach(sweep -> array.add(EnvironmentJson.of(sweep)));
         }
         return node;
     }

@@ -16,6 +16,7 @@ import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignResult;
 import io.faultline.result.TopicSummary;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignCondition;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.ScenarioTerms;
@@ -92,7 +93,7 @@ public final class AdviceSummary {
                 .forEach(this::requirement);
         if (built) {
             paragraph("CPU compatibility: " + TopicSummary.describeCpu(design));
-            paragraph("Quorum: " + TopicSummary.quorumVerdict(design) + ". " + TopicSummary.describeQuorum(design));
+            paragraph("Quorum: " + VerdictText.topic(design.quorum()) + ". " + TopicSummary.describeQuorum(design));
         }
         list(
                 "Not met because",
@@ -112,7 +113,11 @@ public final class AdviceSummary {
         list(
                 "Conditions",
                 Stream.concat(
-                        design.limits().stream().map(Check::text), new DesignAssumptions(design).sentence().stream()));
+                        design.conditions().stream()
+                                // These are listed under Changes.
+                                .filter(condition -> condition.kind() != DesignCondition.Kind.CHANGE)
+                                .map(DesignCondition::text),
+                        new DesignAssumptions(design).sentence().stream()));
         list("Exceptions", EvidenceText.exceptions(design).stream());
         List<Check> warnings = design.checks(CheckOutcome.WARNING);
         list("Warnings", warnings.stream().limit(shownWarnings).map(Check::text));

@@ -22,7 +22,6 @@ import io.faultline.result.DesignAssumptions;
 import io.faultline.result.DesignFindings;
 import io.faultline.result.DesignResult;
 import io.faultline.result.TechnologyReasons;
-import io.faultline.result.TopicSummary;
 import io.faultline.result.WeakPoints;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.verdict.DesignFinding;
@@ -164,7 +163,7 @@ public final class DecisionReport {
     }
 
     static List<String> topics(DesignResult design, String qualifier) {
-        String quorum = TopicSummary.quorumVerdict(design);
+        String quorum = VerdictText.topic(design.quorum());
         return List.of(
                 "CPU compatibility" + qualifier + ": " + VerdictText.topic(design.cpuCompatibility()) + ". "
                         + design.cpuCompatibility().text(),

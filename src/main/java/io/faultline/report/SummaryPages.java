@@ -8,7 +8,6 @@ import io.faultline.result.DesignResult;
 import io.faultline.result.WeakPoints;
 import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.hardware.DesignDiagram;
-import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignCondition;
 import io.faultline.result.verdict.Phrases;
@@ -17,7 +16,6 @@ import io.faultline.result.verdict.VerdictState;
 import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -113,27 +111,14 @@ record SummaryPages(
                 .count();
     }
 
-    /// Returns the work that is not on the bill, in the order of the setup, and then what must be confirmed.
     private List<String> conditions() {
-        return Stream.of(
-                        design.changes().stream()
-                                .sorted(Change.IN_SETUP_ORDER)
-                                .flatMap(change -> DesignCondition.of(change).stream())
-                                .map(DesignCondition::detail),
-                        DesignCondition.missingWitness(design.design()).map(DesignCondition::detail).stream(),
-                        migration.map(this::conversion).stream(),
-                        design.bill().notes(PurchaseNote.Kind.HOSTS, PurchaseNote.Kind.EQUIPMENT).stream()
-                                .map(PurchaseNote::text),
-                        design.limits().stream().map(Check::text))
-                .flatMap(Function.identity())
+        return design.conditions().stream()
+                .map(condition -> condition.detail()
+                        + migration
+                                .filter(_ -> condition.kind() == DesignCondition.Kind.CONVERSION)
+                                .map(plan -> " " + plan.summary())
+                                .orElse(""))
                 .toList();
-    }
-
-    private String conversion(MigrationPlan plan) {
-        return plan.summary()
-                + (design.design().layout().stoppedDiskBytes() > 0
-                        ? " This includes the VMs that are off, which get disk space but no memory or CPU."
-                        : "");
     }
 
     private static String scope(EnvironmentFindings found) {

@@ -34,9 +34,11 @@ public record Assessment(
         DesignResult current = simulated.stream()
                 .filter(this::standsForNoPurchases)
                 .findFirst()
-                .map(same -> withoutPurchases.withSimulation(same.requirements().stream()
-                        .flatMap(verdict -> verdict.simulated().stream())
-                        .toList()))
+                .map(same -> withoutPurchases
+                        .withSimulation(same.requirements().stream()
+                                .flatMap(verdict -> verdict.simulated().stream())
+                                .toList())
+                        .withSweep(same.failures()))
                 .orElse(withoutPurchases);
         return new Assessment(scenario, current, simulated, screening);
     }

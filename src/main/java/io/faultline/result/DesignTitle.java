@@ -92,9 +92,11 @@ public final class DesignTitle {
         String changes =
                 assessed.changes().isEmpty() ? "" : Plural.of(assessed.changes().size(), "required change");
         String every = all == 1 ? "the requirement" : all == 2 ? "both requirements" : "all " + all + " requirements";
-        long unmet = assessed.count(VerdictState.NOT_MET);
+        long unmet = assessed.requirements().stream()
+                .filter(verdict -> verdict.finalState() == VerdictState.NOT_MET)
+                .count();
         int questions = assessed.questions().size();
-        return switch (assessed.state()) {
+        return switch (unmet > 0 ? VerdictState.NOT_MET : assessed.state()) {
             case MET -> use + ", which meets " + every + ".";
             case MET_IF ->
                 use + ", which meets " + every + (changes.isEmpty() ? "" : " after " + changes) + limits(assessed)

@@ -2,7 +2,6 @@ package io.faultline.result;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
-import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignFact;
@@ -43,25 +42,18 @@ public record TopicSummary(VerdictState state, String text) {
                 });
     }
 
-    public static TopicSummary ofQuorum(DesignResult design) {
-        VerdictState state = design.quorum().state().orElse(VerdictState.MET);
+    static TopicSummary ofQuorum(DesignResult design) {
+        VerdictState state = design.quorum().finalState().orElse(VerdictState.MET);
         String votes = findFact(design, QuorumVotes.class)
                 .map(quorum -> quorum.requiredVotes() + " of " + quorum.totalVotes()
                         + (quorum.hasWitness() == Told.NO ? " votes, no witness" : " votes required"))
                 .orElse("No cluster quorum");
-        boolean newCluster = design.design().scenario().target().is(TargetHardware.Strategy.REPLACE);
+
         return switch (state) {
-            case MET, MET_IF -> new TopicSummary(newCluster ? VerdictState.MET : state, votes);
+            case MET, MET_IF -> new TopicSummary(state, votes);
             case UNKNOWN -> new TopicSummary(state, "Quorum not known");
             case NOT_MET -> new TopicSummary(state, "Quorum not met");
         };
-    }
-
-    /// Returns the verdict on quorum as the screens give it, or `Not applicable`.
-    public static String quorumVerdict(DesignResult design) {
-        return design.quorum().state().isPresent()
-                ? ofQuorum(design).state().title()
-                : VerdictText.topic(design.quorum());
     }
 
     private static <T extends DesignFact> Optional<T> findFact(DesignResult design, Class<T> type) {

@@ -106,6 +106,15 @@ public final class AssessmentJson {
         node.set("toGet", changes(assessed.changes()));
         node.set("toCheck", questions(assessed));
         node.set("limits", EvidenceJson.checks(assessed.limits()));
+        node.put("displayedVerdict", AdviceJson.word(assessed.finalState()));
+        ArrayNode conditions = node.putArray("conditions");
+        assessed.conditions()
+                .forEach(condition -> conditions
+                        .addObject()
+                        .put("kind", AdviceJson.word(condition.kind()))
+                        .put("text", condition.text())
+                        .put("detail", condition.detail())
+                        .put("rule", condition.rule()));
         node.set("claims", claims(assessed));
         EvidenceJson.addTo(node, assessed);
         node.set(
@@ -144,6 +153,7 @@ public final class AssessmentJson {
             }
             node.put("technology", verdict.technology().map(Technology::name).orElse(null));
             node.put("verdict", AdviceJson.word(verdict.state()));
+            node.put("displayedVerdict", AdviceJson.word(verdict.finalState()));
             node.put("basis", verdict.isSimulated() ? "simulated" : "calculated");
             times(
                     node.putObject("target"),
@@ -179,6 +189,9 @@ public final class AssessmentJson {
     private static ObjectNode topic(TopicVerdict verdict) {
         return JSON.objectNode()
                 .put("verdict", verdict.state().map(AdviceJson::word).orElse("not-applicable"))
+                .put(
+                        "displayedVerdict",
+                        verdict.finalState().map(AdviceJson::word).orElse("not-applicable"))
                 .put("text", verdict.text())
                 .set("trace", EvidenceJson.checks(verdict.trace()));
     }

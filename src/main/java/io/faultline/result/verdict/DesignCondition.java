@@ -15,21 +15,36 @@ import java.util.stream.Stream;
 ///
 /// @param text a short sentence
 /// @param detail the full wording, as in the decision record
+/// @param rule the ID of the rule behind it; empty for a remark on the bill or the conversion
 /// @param fields the scenario values that would settle it; empty for work
-public record DesignCondition(String text, String detail, List<ScenarioField<?>> fields) {
+public record DesignCondition(Kind kind, String text, String detail, String rule, List<ScenarioField<?>> fields) {
+
+    /// Where a condition comes from.
+    public enum Kind {
+        /// A required change that the bill does not state in full.
+        CHANGE,
+        /// A limit on a figure that nobody stated.
+        LIMIT,
+        /// Something to check about the hosts or the storage.
+        EQUIPMENT,
+        /// The conversion of VMware VMs.
+        CONVERSION
+    }
 
     /// Returns what a change requires beyond its lines on the bill. These do not state how near the second site must
     /// be, what hosts to order in a later refresh, or the resiliency that drives were sized for.
     public static Optional<DesignCondition> of(Change change) {
+        String rule = change.causes().stream().map(Check::rule).findFirst().orElse("");
         if (!change.isOnBill()
                 || change.values().has(ScenarioField.ROUND_TRIP)
                 || (change.piece() == Piece.PROCESSORS && change.values().has(ScenarioField.NEW_HOSTS))) {
-            return Optional.of(new DesignCondition(summarize(change) + ".", change.text() + ".", List.of()));
+            return Optional.of(
+                    new DesignCondition(Kind.CHANGE, summarize(change) + ".", change.text() + ".", rule, List.of()));
         }
         return change.values()
                 .get(ScenarioField.RESILIENCY)
                 .map(type -> "Create the volumes as " + type + ".")
-                .map(text -> new DesignCondition(text, text, List.of()));
+                .map(text -> new DesignCondition(Kind.CHANGE, text, text, rule, List.of()));
     }
 
     /// Returns the words that complete "Met if" with the changes and limits on which some verdicts depend.
@@ -57,7 +72,11 @@ public record DesignCondition(String text, String detail, List<ScenarioField<?>>
                 || design.layout().esxi();
         String text = "Add a quorum witness" + (certain ? "." : " if there is none.");
         return Optional.of(new DesignCondition(
-                text, text + " Microsoft recommends one; the results do not count on it.", List.of()));
+                Kind.EQUIPMENT,
+                text,
+                text + " Microsoft recommends one; the results do not count on it.",
+                "",
+                List.of()));
     }
 
     private static String summarize(Change change) {

@@ -7,4 +7,17 @@ import java.util.Optional;
 ///
 /// @param state empty when the topic does not apply to the design
 /// @param trace the checks that decided it, and those that asked for its changes
-public record TopicVerdict(Optional<VerdictState> state, String text, List<Check> trace) {}
+/// @param finalState the verdict that is shown; `state` is JSON's `verdict`
+public record TopicVerdict(
+        Optional<VerdictState> state, String text, List<Check> trace, Optional<VerdictState> finalState) {
+
+    public TopicVerdict(Optional<VerdictState> state, String text, List<Check> trace) {
+        this(state, text, trace, state);
+    }
+
+    /// Returns the verdict for a new cluster, whose changes are a part of setting it up and not conditions.
+    public TopicVerdict forNewCluster() {
+        return new TopicVerdict(
+                state, text, trace, state.map(given -> given == VerdictState.MET_IF ? VerdictState.MET : given));
+    }
+}

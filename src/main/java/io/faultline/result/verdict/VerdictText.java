@@ -119,7 +119,7 @@ public final class VerdictText {
     }
 
     public static String topic(TopicVerdict verdict) {
-        return verdict.state().map(VerdictState::title).orElse("Not applicable");
+        return verdict.finalState().map(VerdictState::title).orElse("Not applicable");
     }
 
     /// Formats a measured time, rounded up.

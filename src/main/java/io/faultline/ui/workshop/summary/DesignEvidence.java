@@ -15,7 +15,6 @@ import io.faultline.result.DesignResult;
 import io.faultline.result.hardware.HostConfiguration;
 import io.faultline.result.hardware.PoolBreakdown;
 import io.faultline.result.verdict.TopicVerdict;
-import io.faultline.result.verdict.VerdictState;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Crossings;
 import io.faultline.ui.advisor.answer.Explained;
@@ -27,7 +26,6 @@ import io.faultline.ui.workshop.Controls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,24 +67,19 @@ record DesignEvidence(DesignResult design, Explained rules) {
 
     Component cpuAndQuorum() {
         return new Div(
-                topic(
-                        "CPU compatibility",
-                        design.cpuCompatibility(),
-                        design.cpuCompatibility().state(),
-                        new Crossings(design.advice(), rules)),
-                topic(
-                        "Quorum",
-                        design.quorum(),
-                        design.quorum().state().map(_ -> design.quorumSummary().state()),
-                        new FindingList(DesignFindings.quorumFindings(design), rules)));
+                topic("CPU compatibility", design.cpuCompatibility(), new Crossings(design.advice(), rules)),
+                topic("Quorum", design.quorum(), new FindingList(DesignFindings.quorumFindings(design), rules)));
     }
 
-    private Section topic(String title, TopicVerdict verdict, Optional<VerdictState> shown, Component findings) {
+    private Section topic(String title, TopicVerdict verdict, Component findings) {
+
         Paragraph text = Pieces.prose(verdict.text() + " ");
         text.add(new TraceButton(title, verdict.trace(), rules));
         return section(
                 title,
-                shown.<Component>map(state -> StatusIcon.of(state).line(text)).orElse(text),
+                verdict.finalState()
+                        .<Component>map(state -> StatusIcon.of(state).line(text))
+                        .orElse(text),
                 findings);
     }
 
