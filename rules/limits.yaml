@@ -57,6 +57,20 @@ limits:
   initialReplicationWindow: { value: 7d, chosen: The longest time that VMs may wait for their first complete replica. }
   supportWarningDays: { value: 365, chosen: Time to budget and carry out an upgrade. }
 
+  replicaLogPercent: { value: 50, source: 'https://learn.microsoft.com/virtualization/community/team-blog/2013/20130510-resynchronization-of-virtual-machines-in-hyper-v-replica' }
+  azureDiskSize: { value: 4095GB, source: 'https://learn.microsoft.com/azure/site-recovery/hyper-v-azure-support-matrix' }
+  s2dMinimumCacheDrives: { value: 2, source: 'https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-direct-hardware-requirements' }
+  exchangeVcpusPerCore: { value: 2, source: 'https://learn.microsoft.com/exchange/plan-and-deploy/virtualization' }
+  standardEditionVms: { value: 2, source: 'https://learn.microsoft.com/windows-server/get-started/locks-limits' }
+
+  # When backup or Replica suits as the only protection.
+  usualBackupRpo: { value: 12h, chosen: Usual off-site backups run at most twice a day. }
+  untestedRestoreRto: { value: 24h, chosen: The shortest RTO that a restore of unknown duration is trusted with. }
+  untestedRestoreRate: { value: 250000000B/s, chosen: The highest rate that a restore is trusted with before a test; about 20 TB a day. }
+  replicaPairRpo: { value: 5m, chosen: The shortest RPO with which Replica may stand in for a cluster; its default frequency. }
+  replicaPairRto: { value: 1h, chosen: The shortest RTO that a small office meets with a manual failover. }
+  manualRecoveryVms: { value: 12, chosen: The most VMs that one person restores or fails over after a host failure. }
+
   # For figures that a scenario leaves out.
   planningFactor: { value: 3, chosen: A planning value must clear a limit this many times for Met if. }
   vmPeakWrites: { value: 512KB/s, chosen: Peak write rate per VM in a mix of server workloads. }

@@ -73,6 +73,19 @@ public final class ProductLimit<T> {
     public static final ProductLimit<Duration> INITIAL_REPLICATION_WINDOW = time("initialReplicationWindow");
     public static final ProductLimit<Integer> SUPPORT_WARNING_DAYS = count("supportWarningDays", 0, 3_650);
 
+    public static final ProductLimit<Integer> REPLICA_LOG_PERCENT = count("replicaLogPercent", 1, 100);
+    public static final ProductLimit<Long> AZURE_DISK_SIZE = size("azureDiskSize", 1L << 30, 1L << 50);
+    public static final ProductLimit<Integer> S2D_MINIMUM_CACHE_DRIVES = count("s2dMinimumCacheDrives", 1, 8);
+    public static final ProductLimit<Integer> EXCHANGE_VCPUS_PER_CORE = count("exchangeVcpusPerCore", 1, 100);
+    public static final ProductLimit<Integer> STANDARD_EDITION_VMS = count("standardEditionVms", 1, 100);
+
+    public static final ProductLimit<Duration> USUAL_BACKUP_RPO = time("usualBackupRpo");
+    public static final ProductLimit<Duration> UNTESTED_RESTORE_RTO = time("untestedRestoreRto");
+    public static final ProductLimit<Long> UNTESTED_RESTORE_RATE = rate("untestedRestoreRate");
+    public static final ProductLimit<Duration> REPLICA_PAIR_RPO = time("replicaPairRpo");
+    public static final ProductLimit<Duration> REPLICA_PAIR_RTO = time("replicaPairRto");
+    public static final ProductLimit<Integer> MANUAL_RECOVERY_VMS = count("manualRecoveryVms", 1, 1_000_000);
+
     public static final ProductLimit<Integer> PLANNING_FACTOR = count("planningFactor", 1, 1_000);
     public static final ProductLimit<Long> VM_PEAK_WRITES = rate("vmPeakWrites");
     public static final ProductLimit<Long> VM_AVERAGE_WRITES = rate("vmAverageWrites");

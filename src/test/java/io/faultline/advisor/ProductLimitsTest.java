@@ -1,4 +1,11 @@
 package io.faultline.advisor;
+import java.util.function.Predicate;
+import java.util.Set;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.RuleResult;
+import io.faultline.source.Yaml;
+import io.faultline.advisor.drools.FactText;
+import io.faultline.advisor.drools.Fact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -58,6 +65,31 @@ class ProductLimitsTest {
 
         assertThat(sentences(shipped, scenario)).noneMatch(text -> text.contains(expected));
         assertThat(sentences(changed, scenario)).anyMatch(text -> text.contains(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            usualBackupRpo       | 13h     | DAR-004 | ArchitectureOption: { newBackupRpoSeconds: 12h }
+            untestedRestoreRto   | 25h     | DAR-004 | ArchitectureOption: { untestedRestoreRtoSeconds: 24h }
+            untestedRestoreRate  | 100MB/s | DAR-004 | ArchitectureOption: { untestedRestoreBytesPerSecond: 200MB/s }
+            manualRecoveryVms    | 11      | DAR-004 | ArchitectureOption: { waitingVms: 12 }
+            manualRecoveryVms    | 11      | DAR-003 | ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 5m, hostRtoSeconds: 1h }
+            replicaPairRpo       | 6m      | DAR-003 | ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 5m, hostRtoSeconds: 1h }
+            replicaPairRto       | 2h      | DAR-003 | ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 5m, hostRtoSeconds: 1h }
+            replicaLogPercent    | 49      | DRP-008 | ReplicationSetup: { logPercent: 50 }
+            azureDiskSize        | 2TB     | DPR-014 | SiteRecoveryUse: { largestDiskBytes: 4095GB }
+            s2dMinimumCacheDrives| 3       | DST-003 | PoolLayout: { capacityDrives: 4, cacheDrives: 2 }
+            exchangeVcpusPerCore | 1       | DCU-003 | CpuCapacity: { vcpusPerCore: 2 }, DesignRequirement: { kind: exchange }
+            standardEditionVms   | 1       | DLC-002 | DesignLayout: { vmsPerHost: 2 }, DesignWindows: { datacenter: no }
+            """)
+    void aStricterThresholdMakesItsRuleObject(String key, String value, String rule, String text) {
+        List<Fact> facts = Yaml.read("facts.yaml", "[{ " + text + " }]", FactText::read);
+        RuleBase shipped = Advisor.shipped().compiled();
+        RuleBase changed = shipped.withLimits(ProductLimits.shipped().overriddenBy("limits.yaml", file(key, value)));
+        Predicate<RuleResult> objects = result -> result.rule().equals(rule) && result.outcome() != CheckOutcome.PASSED;
+
+        assertThat(shipped.check(facts, Set.of())).noneMatch(objects);
+        assertThat(changed.check(facts, Set.of())).anyMatch(objects);
     }
 
     @ParameterizedTest

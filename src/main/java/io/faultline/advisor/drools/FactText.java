@@ -1,4 +1,5 @@
 package io.faultline.advisor.drools;
+import io.faultline.advisor.facts.DesignThresholds;
 
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignLimits;
@@ -23,7 +24,7 @@ public final class FactText {
     private static final List<Class<?>> KINDS = Stream.concat(
                     Stream.concat(Arrays.stream(Fact.class.getPermittedSubclasses()), Stream.of(SwitchUplinks.class)),
                     DesignFact.recordTypes().stream())
-            .filter(kind -> kind.isRecord() && kind != DesignLimits.class)
+            .filter(kind -> kind.isRecord() && kind != DesignLimits.class && kind != DesignThresholds.class)
             .filter(kind -> DesignFact.class.isAssignableFrom(kind)
                     || Stream.of(kind.getRecordComponents()).allMatch(one -> isPlain(one.getType())))
             .collect(Collectors.toUnmodifiableList());

@@ -1,4 +1,5 @@
 package io.faultline.advisor.drools;
+import io.faultline.advisor.facts.DesignThresholds;
 
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Holdings;
@@ -205,6 +206,7 @@ public final class RuleBase {
     public List<RuleResult> check(Collection<? extends Fact> facts, Set<String> off) {
         List<Fact> all = new ArrayList<>(facts);
         all.add(DesignLimits.of(limits()));
+ all.add(DesignThresholds.of(limits()));
         List<RuleResult> results = new ArrayList<>();
         for (Conclusion conclusion : fire(all, off).conclusions()) {
             if (conclusion instanceof Conclusion.Checked(RuleResult result)) {

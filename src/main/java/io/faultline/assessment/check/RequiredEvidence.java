@@ -1,4 +1,5 @@
 package io.faultline.assessment.check;
+import io.faultline.advisor.facts.DesignThresholds;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.OrganizationPolicy;
@@ -53,7 +54,7 @@ public final class RequiredEvidence {
         return custom.firing().topic() == expected.firing().topic()
                 && (custom.rule().equals(expected.rule())
                         || expected.firing().facts().stream()
-                                .filter(fact -> !(fact instanceof DesignLimits || fact instanceof DesignPolicy))
+                                .filter(fact -> !(fact instanceof DesignLimits || fact instanceof DesignThresholds || fact instanceof DesignPolicy))
                                 .allMatch(custom.firing().facts()::contains));
     }
 

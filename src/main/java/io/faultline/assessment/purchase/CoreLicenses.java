@@ -1,4 +1,6 @@
 package io.faultline.assessment.purchase;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
 
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
@@ -30,7 +32,7 @@ public final class CoreLicenses {
     private static final int MINIMUM_CORES = 16;
     private static final int MINIMUM_PER_PROCESSOR = 8;
     private static final int CORES_PER_PACK = 2;
-    private static final int VMS_PER_STANDARD_LICENSE = 2;
+    private static final int VMS_PER_STANDARD_LICENSE = ProductLimits.shipped().get(ProductLimit.STANDARD_EDITION_VMS);
 
     private CoreLicenses() {}
 
