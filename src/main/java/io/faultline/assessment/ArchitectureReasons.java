@@ -3,6 +3,7 @@ package io.faultline.assessment;
 import static io.faultline.advisor.ScenarioField.STRETCHED;
 
 import io.faultline.advisor.Need;
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.CheckOutcome;
@@ -31,46 +32,53 @@ import java.util.stream.Stream;
 /// @param outlines every architecture that was considered, before planning
 /// @param plans in the order of preference
 record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign> outlines, List<DesignPlan> plans) {
+    private static final String POLICY_RULE = "DAR-010";
+
     /// Returns why a plan is the first design.
     Check ofRecommendation(DesignPlan first) {
         Optional<Check> unsuitable = first.rating().unsuitable();
-        String reservation = unsuitable.map(check -> " " + check.text()).orElse("");
         if (first.isNamed()) {
-            return statement(CheckOutcome.PASSED, "The scenario names this architecture." + reservation)
+            return withReservation(CheckOutcome.PASSED, "The scenario names this architecture.", unsuitable)
                     .withKind(ReasonKind.NAMED);
         }
-        CheckOutcome outcome = unsuitable.isEmpty() ? CheckOutcome.PASSED : CheckOutcome.WARNING;
-        Check reason;
-        if (first.unmet() > 0) {
-            reason = statement(
-                    outcome,
-                    "No architecture meets more of the requirements with the stated hardware and the permitted purchases."
-                            + reservation);
-        } else if (unsuitable.isPresent()) {
-            reason = statement(outcome, "No architecture meets the requirements without a reservation." + reservation);
-        } else {
-            reason = advantage(first);
-        }
+        Check reason = first.unmet() == 0 && unsuitable.isEmpty()
+                ? advantage(first)
+                : withReservation(
+                        unsuitable.isEmpty() ? CheckOutcome.PASSED : CheckOutcome.WARNING,
+                        first.unmet() > 0
+                                ? "No architecture meets more of the requirements with the stated hardware and the permitted purchases."
+                                : "No architecture meets the requirements without a reservation.",
+                        unsuitable);
         return evaluator
                 .scenario()
                 .target()
                 .architecture()
                 .map(named -> "The named architecture (" + named.title()
                         + ") was not judged: no requirement uses it, or it contradicts the stated hosts or storage. ")
-                .map(ignored ->
-                        statement(CheckOutcome.WARNING, ignored + reason.text()).withKind(ReasonKind.NAMED_NOT_JUDGED))
+                .map(ignored -> citing(reason, CheckOutcome.WARNING, ignored + reason.text())
+                        .withKind(ReasonKind.NAMED_NOT_JUDGED))
                 .orElse(reason);
     }
 
-    /// Names the rule that decided against the runner-up.
+    private static Check withReservation(CheckOutcome outcome, String text, Optional<Check> reservation) {
+        return reservation
+                .map(check -> citing(check, outcome, text + " " + check.text()))
+                .orElse(statement(outcome, text));
+    }
+
+    /// Cites the rule that decided against the runner-up.
     private Check advantage(DesignPlan first) {
-        String meets = first.rank().unknown() > 0 ? "can meet" : "meets";
-        if (evaluator.scenario().policy().preferredArchitectures().contains(first.type())) {
-            return statement(
-                            CheckOutcome.PASSED,
-                            "The policy prefers this architecture, and it " + meets + " the requirements.",
-                            "your policy prefers it, and it {meets}")
-                    .withKind(ReasonKind.RULE);
+        Optional<Check> policy = plans.stream()
+                .filter(_ ->
+                        evaluator.scenario().policy().preferredArchitectures().contains(first.type()))
+                .flatMap(other -> other.rating().checks().stream())
+                .filter(check -> check.rule().equals(POLICY_RULE) && check.result() == CheckOutcome.WARNING)
+                .findFirst();
+        if (policy.isPresent()) {
+            String text = "The policy prefers this architecture, and it "
+                    + (first.rank().unknown() > 0 ? "can meet" : "meets") + " the requirements.";
+            return citing(policy.get(), CheckOutcome.PASSED, text)
+                    .withText(text, "your policy prefers it, and it {meets}");
         }
         Optional<DesignPlan> next = plans.stream()
                 .filter(other -> fits(other) && other.type() != first.type())
@@ -81,22 +89,24 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                     "No simpler architecture suits the requirements.",
                     "the simplest design that {meets}");
         }
+        String runnerUp = ArchitectureName.of(next.get().outline()).text();
         return next.get()
                 .rating()
                 .disadvantageTo(first.rating())
                 .map(objection -> first.rating()
                         .advantageBy(objection.rule())
-                        .map(check -> statement(CheckOutcome.PASSED, check.text(), check.shortText())
-                                .withKind(check.kind()))
-                        .orElse(statement(
+                        .orElse(citing(
+                                objection,
                                 CheckOutcome.PASSED,
-                                "Rule " + objection.rule() + " prefers it to "
-                                        + ArchitectureName.of(next.get().outline())
-                                                .text() + ".")))
+                                "Rule " + objection.rule() + " prefers it to " + runnerUp + ".")))
                 .orElse(statement(
                         CheckOutcome.PASSED,
                         "Of the equally suitable architectures, it needs the fewest purchases.",
                         "it {meets} with fewer purchases than similar designs"));
+    }
+
+    private static Check citing(Check cited, CheckOutcome outcome, String text) {
+        return Check.reported(outcome, DesignTopic.OTHER, Piece.OTHER, text, cited);
     }
 
     /// Returns why a plan is not the first design.

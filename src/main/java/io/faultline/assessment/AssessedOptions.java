@@ -150,7 +150,8 @@ final class AssessedOptions {
                 .filter(check -> blockedBy.stream()
                         .noneMatch(line -> line.rule().equals(check.rule())
                                 || RuleHistory.successor(line.rule()).equals(Optional.of(check.rule()))))
-                .forEach(check -> blockedBy.add(line(result, option, Line.Kind.STOPS, check.text(), check)));
+                .forEach(check -> blockedBy.add(
+                        line(result, option, Line.Kind.STOPS, check.textAbout(option.technology()), check)));
         List<Change> pending = tried.changes().stream()
                 .filter(change -> !change.causes().isEmpty())
                 .filter(change -> !Change.applyAll(scenario, List.of(change)).equals(scenario))

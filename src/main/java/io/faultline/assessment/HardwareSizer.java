@@ -8,6 +8,7 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.Technology;
@@ -167,16 +168,15 @@ final class HardwareSizer {
         if (baseline.newSecondSite()
                 && plan.design().technologies().contains(Technology.STORAGE_REPLICA)
                 && !plan.design().values().isStated(COPIED_DISKS)) {
-            changes.add(Change.of(
-                    Piece.SETTING,
+            changes.add(required(
+                    plan,
                     (order.clustered() ? "Create a second cluster with its own witness, add" : "Add")
                             + " log volumes at both sites, and set up Storage Replica",
-                    COPIED_DISKS,
-                    true));
+                    COPIED_DISKS));
             needs.put(COPIED_DISKS.key(), EnumSet.of(Need.SITE_DISASTER, Need.PLANNED_SITE_MOVE));
             if (baseline.target().is(Strategy.REPLACE)
                     && !plan.design().values().isStated(DOMAIN)) {
-                changes.add(Change.of(Piece.SETTING, Remedies.joinDomain().text(), DOMAIN, true));
+                changes.add(required(plan, Remedies.joinDomain().text(), DOMAIN));
                 needs.put(DOMAIN.key(), EnumSet.of(Need.SITE_DISASTER, Need.PLANNED_SITE_MOVE));
             }
         }
@@ -205,13 +205,29 @@ final class HardwareSizer {
                 Stream.concat(plan.changes().stream(), witness).toList());
     }
 
+    /// Returns a setting that new hosts lack, citing the rules that fail without it.
+    private static Change required(DesignPlan plan, String text, ScenarioField<Boolean> field) {
+        return Change.of(Piece.SETTING, text, field, true)
+                .withCauses(
+                        Check.firstOfEachRule(plan.with(Change.of(Piece.SETTING, text, field, false)).checks().stream()
+                                .filter(check -> check.is(CheckOutcome.FAILED))
+                                .map(RemediableCheck::check)
+                                .filter(check -> check.fields().contains(field))));
+    }
+
     /// No failed check asked for the ordered items, so they cite the checks that confirm them.
     private static DesignPlan withEvidence(DesignPlan plan) {
         return plan.withCauses(change -> !change.causes().isEmpty()
                 ? change.causes()
                 : Check.firstOfEachRule(plan.checks().stream()
-                        .filter(check -> check.is(CheckOutcome.PASSED) && EVIDENCE.get(check.topic()) == change.piece())
+                        .filter(check -> check.is(CheckOutcome.PASSED) && confirms(check, change))
                         .map(RemediableCheck::check)));
+    }
+
+    private static boolean confirms(RemediableCheck check, Change change) {
+        return EVIDENCE.containsValue(change.piece())
+                ? EVIDENCE.get(check.topic()) == change.piece()
+                : check.check().fields().stream().anyMatch(change.values()::has);
     }
 
     private Stream<RemediableCheck> failures(DesignPlan plan) {

@@ -80,7 +80,7 @@ record ScenarioAnswerKey(List<Option> options, List<Option> correct) {
         Map<Need, Option.Fit> fits = new EnumMap<>(Need.class);
         fits.putAll(option.fits());
         List<Line> blockedBy = new ArrayList<>();
-        String prefix = option.technology().displayName() + ": ";
+
         for (UnmetNeed verdict : verdicts) {
             List<Reason> own = verdict.reasons().stream()
                     .filter(reason -> reason.technology().equals(Optional.of(option.technology())))
@@ -105,16 +105,19 @@ record ScenarioAnswerKey(List<Option> options, List<Option> correct) {
                 fits,
                 option.because(),
                 option.despite(),
-                blockedBy.stream().map(line -> shorten(line, prefix)).distinct().toList(),
+                blockedBy.stream()
+                        .map(ScenarioAnswerKey::withoutInputs)
+                        .distinct()
+                        .toList(),
                 option.whyNot(),
                 option.prerequisites().stream().sorted(DECIDING_FIRST).toList(),
                 option.promises(),
                 option.doesNotProtect());
     }
 
-    /// Feedback already names the technology, and does not show a rule's inputs.
-    private static Line shorten(Line line, String prefix) {
-        String text = line.text().startsWith(prefix) ? line.text().substring(prefix.length()) : line.text();
-        return new Line(line.technology(), line.need(), line.kind(), text, line.rule(), List.of(), line.source());
+    /// Feedback does not show a rule's inputs.
+    private static Line withoutInputs(Line line) {
+        return new Line(
+                line.technology(), line.need(), line.kind(), line.text(), line.rule(), List.of(), line.source());
     }
 }

@@ -1,25 +1,25 @@
 package io.faultline.advisor;
-import java.util.function.Predicate;
-import java.util.Set;
-import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.advisor.facts.RuleResult;
-import io.faultline.source.Yaml;
-import io.faultline.advisor.drools.FactText;
-import io.faultline.advisor.drools.Fact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.advisor.drools.Conclusion;
+import io.faultline.advisor.drools.Fact;
+import io.faultline.advisor.drools.FactText;
 import io.faultline.advisor.drools.RuleBase;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.advisor.library.RuleSuite;
 import io.faultline.source.ProblemException;
+import io.faultline.source.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
 package io.faultline.advisor.drools;
-import io.faultline.advisor.facts.DesignThresholds;
 
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignLimits;
+import io.faultline.advisor.facts.DesignThresholds;
 import io.faultline.advisor.network.SwitchUplinks;
 import io.faultline.source.Problem;
 import io.faultline.source.YamlEntry;

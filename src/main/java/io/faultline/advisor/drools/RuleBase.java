@@ -1,5 +1,4 @@
 package io.faultline.advisor.drools;
-import io.faultline.advisor.facts.DesignThresholds;
 
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Holdings;
@@ -9,6 +8,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignLimits;
+import io.faultline.advisor.facts.DesignThresholds;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
@@ -206,7 +206,7 @@ public final class RuleBase {
     public List<RuleResult> check(Collection<? extends Fact> facts, Set<String> off) {
         List<Fact> all = new ArrayList<>(facts);
         all.add(DesignLimits.of(limits()));
- all.add(DesignThresholds.of(limits()));
+        all.add(DesignThresholds.of(limits()));
         List<RuleResult> results = new ArrayList<>();
         for (Conclusion conclusion : fire(all, off).conclusions()) {
             if (conclusion instanceof Conclusion.Checked(RuleResult result)) {

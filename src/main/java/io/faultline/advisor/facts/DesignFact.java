@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /// Figures that Java calculated for one design. Every implementation is a record whose components are [Figure]s.
 public sealed interface DesignFact extends DescribedFact
         permits DesignLimits,
- DesignThresholds,
+                DesignThresholds,
                 DesignPolicy,
                 ArchitectureFact.ArchitectureOption,
                 ArchitectureFact.DefaultHeadroom,

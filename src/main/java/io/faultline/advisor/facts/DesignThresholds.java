@@ -8,8 +8,13 @@ public record DesignThresholds(
         @Figure("Shortest RPO of usual backups") long backupRpoSeconds,
         @Figure("Shortest RTO of an untested restore") long restoreRtoSeconds,
         @Figure("Highest rate of an untested restore") long restoreRateBytesPerSecond,
-        @Figure("Shortest RPO for Replica instead of a cluster") long replicaRpoSeconds,
-        @Figure("Shortest RTO for Replica instead of a cluster") long replicaRtoSeconds,
+
+        @Figure("Shortest RPO for Replica instead of a cluster")
+        long replicaRpoSeconds,
+
+        @Figure("Shortest RTO for Replica instead of a cluster")
+        long replicaRtoSeconds,
+
         @Figure("Most VMs to recover manually") long manualRecoveryVms,
         @Figure("Log size that forces a resynchronization") long resyncLogPercent,
         @Figure("Largest disk for Site Recovery, in GB") long azureDiskGigabytes,

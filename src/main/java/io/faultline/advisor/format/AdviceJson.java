@@ -11,6 +11,7 @@ import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Promise;
 import io.faultline.advisor.Range;
 import io.faultline.advisor.Sentence;
+import io.faultline.advisor.library.RuleHistory;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import java.util.List;
@@ -150,9 +151,17 @@ public final class AdviceJson {
         return node;
     }
 
+    /// Adds the ID of a rule, and those that it had before it was ported, so that older filters can still match.
+    public static ObjectNode cite(ObjectNode node, String rule) {
+        node.put("rule", rule);
+        RuleHistory.earlierIds(rule)
+                .forEach(earlier -> node.withArrayProperty("earlierRules").add(earlier));
+        return node;
+    }
+
     private static void said(ObjectNode node, Sentence sentence) {
         node.put("text", sentence.text());
-        node.put("rule", sentence.rule());
+        cite(node, sentence.rule());
         ArrayNode inputs = node.putArray("inputs");
         sentence.inputs().forEach(inputs::add);
         node.put("source", sentence.source());

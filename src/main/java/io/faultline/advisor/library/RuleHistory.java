@@ -18,6 +18,11 @@ public final class RuleHistory {
 
     private static final Map<String, List<String>> SUCCESSORS = read("successors.txt");
 
+    private static final Map<String, List<String>> EARLIER_IDS = SUCCESSORS.keySet().stream()
+            .filter(id -> portedTo(id).isPresent())
+            .sorted()
+            .collect(Collectors.groupingBy(id -> portedTo(id).orElseThrow(), Collectors.toUnmodifiableList()));
+
     /// Read only for a custom folder.
     private static final class Released {
         private static final Map<String, List<String>> RULES = read("released.txt");
@@ -35,6 +40,11 @@ public final class RuleHistory {
         return Optional.ofNullable(SUCCESSORS.get(id))
                 .filter(columns -> columns.getFirst().equals("ported"))
                 .map(List::getLast);
+    }
+
+    /// Returns the IDs of the scenario rules that were ported to a design rule, in order.
+    public static List<String> earlierIds(String id) {
+        return EARLIER_IDS.getOrDefault(id, List.of());
     }
 
     /// Returns whether a shipped rule was added after a fact model. An unreleased rule belongs to the current model.

@@ -1,5 +1,4 @@
 package io.faultline.assessment.check;
-import io.faultline.advisor.facts.DesignThresholds;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.OrganizationPolicy;
@@ -7,6 +6,7 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignLimits;
 import io.faultline.advisor.facts.DesignPolicy;
+import io.faultline.advisor.facts.DesignThresholds;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.result.verdict.Check;
@@ -54,7 +54,9 @@ public final class RequiredEvidence {
         return custom.firing().topic() == expected.firing().topic()
                 && (custom.rule().equals(expected.rule())
                         || expected.firing().facts().stream()
-                                .filter(fact -> !(fact instanceof DesignLimits || fact instanceof DesignThresholds || fact instanceof DesignPolicy))
+                                .filter(fact -> !(fact instanceof DesignLimits
+                                        || fact instanceof DesignThresholds
+                                        || fact instanceof DesignPolicy))
                                 .allMatch(custom.firing().facts()::contains));
     }
 

@@ -1,6 +1,4 @@
 package io.faultline.assessment.purchase;
-import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
 
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
@@ -11,6 +9,8 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.design.DesignHost;

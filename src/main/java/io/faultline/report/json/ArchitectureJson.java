@@ -1,5 +1,6 @@
 package io.faultline.report.json;
 
+import io.faultline.advisor.format.AdviceJson;
 import io.faultline.advisor.format.TargetText;
 import io.faultline.result.DesignResult;
 import io.faultline.result.hardware.ArchitectureName;
@@ -44,12 +45,11 @@ final class ArchitectureJson {
     }
 
     private static ObjectNode architecture(ArchitectureName name, Check reason, List<Check> trace) {
-        return JsonNodeFactory.instance
+        ObjectNode node = JsonNodeFactory.instance
                 .objectNode()
                 .put("key", TargetText.key(name.type()))
                 .put("name", name.text())
-                .put("reason", reason.text())
-                .put("rule", reason.rule())
-                .set("trace", EvidenceJson.checks(trace));
+                .put("reason", reason.text());
+        return AdviceJson.cite(node, reason.rule()).set("trace", EvidenceJson.checks(trace));
     }
 }

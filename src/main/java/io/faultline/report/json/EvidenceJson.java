@@ -94,10 +94,7 @@ final class EvidenceJson {
     }
 
     static ObjectNode check(Check check) {
-        ObjectNode node = JsonNodeFactory.instance
-                .objectNode()
-                .put("text", check.text())
-                .put("rule", check.rule())
+        ObjectNode node = AdviceJson.cite(JsonNodeFactory.instance.objectNode().put("text", check.text()), check.rule())
                 .put("source", check.source())
                 .put("topic", AdviceJson.word(check.topic()))
                 .put("result", AdviceJson.word(check.result()));

@@ -33,7 +33,6 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
     private static final Comparator<ResourceUse> FULLEST_FIRST = Comparator.comparingDouble(
                     (ResourceUse use) -> use.percent / use.limitPercent)
             .reversed();
-    
 
     public boolean isMemory() {
         return resource.equals(MEMORY);
@@ -59,7 +58,8 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
         boolean exchange = select(facts, DesignRequirement.class)
                 .anyMatch(requirement -> requirement.kind() == Workload.Kind.EXCHANGE);
         double ratio = exchange
-                ? Math.min(ProductLimits.shipped().get(ProductLimit.EXCHANGE_VCPUS_PER_CORE), policy.maximumVcpusPerCore())
+                ? Math.min(
+                        ProductLimits.shipped().get(ProductLimit.EXCHANGE_VCPUS_PER_CORE), policy.maximumVcpusPerCore())
                 : policy.maximumVcpusPerCore();
         select(facts, CpuCapacity.class).filter(cpu -> cpu.cores() > 0).forEach(cpu -> {
             if (cpu.vcpusStated() || cpu.vcpusPerCore() > ratio) {

@@ -46,6 +46,11 @@ public record Check(
         return subject.isEmpty() ? message : subject + ": " + message;
     }
 
+    /// Returns the text for a place that already names a technology.
+    public String textAbout(Technology named) {
+        return technology.equals(Optional.of(named)) ? message : text();
+    }
+
     /// Returns the short text, or the whole text if there is none.
     public String summary() {
         return shortText.isEmpty() ? text() : shortText;
