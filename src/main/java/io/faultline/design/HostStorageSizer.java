@@ -2,7 +2,6 @@ package io.faultline.design;
 
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 
 import io.faultline.advisor.Need;
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// Sizes the storage of each host for the VMs and replicas that the design places on it.
@@ -60,12 +59,9 @@ final class HostStorageSizer {
     }
 
     private void storeCopies(Map<DesignVm, Integer> hosts, ReplicaTarget target) {
-        double history = (double) demand.recoveryPointBytes(target);
-        ToDoubleFunction<DesignVm> weight =
-                vm -> design.group(vm).replicaTarget() == target ? (double) Math.max(1, vm.writeBytesPerSecond()) : 0;
-        double total = Math.max(1, hosts.keySet().stream().mapToDouble(weight).sum());
+        ToLongFunction<DesignVm> shares = demand.recoveryPointShares(hosts.keySet(), target);
         hosts.forEach((vm, host) -> {
-            long share = (long) (history * weight.applyAsDouble(vm) / total);
+            long share = shares.applyAsLong(vm);
             store(vm, host);
             recoveryPoints[host] += share;
             // After replication is reversed, the former primary keeps the recovery points.
@@ -104,7 +100,7 @@ final class HostStorageSizer {
                 : 0;
         // Differences that come from assumed VMs are not worth ordering, unless equal hosts cost much more.
         boolean equal = !primary && !design.hasActualVms() && all.getAverage() >= SIMILAR_SHARE * (double) all.getMax();
-        List<Integer> owners = primary ? List.of() : ownersOfLocalStorage(hosts);
+        List<Integer> owners = primary ? List.of() : ReplicaStorage.owners(design);
         boolean extended = values.isProposed(SECOND_SITE_STORAGE);
         long ownersNeed = Math.max(1, owners.stream().mapToLong(this::required).sum());
         return hosts.stream().map(host -> {
@@ -143,18 +139,6 @@ final class HostStorageSizer {
                     stated + VendorUnits.roundUp(Math.max(0, size - stated), VendorUnits.TERABYTE),
                     known);
         });
-    }
-
-    /// Returns the hosts that have the stated storage of the second site; none if it is shared or they are unknown.
-    private List<Integer> ownersOfLocalStorage(List<Integer> hosts) {
-        boolean local = design.layout().second().cluster().isEmpty()
-                && !design.topology().stretched()
-                && !design.technologies().contains(Technology.STORAGE_REPLICA);
-        return local && values.given().has(SECOND_SITE_STORAGE)
-                ? hosts.stream()
-                        .limit(InputBounds.of(values.given(), SECOND_SITE_HOSTS).figure())
-                        .toList()
-                : List.of();
     }
 
     private long required(int host) {

@@ -11,7 +11,10 @@ import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
+import java.util.Collection;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 
 /// The figures from which the storage of a design is both judged and sized.
 public record StorageDemand(InfrastructureDesign design) {
@@ -64,6 +67,15 @@ public record StorageDemand(InfrastructureDesign design) {
         double rate = (double)
                 sustainedWrites(group -> group.replicaTarget() == target).amount();
         return Math.min(MOST_BYTES, Math.round(rate * 3_600 * design.values().count(RECOVERY_POINTS)));
+    }
+
+    /// Divides the recovery points at a target among some VMs, by their write rates.
+    ToLongFunction<DesignVm> recoveryPointShares(Collection<DesignVm> vms, ReplicaTarget target) {
+        double history = (double) recoveryPointBytes(target);
+        ToDoubleFunction<DesignVm> weight =
+                vm -> design.group(vm).replicaTarget() == target ? (double) Math.max(1, vm.writeBytesPerSecond()) : 0;
+        double total = Math.max(1, vms.stream().mapToDouble(weight).sum());
+        return vm -> (long) (history * weight.applyAsDouble(vm) / total);
     }
 
     /// Returns the capacity that a second site without stated storage needs; 0 if the disk sizes are not known.

@@ -44,10 +44,13 @@ public record StorageLayout(Kind kind, List<Long> volumeBytes, Optional<PoolSize
 
     /// Returns the usable capacity of a pool if a drive size of unstated unit is from a data sheet.
     public static long decimalBytes(PoolSize pool, Holdings drives) {
+        return asSold(pool.usableBytes(), drives);
+    }
+
+    /// Returns what a capacity on these drives comes to if their size is of unstated unit, and from a data sheet.
+    public static long asSold(long bytes, Holdings drives) {
         double share =
                 drives.get(ScenarioField.CAPACITY_DRIVE_SIZE).orElseThrow() < 1L << 40 ? 1e9 / 0x1p30 : 1e12 / 0x1p40;
-        return drives.has(ScenarioField.DECIMAL_DRIVE_SIZES)
-                ? pool.usableBytes()
-                : Math.round((double) pool.usableBytes() * share);
+        return drives.has(ScenarioField.DECIMAL_DRIVE_SIZES) ? bytes : Math.round((double) bytes * share);
     }
 }

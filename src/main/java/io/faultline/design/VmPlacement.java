@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -125,16 +126,25 @@ public final class VmPlacement {
         return placed;
     }
 
-    private static void placeAtSecondSite(InfrastructureDesign design, BiConsumer<DesignVm, Integer> placed) {
+    /// Returns the most VMs on one second-site host if they were placed by storage, which is uneven; otherwise 0.
+    public static int mostPlacedByStorage(InfrastructureDesign design) {
+        int[] counts = new int[design.hosts().size()];
+        boolean byStorage =
+                ReplicaStorage.of(design).isPresent() && placeAtSecondSite(design, (_, host) -> counts[host]++);
+        return byStorage ? Arrays.stream(counts).max().orElse(0) : 0;
+    }
+
+    /// Places the VMs by memory, unless a host then lacks storage that another has. Returns whether storage decided.
+    private static boolean placeAtSecondSite(InfrastructureDesign design, BiConsumer<DesignVm, Integer> placed) {
         Map<DesignVm, Integer> existing = design.hasActualVms() ? ExistingReplicas.hosts(design, false) : Map.of();
         if (design.isCurrent()) {
             existing.forEach(placed);
-            return;
+            return false;
         }
         List<DesignVm> vms = design.vms().stream()
                 .filter(vm -> design.group(vm).usesSecondSite() || ExistingReplicas.isKept(design, vm))
                 .toList();
-        int[] hosts = InitialPlacement.keepOrBalance(
+        int[] byMemory = InitialPlacement.keepOrBalance(
                 vms.stream()
                         .mapToInt(vm -> existing.isEmpty() ? -1 : existing.getOrDefault(vm, -1))
                         .toArray(),
@@ -142,9 +152,13 @@ public final class VmPlacement {
                 memoryOf(design.hosts(), design.layout()),
                 design.hostIndexes(host -> !host.primarySite()),
                 existing.isEmpty() ? 0 : design.values().stated().hostReserveBytes(ProductLimits.shipped()));
+        Optional<int[]> byStorage =
+                ReplicaStorage.of(design).flatMap(storage -> storage.rebalance(vms, byMemory, existing.keySet()));
+        int[] hosts = byStorage.orElse(byMemory);
         for (int i = 0; i < hosts.length; i++) {
             placed.accept(vms.get(i), hosts[i]);
         }
+        return byStorage.isPresent();
     }
 
     /// Returns the host of each replica that is kept at the primary site. One that fits nowhere is left out.

@@ -115,7 +115,7 @@ class MissingFigureTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1024GB, MET", "1023GB, NOT_MET"})
+    @CsvSource({"3TB, MET", "1024GB, MET_IF", "1023GB, NOT_MET"})
     void localDrivesMustHoldTheDisksAndTheirReplicas(String size, VerdictState state) {
         String have = PAIR
                 + "hosts: 2, storageNetwork: 1Gbit/s, writes: 1MB/s, buy: nothing, capacityDrives: 2, capacityDriveSize: ";

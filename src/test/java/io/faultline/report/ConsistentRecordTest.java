@@ -103,7 +103,7 @@ class ConsistentRecordTest {
         assertThat(TWO_SITES.summary().toString())
                 .contains("it needs 200 Mbit/s", "reserve it for replication", "media to seed 20 TB");
         assertThat(report(SITES.replace("200Mbit", "180Mbit")).summary().toString())
-                .contains("upgrade it before then");
+                .contains("is upgraded as the VMs grow");
         assertThat(report(SITES.replace("200Mbit", "900Mbit")).summary().toString())
                 .doesNotContain("After growth", "media");
     }

@@ -112,6 +112,7 @@ class OrderableBillTest {
         assertThat(json.at("/recurring/total").decimalValue()).isEqualByComparingTo("100");
         assertThat(json.at("/partialTotal").decimalValue()).isEqualByComparingTo("5700");
         assertThat(BillOfMaterialsJson.write(BillOfMaterialsJson.read(json))).isEqualTo(json);
+        assertThat(BillOfMaterialsText.total(bill)).doesNotContain("5,700");
         try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(BillOfMaterialsWorkbook.write(bill)))) {
             assertThat(workbook.getFirstSheet().read())
                     .extracting(row -> row.getCellText(0))
@@ -127,12 +128,11 @@ class OrderableBillTest {
     @ParameterizedTest
     @CsvSource({"200Mbit/s, true", "300Mbit/s, false"})
     void anOwnedLinkThatGrowthWillFillIsNamed(String speed, boolean named) {
-        BillOfMaterials bill = BillOfMaterials.of(
-                assess(REFRESH.replace("secondSite: no", "secondSite: yes, betweenSites: " + speed)));
+        DesignResult design = assess(REFRESH.replace("secondSite: no", "secondSite: yes, betweenSites: " + speed));
+        BillOfMaterials bill = BillOfMaterials.of(design);
 
         assertThat(bill.recurring().items()).isEmpty();
-        assertThat(bill.notes().toString().contains("After growth, it needs 210 Mbit/s"))
-                .isEqualTo(named);
+        assertThat(design.limits().toString().contains("will need 210 Mbit/s")).isEqualTo(named);
     }
 
     @ParameterizedTest

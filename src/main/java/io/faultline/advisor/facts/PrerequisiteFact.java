@@ -63,4 +63,50 @@ public sealed interface PrerequisiteFact extends DesignFact {
             return Math.ceilDiv(largestDiskBytes, 1L << 30);
         }
     }
+
+    /// The owned hosts of the second site whose replicas exceed an equal share of its storage.
+    ///
+    /// Present if there are such hosts, and the total suffices without a purchase.
+    record ReplicaHostShortage(
+            @Figure("Hosts that lack storage") String shortHosts,
+
+            @Figure("Equal share of the storage") long shareBytes,
+            @Figure("Storage that the fullest host lacks") long shortageBytes,
+            @Figure("Its replicas, rounded up") String replicaSize,
+
+            @Figure(value = "Its shortage, rounded up", traced = false)
+            String shortageSize)
+            implements PrerequisiteFact {}
+
+    /// The drives of a standalone host, and the demand on the fullest one with growth and recovery points.
+    ///
+    /// Present if the drives and the disk sizes are specified.
+    record StandaloneDrives(
+            @Figure("Storage required per host") long hostBytes,
+            @Figure("Drives before RAID") long rawBytes,
+            @Figure("Usable when mirrored") long mirroredBytes)
+            implements PrerequisiteFact {}
+
+    /// The volumes of an inventory that their VMs outgrow.
+    ///
+    /// Present if a design with growth keeps such volumes.
+    record VolumeGrowth(
+            @Figure("Volumes that become too small") long outgrownVolumes,
+            @Figure("Space that they lack") long lackingBytes)
+            implements PrerequisiteFact {}
+
+    /// An owned link that carries today's writes, and the demand on it after growth.
+    ///
+    /// Present for each such link, if the VMs grow.
+    record LinkGrowth(
+            @Figure("Link") String linkName,
+            @Figure("Link speed") long ownedBitsPerSecond,
+            @Figure("Required after growth") long grownBitsPerSecond)
+            implements PrerequisiteFact {}
+
+    /// An application cluster that spans the sites and has a quorum of its own.
+    ///
+    /// Present for each site failure requirement that it covers.
+    record ApplicationQuorum(
+            @Figure("Fails over automatically") boolean automaticFailover) implements PrerequisiteFact {}
 }

@@ -6,6 +6,7 @@ import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import io.faultline.advisor.Technology;
 import io.faultline.design.Topology;
 import io.faultline.design.VmGroup;
+import io.faultline.design.VmPlacement;
 import java.util.Arrays;
 
 /// How many VMs each remaining host starts after a failure; 0 where the number of VMs or hosts is not stated.
@@ -27,6 +28,9 @@ record VmStarts(int afterHostFailure, int afterSiteFailure) {
             afterSite = topology.stretched()
                     ? Math.ceilDiv(Math.ceilDiv(vms * (hosts - smaller), hosts), smaller)
                     : Math.ceilDiv(context.statedVms(VmGroup::usesSecondSite), topology.secondaryHosts());
+            if (afterSite > 0) {
+                afterSite = Math.max(afterSite, VmPlacement.mostPlacedByStorage(context.design));
+            }
         }
         return new VmStarts(Math.ceilDiv(fullest, Math.max(1, hosts - 1)), afterSite);
     }

@@ -33,6 +33,7 @@ public final class DesignFigures {
             ReplicationFigures::addTo,
             BackupFigures::addTo,
             RecoveryFigures::addTo,
+            EquipmentFigures::addTo,
             PrerequisiteFigures::addTo);
 
     /// The calculation that produced a fact, and the indexes of its requirements.

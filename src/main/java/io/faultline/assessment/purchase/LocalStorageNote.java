@@ -7,7 +7,6 @@ import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.InputBounds;
 import io.faultline.result.bill.PurchaseNote;
-import io.faultline.result.verdict.Phrases;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Asks for room on each owned host of a site. The rules compare only the site's total, or the raw size of drives.
+/// Asks for room on each owned host of a site. A scenario does not state the usable capacity of a host.
 record LocalStorageNote(StoragePurchases storage) {
 
     Optional<PurchaseNote> create() {
@@ -39,7 +38,7 @@ record LocalStorageNote(StoragePurchases storage) {
                         Collectors.toList()))
                 .forEach((size, alike) -> amounts.add(size + " on " + storage.names(alike)));
         String detail = "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."
-                + (primary ? "" : equalShares(hosts));
+                + (primary ? "" : equalShares());
         String total =
                 Units.size(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
         if (!primary && design.layout().stoppedDiskBytes() > 0) {
@@ -54,29 +53,16 @@ record LocalStorageNote(StoragePurchases storage) {
                 detail));
     }
 
-    /// The scenario states only the total of the site, so this says what follows if its hosts are alike.
-    private String equalShares(List<HostStorage> hosts) {
+    /// The scenario states only the total of the site, so an order assumes that its hosts are alike.
+    private String equalShares() {
         DesignValues values = storage.site().design().values();
         long owners =
                 InputBounds.of(values.given(), ScenarioField.SECOND_SITE_HOSTS).figure();
         long total = InputBounds.of(values.given(), ScenarioField.SECOND_SITE_STORAGE)
                 .figure();
-        if (owners < 2 || total == 0) {
-            return "";
-        }
-        long share = total / owners;
-        if (values.isProposed(ScenarioField.SECOND_SITE_STORAGE)) {
-            return " The purchases assume that each existing host has " + Units.size(share) + " today.";
-        }
-        List<String> shortages = hosts.stream()
-                .filter(host -> host.requiredBytes() - share >= 1L << 30)
-                .map(host -> storage.names(List.of(host)) + " lacks "
-                        + HostStorage.formatRequired(host.requiredBytes() - share))
-                .toList();
-        return shortages.isEmpty()
-                ? ""
-                : " If each existing host has " + Units.size(share) + ", " + Phrases.list(shortages)
-                        + ": move drives or replicas, or add drives, which are not on the bill.";
+        return owners > 1 && total > 0 && values.isProposed(ScenarioField.SECOND_SITE_STORAGE)
+                ? " The purchases assume that each existing host has " + Units.size(total / owners) + " today."
+                : "";
     }
 
     /// Returns whether an equal share of the stated storage holds twice what any host needs.

@@ -1,17 +1,12 @@
 package io.faultline.assessment.purchase;
 
 import io.faultline.advisor.LinkSizing;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.InitialReplication;
-import io.faultline.assessment.check.CheckContext;
-import io.faultline.assessment.check.ReplicationLink;
-import io.faultline.design.DesignVolume;
+import io.faultline.advisor.facts.PrerequisiteFact.LinkGrowth;
 import io.faultline.design.HostStorage;
 import io.faultline.design.InfrastructureDesign;
-import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageDemand;
 import io.faultline.design.StorageLayout;
 import io.faultline.design.VendorUnits;
@@ -45,14 +40,14 @@ final class PurchaseNotes {
         List<SiteHosts> sites = SiteHosts.both(design, changes);
         result.notes.addAll(HostPurchaseNotes.of(design, changes));
         result.addSeedingMedia(facts);
-        ApplicationWitnessNote.of(design).ifPresent(result.notes::add);
+
         result.addVolumes();
         sites.forEach(site -> new LocalStorageNote(new StoragePurchases(site, storage))
                 .create()
                 .ifPresent(result.notes::add));
         result.addLicenses(sites.getFirst());
         result.addUnlicensedSite(sites.getFirst(), sites.getLast());
-        result.addLinks();
+        result.addLinks(facts);
         result.addSwitchPorts(sites.getLast(), lines);
         if (new StorageDemand(design).hasNewArray()
                 || sites.stream().anyMatch(site -> !site.bought().isEmpty())) {
@@ -86,19 +81,7 @@ final class PurchaseNotes {
         if (total == 0) {
             return;
         }
-        List<DesignVolume> volumes = design.volumes();
-        List<DesignVolume> outgrown = volumes.stream()
-                .filter(volume -> volume.requiredBytes() > volume.sizeBytes())
-                .toList();
-        if (volumes.getFirst().existing() && !outgrown.isEmpty()) {
-            add(
-                    "Extend the volumes as the VMs grow.",
-                    "After growth, the VMs exceed " + Plural.of(outgrown.size(), "existing volume") + " by "
-                            + Units.size(outgrown.stream()
-                                    .mapToLong(volume -> volume.requiredBytes() - volume.sizeBytes())
-                                    .sum())
-                            + ". Extend volumes or move VMs before then.");
-        } else if (!volumes.getFirst().existing()
+        if (!design.volumes().getFirst().existing()
                 && design.storage().kind() != StorageLayout.Kind.POOL
                 && !demand.hasNewArray()
                 && (design.topology().stretched()
@@ -141,22 +124,18 @@ final class PurchaseNotes {
         }
     }
 
-    private void addLinks() {
-        var context = new CheckContext(design, ProductLimits.shipped());
-        for (ReplicaTarget target : List.of(ReplicaTarget.SECONDARY_SITE, ReplicaTarget.AZURE_REGION)) {
-            ReplicationLink.to(target, design, context.limits)
-                    .filter(link -> link.carries() == Told.YES
-                            && !design.values().isProposed(link.field())
-                            && link.requiredAfterGrowth(context) > link.required()
-                            && (double) link.requiredAfterGrowth(context) > NEARLY_FULL * (double) link.bitsPerSecond())
-                    .ifPresent(link -> add(
-                            "Plan more bandwidth for growth.",
-                            "The existing " + link.name() + " carries today's writes. After growth, it needs "
-                                    + LinkSizing.format(link.requiredAfterGrowth(context)) + ". It has "
-                                    + LinkSizing.format(link.bitsPerSecond())
-                                    + (link.requiredAfterGrowth(context) > link.bitsPerSecond()
-                                            ? ", so upgrade it before then."
-                                            : ", so reserve it for replication or upgrade it.")));
+    /// A link that becomes too slow limits the verdict, so a rule reports it.
+    private void addLinks(List<DesignFact> facts) {
+        for (DesignFact fact : facts) {
+            if (fact instanceof LinkGrowth(String name, long owned, long grown)
+                    && grown <= owned
+                    && (double) grown > NEARLY_FULL * (double) owned) {
+                add(
+                        "Plan more bandwidth for growth.",
+                        "The existing " + name + " carries today's writes. After growth, it needs "
+                                + LinkSizing.format(grown) + ". It has " + LinkSizing.format(owned)
+                                + ", so reserve it for replication or upgrade it.");
+            }
         }
     }
 

@@ -63,7 +63,7 @@ public final class PurchaseSummary {
             default ->
                 line.disputed()
                         ? "ask your reseller about the replica hosts"
-                        : line.title() + (count > 0 ? " (" + count + " × 2 cores)" : "") + where;
+                        : line.title() + (count > 0 ? " (" + Plural.of(count, "two-core pack") + ")" : "") + where;
         };
     }
 

@@ -44,13 +44,14 @@ class SecondSiteAdviceTest {
     }
 
     @Test
-    void aSufficientTotalNeitherEquipsANewHostNorHidesAShortHost() {
+    void aSufficientTotalIsSharedByTheOwnedHostsAndEquipsNoNewOne() {
         String enough = MAIL.replace("10TB", "12TB");
         assertThat(bill(enough))
                 .filteredOn(line -> line.contains("RAID"))
                 .containsExactly("3 TB usable, local RAID, in DR03");
-        assertThat(conditions(enough)).contains("If each existing host has 6 TB, DR02 lacks");
-        assertThat(conditions(MAIL.replace("10TB", "14TB"))).doesNotContain("lacks");
+        assertThat(conditions(enough))
+                .contains("5.3 TB on DR01; 4.2 TB on DR02")
+                .doesNotContain("lacks");
     }
 
     @Test

@@ -36,8 +36,22 @@ class CollectedPoolVerdictTest {
         assertThat(design.questions()).extracting(Check::rule).contains("DST-006");
     }
 
+    @Test
+    void volumesThatGrowthExceedsLimitTheVerdict() {
+        JsonNode root = CollectorFiles.recorded("s2d-cluster");
+
+        assertThat(recommend(root, ", growthPercent: 1").limits()).isEmpty();
+        assertThat(recommend(root, ", growthPercent: 100, growthYears: 4").limits())
+                .extracting(Check::rule)
+                .contains("DST-022");
+    }
+
     private static DesignResult recommend(JsonNode root) {
-        String scenario = "needs: { storageMoveWithoutDowntime: yes }\nhave: { secondVolume: yes }\n";
+        return recommend(root, "");
+    }
+
+    private static DesignResult recommend(JsonNode root, String more) {
+        String scenario = "needs: { storageMoveWithoutDowntime: yes }\nhave: { secondVolume: yes" + more + " }\n";
         return new Assessor(Advisor.shipped())
                 .assess(TestInventories.environment(CollectorReader.read("c.json", root), scenario)
                         .scenario())
