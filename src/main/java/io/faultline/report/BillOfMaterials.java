@@ -24,7 +24,7 @@ public record BillOfMaterials(
 
     /// Returns the bill of a design, with the prices of its scenario.
     public static BillOfMaterials of(DesignResult design) {
-        return of(design, design.design().scenario().prices());
+        return of(design, design.scenario().prices());
     }
 
     /// Returns the bill of a design, with prices that were not part of its assessment.
@@ -33,7 +33,9 @@ public record BillOfMaterials(
                 .sorted(Comparator.comparing(BillLine::recurring))
                 .toList();
         String reservation = (design.questions().isEmpty() ? "" : "The open questions may add purchases.")
-                + (design.state() == VerdictState.NOT_MET ? " Requirements that are not met are not covered." : "");
+                + (design.finalState() == VerdictState.NOT_MET
+                        ? " Requirements that are not met are not covered."
+                        : "");
         List<String> notes =
                 design.bill().notes().stream().map(PurchaseNote::text).toList();
         return new BillOfMaterials(design.title(), prices, items, reservation.strip(), notes);

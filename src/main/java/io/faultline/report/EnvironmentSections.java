@@ -77,9 +77,9 @@ final class EnvironmentSections {
 
     /// Leaves out the licenses of hosts that are replaced, and pool sizes for hosts that get no pool.
     private static boolean concerns(SizingFigure figure, DesignResult design) {
-        boolean replaced = design.design().scenario().target().is(TargetHardware.Strategy.REPLACE);
+        boolean replaced = design.scenario().target().is(TargetHardware.Strategy.REPLACE);
         if (figure.isAboutPool()) {
-            return !replaced && design.design().storage().pool().isPresent();
+            return !replaced && design.hasPool();
         }
         return !replaced || figure.kind() != SizingFigure.Kind.LICENSES;
     }

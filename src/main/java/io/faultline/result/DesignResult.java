@@ -79,6 +79,10 @@ public record DesignResult(
         return design.equals(other.design);
     }
 
+    public boolean hasPool() {
+        return design.storage().pool().isPresent();
+    }
+
     public int groupCount() {
         return design.groups().size();
     }

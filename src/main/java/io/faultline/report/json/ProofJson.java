@@ -1,10 +1,10 @@
 package io.faultline.report.json;
 
-import io.faultline.design.InfrastructureDesign;
 import io.faultline.proof.DesignProof;
 import io.faultline.proof.Evidence;
 import io.faultline.proof.Measured;
 import io.faultline.proof.SimulationCoverage;
+import io.faultline.result.DesignResult;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import tools.jackson.databind.node.ArrayNode;
@@ -31,16 +31,16 @@ public final class ProofJson {
         }
         ArrayNode assumed = node.putArray("assumed");
         proof.fabric().get().assumed().forEach(assumed::add);
-        node.set("notSimulated", notSimulated(proof.design().design()));
+        node.set("notSimulated", notSimulated(proof.design()));
         node.put("blueprint", proof.fabric().get().text());
         ArrayNode needs = node.putArray("needs");
         proof.evidence().forEach(evidence -> needs.add(evidence(evidence)));
         return node;
     }
 
-    private static ArrayNode notSimulated(InfrastructureDesign design) {
+    private static ArrayNode notSimulated(DesignResult design) {
         ArrayNode omissions = JSON.arrayNode();
-        SimulationCoverage.omissions(design)
+        SimulationCoverage.omissions(design.design())
                 .forEach(omission -> omissions
                         .addObject()
                         .put("key", omission.key())

@@ -36,8 +36,8 @@ final class ResultCell extends NativeTableCell {
         boolean uncovered = !result.interrupted().isEmpty()
                 && result.interrupted().stream().allMatch(vm -> vm.simulated() && vm.target() == VmOutcome.Target.NONE);
         // A design's card has the worst case of each requirement, with which the times of one run would compete.
-        List<String> phrases = FailureSummary.phrases(
-                result, uncovered || subject.assessed().design().isCurrent());
+        List<String> phrases =
+                FailureSummary.phrases(result, uncovered || subject.assessed().isCurrent());
         Span lines = Pieces.span("result-lines", "");
         lines.add(Pieces.span("subject-title", phrases.getFirst()));
         phrases.stream().skip(1).forEach(phrase -> lines.add(new Span(phrase)));
