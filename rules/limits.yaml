@@ -43,6 +43,7 @@ limits:
   fastestApplicationFailover: { value: 10s, chosen: The default session timeout of an availability group. }
   applicationFailover: { value: 40s, chosen: The default health check timeout of an availability group plus its session timeout. }
   shortestBackupInterval: { value: 1h, chosen: The shortest practical interval between backups of VMs. }
+  nightlyBackupInterval: { value: 24h, chosen: From this interval up the RPO counts from backup to backup; an RPO of a day means last night's backup. }
   fastestRestore: { value: 1h, chosen: The shortest restore of any VM from backup. }
   restoreToSecondSite: { value: 4h, chosen: Time to restore all VMs from backup to hosts that are ready. }
   restoreToNewHardware: { value: 24h, chosen: The same when replacement hardware must be obtained first. }
@@ -56,6 +57,9 @@ limits:
   drainWindow: { value: 8h, chosen: A host must be drained within one shift. }
   initialReplicationWindow: { value: 7d, chosen: The longest time that VMs may wait for their first complete replica. }
   supportWarningDays: { value: 365, chosen: Time to budget and carry out an upgrade. }
+  discontinuedProcessors:
+    value: [Nehalem, Westmere, Sandy Bridge, Ivy Bridge, Haswell, Broadwell, Skylake, Cascade Lake, Naples]
+    chosen: Generations that are assumed to be no longer sold in new servers; not a vendor's statement.
 
   replicaLogPercent: { value: 50, source: 'https://learn.microsoft.com/virtualization/community/team-blog/2013/20130510-resynchronization-of-virtual-machines-in-hyper-v-replica' }
   azureDiskSize: { value: 4095GB, source: 'https://learn.microsoft.com/azure/site-recovery/hyper-v-azure-support-matrix' }

@@ -29,3 +29,18 @@ reports:
     facts:
       - ProcessorMix: { vendors: 1, complete: no, compatibilityMode: no, blockedDirections: 1 }
     state: question
+  - case: newer hosts replace the present ones
+    facts:
+      - ProcessorMix: { vendors: 1, complete: yes, compatibilityMode: no, blockedReturns: 1 }
+    state: passed
+    says: 'to the replacement hosts'
+  - case: the same features in every direction
+    facts:
+      - ProcessorMix: { vendors: 1, complete: yes, compatibilityMode: no, blockedReturns: 0 }
+    state: passed
+    says: 'between all hosts'
+  - case: only new hosts
+    facts:
+      - ProcessorMix: { vendors: 1, complete: yes, compatibilityMode: no, allNew: yes }
+    state: passed
+    says: 'between the new hosts'

@@ -59,6 +59,7 @@ public final class ProductLimit<T> {
     public static final ProductLimit<Duration> FASTEST_APPLICATION_FAILOVER = time("fastestApplicationFailover");
     public static final ProductLimit<Duration> APPLICATION_FAILOVER = time("applicationFailover");
     public static final ProductLimit<Duration> SHORTEST_BACKUP_INTERVAL = time("shortestBackupInterval");
+    public static final ProductLimit<Duration> NIGHTLY_BACKUP_INTERVAL = time("nightlyBackupInterval");
     public static final ProductLimit<Duration> FASTEST_RESTORE = time("fastestRestore");
     public static final ProductLimit<Duration> RESTORE_TO_SECOND_SITE = time("restoreToSecondSite");
     public static final ProductLimit<Duration> RESTORE_TO_NEW_HARDWARE = time("restoreToNewHardware");
@@ -72,6 +73,8 @@ public final class ProductLimit<T> {
     public static final ProductLimit<Duration> DRAIN_WINDOW = time("drainWindow");
     public static final ProductLimit<Duration> INITIAL_REPLICATION_WINDOW = time("initialReplicationWindow");
     public static final ProductLimit<Integer> SUPPORT_WARNING_DAYS = count("supportWarningDays", 0, 3_650);
+    public static final ProductLimit<Processor.Discontinued> DISCONTINUED_PROCESSORS =
+            new ProductLimit<>("discontinuedProcessors", Processor.Discontinued.class, Processor.Discontinued::read);
 
     public static final ProductLimit<Integer> REPLICA_LOG_PERCENT = count("replicaLogPercent", 1, 100);
     public static final ProductLimit<Long> AZURE_DISK_SIZE = size("azureDiskSize", 1L << 30, 1L << 50);

@@ -29,6 +29,7 @@ import io.faultline.result.verdict.DesignFinding;
 import io.faultline.result.verdict.RecoveryEstimate;
 import io.faultline.result.verdict.VerdictAdvice;
 import io.faultline.result.verdict.VerdictState;
+import io.faultline.result.verdict.VerdictText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -247,8 +248,11 @@ final class AssessedOptions {
         RecoveryEstimate estimate = result.estimate();
         Claim claim = new Claim(
                 Range.of(Duration.ZERO, estimate.rpo()),
-                Range.of(estimate.rto(), estimate.rto()),
+                estimate.knownRto()
+                        .map(rto -> Range.of(rto, rto))
+                        .orElse(general.claim().rto()),
                 estimate.phases().stream()
+                        .filter(_ -> estimate.restoreTest().isEmpty())
                         .map(part -> new Claim.Part(part.phase().title(), part.length(), part.assumed()))
                         .toList());
         Line line = general.line();
@@ -259,8 +263,11 @@ final class AssessedOptions {
                         line.technology(),
                         line.need(),
                         line.kind(),
-                        "Expected worst case: RPO " + Times.words(estimate.rpo()) + ", RTO "
-                                + Times.words(estimate.rto()) + ".",
+                        "Expected worst case: RPO " + Times.words(estimate.rpo()) + ", "
+                                + estimate.knownRto()
+                                        .map(rto -> "RTO " + Times.words(rto))
+                                        .orElse(VerdictText.RTO_NOT_MEASURED)
+                                + ".",
                         line.rule(),
                         claim.parts().stream()
                                 .map(part -> part.name() + ": " + Times.words(part.length()))

@@ -1,5 +1,9 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.facts.BackupTransfer;
+import io.faultline.advisor.facts.DesignFact;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.bill.Bill;
 import io.faultline.result.bill.PurchaseNote;
@@ -20,7 +24,8 @@ final class DesignConditions {
     private DesignConditions() {}
 
     /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
-    static List<DesignCondition> of(InfrastructureDesign design, List<Change> changes, Bill bill, List<Check> limits) {
+    static List<DesignCondition> of(
+            InfrastructureDesign design, List<Change> changes, Bill bill, List<DesignFact> facts, List<Check> limits) {
         return Stream.of(
                         bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
                         limits.stream()
@@ -34,6 +39,7 @@ final class DesignConditions {
                                 .sorted(Comparator.comparing((Change change) -> !change.isUncertain())
                                         .thenComparing(Change.IN_SETUP_ORDER))
                                 .flatMap(change -> DesignCondition.of(change).stream()),
+                        facts.stream().flatMap(DesignConditions::assumedBackupLink),
                         DesignCondition.missingWitness(design).stream(),
                         conversion(design),
                         bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
@@ -58,6 +64,23 @@ final class DesignConditions {
                         first.detail() + " " + sameText.detail(),
                         first.rule(),
                         first.fields());
+    }
+
+    /// Names the planning value on which an RPO rests if it includes the transfer of a backup.
+    private static Stream<DesignCondition> assumedBackupLink(DesignFact fact) {
+        if (!(fact instanceof BackupTransfer backup)
+                || backup.linkBitsPerSecond() != 0
+                || backup.intervalSeconds() == 0
+                || backup.uncountedSeconds() != 0) {
+            return Stream.empty();
+        }
+        String link = "backup link of " + LinkSizing.format(backup.plannedBitsPerSecond());
+        return Stream.of(new DesignCondition(
+                Kind.EQUIPMENT,
+                "Confirm a " + link + ".",
+                "The RPO includes the transfer of a backup over an assumed " + link + ".",
+                "",
+                List.of(ScenarioField.BACKUP_LINK)));
     }
 
     private static Stream<DesignCondition> conversion(InfrastructureDesign design) {

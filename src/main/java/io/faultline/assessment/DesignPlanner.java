@@ -111,7 +111,9 @@ final class DesignPlanner {
             Requirement requirement = result.requirement();
             boolean failure =
                     requirement.need() == Need.UNPLANNED_HOST_FAILURE || requirement.need() == Need.SITE_DISASTER;
-            if (failure
+            boolean plannedFailover = requirement.need() == Need.PLANNED_SITE_MOVE
+                    && requirement.group().applicationReplicated();
+            if ((failure || plannedFailover)
                     && requirement.group().kind().copiesItself()
                     && !requirement.uses(Technology.APPLICATION_AVAILABILITY)
                     && result.state() == VerdictState.NOT_MET) {

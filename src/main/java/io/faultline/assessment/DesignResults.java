@@ -75,6 +75,7 @@ public final class DesignResults {
                         design,
                         changes,
                         bill,
+                        facts,
                         Check.select(
                                 requirements.stream().flatMap(verdict -> verdict.limits().stream()),
                                 CheckOutcome.PASSED)),

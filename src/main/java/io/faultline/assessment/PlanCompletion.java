@@ -1,22 +1,27 @@
 package io.faultline.assessment;
 
 import static io.faultline.advisor.ScenarioField.AZURE;
-import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
 import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
-import io.faultline.advisor.Piece;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.WitnessChanges;
-import io.faultline.assessment.purchase.CurrentProcessors;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.Witness;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.ChangeKind;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Adds to a shortlisted plan what no requirement asks for, but every order needs: current processors in added hosts,
 /// and a quorum witness. It runs after the ranking, and drops an addition that would make a check worse.
@@ -51,9 +56,11 @@ final class PlanCompletion {
     }
 
     private static DesignPlan withCurrentProcessors(DesignPlan plan) {
-        return CurrentProcessors.forAddedHosts(plan.design(), plan.changes())
-                .map(name -> Change.of(
-                        Piece.SETTING, "Order the added hosts with " + name.display() + " processors", NEW_HOSTS, name))
+        return plan.checks().stream()
+                .filter(check -> check.topic() == DesignTopic.LIFECYCLE && check.is(CheckOutcome.WARNING))
+                .flatMap(check -> check.remedies().stream())
+                .filter(change -> change.kind() == ChangeKind.HOST_MODEL)
+                .findFirst()
                 .map(change -> withCompatibilityMode(plan.with(change)))
                 .filter(other -> other.isAsGoodAs(plan))
                 .orElse(plan);
@@ -65,7 +72,19 @@ final class PlanCompletion {
                 .flatMap(check -> check.remedies().stream())
                 .filter(change -> change.kind() == ChangeKind.PROCESSOR_COMPATIBILITY)
                 .findFirst()
-                .map(plan::with)
+                .map(change -> plan.with(change).serving(withLiveMigration(plan, change)))
                 .orElse(plan);
+    }
+
+    /// Returns the needs that each change serves, with those that rely on live migration for one more change.
+    private static Map<String, Set<Need>> withLiveMigration(DesignPlan plan, Change change) {
+        Map<String, Set<Need>> needs = new HashMap<>(plan.needsByTopic());
+        needs.put(
+                change.topic(),
+                plan.context().requirements.stream()
+                        .filter(requirement -> requirement.uses(Technology.LIVE_MIGRATION))
+                        .map(Requirement::need)
+                        .collect(Collectors.toSet()));
+        return needs;
     }
 }

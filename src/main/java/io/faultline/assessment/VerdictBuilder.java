@@ -93,7 +93,8 @@ final class VerdictBuilder {
                 marked,
                 changes,
                 List.copyOf(verdicts),
-                TopicVerdicts.of(DesignTopic.CPU_COMPATIBILITY, plan, verdicts),
+                new ProcessorDirections(stated, design)
+                        .addTo(TopicVerdicts.of(DesignTopic.CPU_COMPATIBILITY, plan, verdicts)),
                 TopicVerdicts.of(DesignTopic.QUORUM, plan, verdicts),
                 plan.findings(),
                 plan.facts(),

@@ -67,7 +67,12 @@ public final class CurrentDesign {
             case STORAGE_MOVE_WITHOUT_DOWNTIME -> Technology.STORAGE_LIVE_MIGRATION;
             case NO_EXTERNAL_SAN ->
                 topology.storage() == StorageLayout.Kind.POOL ? Technology.STORAGE_SPACES_DIRECT : null;
-            case PLANNED_SITE_MOVE -> spansSites ? Technology.LIVE_MIGRATION : betweenSites;
+            case PLANNED_SITE_MOVE -> {
+                if (spansSites) {
+                    yield Technology.LIVE_MIGRATION;
+                }
+                yield application && topology.secondaryHosts() > 0 ? Technology.APPLICATION_AVAILABILITY : betweenSites;
+            }
             case UNPLANNED_HOST_FAILURE -> {
                 if (application || failsOver) {
                     yield application ? Technology.APPLICATION_AVAILABILITY : Technology.FAILOVER_CLUSTERING;

@@ -112,8 +112,9 @@ final class DesignBuilder {
                         || groups.get(vm.group()).usesSecondSite())
                 .mapToLong(vm -> vm.settings().restartBytes(vm.memoryBytes()))
                 .toArray();
-        List<DesignHost> hosts =
-                new HostBuilder(given, actual, values, topology, reserveBytes).build(windows, memory, recovered);
+        var processors = new HostProcessors(given, scenario, values, limits.get(ProductLimit.DISCONTINUED_PROCESSORS));
+        List<DesignHost> hosts = new HostBuilder(given, actual, values, topology, reserveBytes)
+                .build(processors, windows, memory, recovered);
         StorageBuilder storage = new StorageBuilder(values, limits, topology, sized, scenario, given, conflicts);
         var placed = new InitialPlacement(
                 sized, hosts, scenario.keepsHostFree() ? actual.withFreeHost() : actual, reserveBytes);

@@ -3,7 +3,6 @@ package io.faultline.design;
 import static io.faultline.advisor.ScenarioField.BALANCED_VOTES;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import static io.faultline.advisor.ScenarioField.PROCESSORS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
@@ -15,13 +14,12 @@ import io.faultline.advisor.ActualLayout.HostRole;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Processor;
-import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.Told;
-import io.faultline.fabric.CpuVendor;
 import io.faultline.fabric.WindowsVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// Builds the hosts of a design: those of the inventory, if there is one, and as many others as the topology has.
 final class HostBuilder {
@@ -29,7 +27,6 @@ final class HostBuilder {
     private static final long MEMORY_STEP = 64L << 30;
     private static final long USUAL_HOST_MEMORY = 256L << 30;
     private static final int USUAL_CORES = 32;
-    private static final Processor USUAL_PROCESSOR = new Processor(CpuVendor.INTEL, "Ice Lake");
 
     private final Holdings given;
     private final ActualEnvironment actual;
@@ -47,7 +44,7 @@ final class HostBuilder {
 
     /// @param vmMemory        bytes of each VM, largest first
     /// @param recoveredMemory the same of the VMs that the second site is sized for
-    List<DesignHost> build(WindowsVersion windows, long[] vmMemory, long[] recoveredMemory) {
+    List<DesignHost> build(HostProcessors processors, WindowsVersion windows, long[] vmMemory, long[] recoveredMemory) {
         List<ActualHost> listed = new ArrayList<>(actual.hostsAt(true, topology.primaryHosts()));
         listed.addAll(
                 actual.layout().current()
@@ -61,7 +58,7 @@ final class HostBuilder {
                     host.primarySite() ? HOST_MEMORY : SECOND_SITE_HOST_MEMORY,
                     host.memoryBytes().or(0L)));
         }
-        List<Processor> processors = processors();
+
         long primaryMemory = values.resolve(HOST_MEMORY, enoughMemory(vmMemory, topology.survivingHosts(), true));
         long secondaryMemory = topology.secondaryHosts() == 0 ? 0 : secondaryMemory(recoveredMemory);
         int mostVcpus = actual.vms().stream()
@@ -84,15 +81,12 @@ final class HostBuilder {
             String name = !host.name().isEmpty()
                     ? host.name()
                     : primary || node ? names.take("HV", index) : names.take("DR", inSite);
-            // A processor that the scenario no longer lists has been replaced by a required change.
-            Processor other = processors.get(actual.hosts().isEmpty() ? index % processors.size() : 0);
+            Processor planned = processors.planned(host, index);
+            boolean isNew = processors.isNew(host, index, inSite, primary || node);
             hosts.add(new DesignHost(
                     name,
                     primary,
-                    host.processor()
-                            .optional()
-                            .filter(own -> processors.contains(own) || details.role() == HostRole.RECOVERY)
-                            .orElse(other),
+                    isNew ? processors.ordered(planned, primary || node) : planned,
                     host.cores()
                             .or(
                                     primary
@@ -103,18 +97,10 @@ final class HostBuilder {
                     host.memoryBytes().or(primary ? primaryMemory : secondaryMemory),
                     primary ? windows : values.resolve(SECOND_SITE_WINDOWS, windows),
                     node,
-                    node && (votersPerSite == Integer.MAX_VALUE ? details.votes() : inSite < votersPerSite)));
+                    node && (votersPerSite == Integer.MAX_VALUE ? details.votes() : inSite < votersPerSite),
+                    isNew ? Optional.of(planned) : Optional.empty()));
         }
         return List.copyOf(hosts);
-    }
-
-    private List<Processor> processors() {
-        List<Processor> known = actual.processors();
-        List<ProcessorName> usual = (known.isEmpty() ? List.of(USUAL_PROCESSOR) : known)
-                .stream().map(ProcessorName::of).toList();
-        List<ProcessorName> names = values.resolve(PROCESSORS, usual);
-        return (names.isEmpty() ? usual : names)
-                .stream().map(ProcessorName::processor).toList();
     }
 
     /// The memory per host of an existing stretch cluster is that of every node, unless an inventory lists them.

@@ -50,6 +50,7 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.design.DesignHost;
 import io.faultline.design.DesignValues;
 import io.faultline.design.DesignVm;
 import io.faultline.design.DesignVolume;
@@ -256,7 +257,10 @@ public final class SimulationCoverage {
         String onlyProposals = "This value only limits which designs are proposed.";
         omit(true, onlyProposals, BUY);
         omit(!design.scenario().keepsHostFree(), onlyProposals, ScenarioField.STANDBY_HOST);
-        omit(true, "Replacement hosts are checked for CPU compatibility by calculation.", NEW_HOSTS);
+        omit(
+                design.hosts().stream().noneMatch(DesignHost::isNew),
+                "Replacement hosts are checked for CPU compatibility by calculation.",
+                NEW_HOSTS);
         omit(
                 true,
                 "The simulation uses the given or assumed memory sizes instead.",

@@ -166,8 +166,12 @@ public final class AdviceSummary {
                 + verdict.expected()
                         .map(expected -> expected.phases().isEmpty()
                                 ? "No interruption."
-                                : against("RPO", expected.rpo(), demand.rpo()) + ", "
-                                        + against("RTO", expected.rto(), demand.rto())
+                                : against("RPO " + Times.words(expected.rpo()), demand.rpo()) + ", "
+                                        + against(
+                                                expected.knownRto()
+                                                        .map(rto -> "RTO " + Times.words(rto))
+                                                        .orElse(VerdictText.RTO_NOT_MEASURED),
+                                                demand.rto())
                                         + (expected.isManual() ? ", manual." : "."))
                         .orElse(
                                 demand.rpo().isKnown() || demand.rto().isKnown()
@@ -176,8 +180,8 @@ public final class AdviceSummary {
                 + (verdict.isSimulated() ? " Simulated: " + VerdictText.simulated(verdict) + "." : "");
     }
 
-    private static String against(String measure, Duration expected, Answer<Duration> target) {
-        return measure + " " + Times.words(expected)
+    private static String against(String figure, Answer<Duration> target) {
+        return figure
                 + target.optional()
                         .map(time -> " (target " + Times.words(time) + ")")
                         .orElse("");

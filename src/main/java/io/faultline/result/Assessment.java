@@ -4,6 +4,7 @@ import io.faultline.advisor.Advice;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.design.DesignHost;
 import io.faultline.design.InfrastructureDesign;
 import java.util.List;
 import java.util.stream.Stream;
@@ -55,6 +56,10 @@ public record Assessment(
                 : designs;
     }
 
+    private static List<DesignHost> plannedHosts(InfrastructureDesign design) {
+        return design.hosts().stream().map(DesignHost::withPlannedProcessor).toList();
+    }
+
     /// Returns whether a design is the one without purchases, at most with a witness or current processors added.
     public boolean standsForNoPurchases(DesignResult result) {
         InfrastructureDesign design = result.design();
@@ -64,7 +69,7 @@ public record Assessment(
         return design.equals(plain)
                 || (design.groups().equals(plain.groups())
                         && design.topology().equals(plain.topology())
-                        && design.hosts().equals(plain.hosts())
+                        && plannedHosts(design).equals(plannedHosts(plain))
                         && !stated.equals(before)
                         && stated.only(field -> !COMPLETED.contains(field))
                                 .equals(before.only(field -> !COMPLETED.contains(field))));

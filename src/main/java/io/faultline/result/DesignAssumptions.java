@@ -48,7 +48,9 @@ public record DesignAssumptions(DesignResult design) {
         return design.requirements().stream()
                 .flatMap(verdict -> verdict.expected().stream())
                 .flatMap(expected -> expected.phases().stream())
-                .filter(part -> part.assumed() && part.phase() != RecoveryEstimate.Phase.VM_START_QUEUE)
+                .filter(part -> part.assumed()
+                        && part.phase() != RecoveryEstimate.Phase.VM_START_QUEUE
+                        && part.phase() != RecoveryEstimate.Phase.BACKUP_RESTORE)
                 .map(part -> part.phase().title() + " " + Times.words(part.length()))
                 .distinct()
                 .toList();
@@ -108,6 +110,7 @@ public record DesignAssumptions(DesignResult design) {
     /// Returns whether the target is missed if the assumed times are a quarter longer.
     private static boolean hasLittleMargin(RequirementVerdict verdict) {
         return verdict.state() != VerdictState.NOT_MET
+                && verdict.restoreTest().isEmpty()
                 && verdict.expected()
                         .map(expected -> expected.phases().stream()
                                 .filter(RecoveryEstimate.Part::assumed)

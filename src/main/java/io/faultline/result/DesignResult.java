@@ -173,8 +173,8 @@ public record DesignResult(
     /// Returns whether a value was set after the ranking. Such changes come last, and no check asked for the first.
     public boolean isSetAfterRanking(ScenarioField<?> field) {
         return changes.stream()
-                .dropWhile(change -> !change.causes().isEmpty()
-                        || (change.kind() != ChangeKind.WITNESS && change.kind() != ChangeKind.HOST_MODEL))
+                .dropWhile(change -> change.kind() != ChangeKind.HOST_MODEL
+                        && (!change.causes().isEmpty() || change.kind() != ChangeKind.WITNESS))
                 .anyMatch(change -> change.values().has(field));
     }
 

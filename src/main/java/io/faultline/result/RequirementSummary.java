@@ -82,7 +82,7 @@ public record RequirementSummary(
 
     /// Returns the figures, marked if they depend on an open question.
     public String qualifiedFigure() {
-        return figure + (state == VerdictState.UNKNOWN && rto.isPresent() ? " (provisional)" : "");
+        return figure + (state == VerdictState.UNKNOWN && rpo.isPresent() ? " (provisional)" : "");
     }
 
     /// Returns whether another workload has the same outcome, with figures that are no worse.
@@ -106,8 +106,10 @@ public record RequirementSummary(
 
     private static String describe(DesignResult design, RequirementVerdict verdict) {
         Need need = verdict.need();
-        if (verdict.rto().isPresent()) {
-            boolean lossless = need != Need.SITE_DISASTER && millis(verdict.rpo()) == 0;
+        if (verdict.rpo().isPresent()) {
+            boolean lossless = need != Need.SITE_DISASTER
+                    && millis(verdict.rpo()) == 0
+                    && verdict.rto().isPresent();
             return lossless ? "RTO " + verdict.rto().orElseThrow().text() : VerdictText.worstCase(verdict);
         }
         if (verdict.finalState() == VerdictState.NOT_MET || verdict.finalState() == VerdictState.UNKNOWN) {

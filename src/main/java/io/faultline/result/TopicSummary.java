@@ -7,6 +7,7 @@ import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.advisor.facts.QuorumVotes;
+import io.faultline.result.verdict.ProcessorDirection.Migration;
 import io.faultline.result.verdict.TopicVerdict;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.result.verdict.VerdictText;
@@ -25,6 +26,10 @@ public record TopicSummary(VerdictState state, String text) {
         if (!migrates) {
             return new TopicSummary(VerdictState.MET, "No live migration");
         }
+        Optional<String> directions = directions(design.cpuCompatibility(), state);
+        if (directions.isPresent()) {
+            return new TopicSummary(state, directions.get());
+        }
         Optional<ProcessorMix> processors = findFact(design, ProcessorMix.class);
         boolean compatibilityMode = processors
                 .filter(mix -> mix.compatibilityMode() == Told.YES || mix.blockedDirections() > 0)
@@ -33,13 +38,25 @@ public record TopicSummary(VerdictState state, String text) {
                 state,
                 switch (state) {
                     case UNKNOWN -> "CPUs not known";
-                    case NOT_MET ->
-                        processors.filter(mix -> mix.vendors() > 1).isPresent()
-                                ? "Mixed CPU vendors"
-                                : "Incompatible CPUs";
+                    case NOT_MET -> "Incompatible CPUs";
                     case MET_IF -> compatibilityMode ? "Needs CPU compatibility mode" : "Needs matching CPUs";
                     case MET -> compatibilityMode ? "CPU compatibility mode" : "Compatible CPUs";
                 });
+    }
+
+    /// Returns the directions if some are not live, unless an open question matters more.
+    private static Optional<String> directions(TopicVerdict cpu, VerdictState state) {
+        if (cpu.hasDirection(Migration.SHUT_DOWN)) {
+            return Optional.of((state == VerdictState.NOT_MET ? "Mixed CPU vendors" : "Other CPU vendor")
+                    + ": move VMs while off");
+        }
+        if (state.compareTo(VerdictState.UNKNOWN) >= 0 || !cpu.hasDirection(Migration.NEEDS_COMPATIBILITY_MODE)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                cpu.hasDirection(Migration.LIVE)
+                        ? "Live to newer CPUs, back only in compatibility mode"
+                        : "Live between CPUs only in compatibility mode");
     }
 
     static TopicSummary ofQuorum(DesignResult design) {
@@ -66,7 +83,7 @@ public record TopicSummary(VerdictState state, String text) {
         boolean unused = !design.design().topology().clustered()
                 && !design.technologies().contains(Technology.LIVE_MIGRATION);
         return VerdictText.topic(verdict) + ". "
-                + (unused && verdict.state().equals(Optional.of(VerdictState.MET))
+                + (unused && verdict.directions().isEmpty() && verdict.state().equals(Optional.of(VerdictState.MET))
                         ? "The design does not use live migration."
                         : verdict.text());
     }

@@ -252,15 +252,15 @@ class CapacityVerdictTest {
     }
 
     @Test
-    void theRpoOfBackupIncludesItsTransfer() {
-        // 86,400 s x 10,485,760 B/s on 110 Mbit/s are 1,098.1 min, besides the interval of 1,440 min.
-        String have = "backupInterval: 24h, restoreRate: 2TB/h, backupLink: 110Mbit/s";
-        DesignResult design = assess("siteDisaster: { rpo: 2539m }", have, Technology.BACKUP, false);
+    void theRpoOfSeveralBackupsADayIncludesTheTransfer() {
+        // 43,200 s x 10,485,760 B/s on 110 Mbit/s are 549.1 min, besides the interval of 720 min.
+        String have = "backupInterval: 12h, restoreRate: 2TB/h, backupLink: 110Mbit/s";
+        DesignResult design = assess("siteDisaster: { rpo: 1270m }", have, Technology.BACKUP, false);
 
         assertThat(design.state()).isEqualTo(VerdictState.MET);
         assertThat(design.design().values().find(ScenarioField.RESTORE_TIME)).isEmpty();
-        assertThat(changes(assess("siteDisaster: { rpo: 2538m }", have, Technology.BACKUP, false)))
-                .containsExactly("Back up the VMs to another location every 12 h");
+        assertThat(changes(assess("siteDisaster: { rpo: 1269m }", have, Technology.BACKUP, false)))
+                .containsExactly("Back up the VMs to another location every 8 h");
     }
 
     @ParameterizedTest

@@ -149,12 +149,12 @@ class MissingFigureTest {
     @ValueSource(strings = {"", ", backupLink: 10Gbit/s"})
     void aMissingBackupLinkIsNoBetterThanAFastOne(String link) {
         String have =
-                "backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, buy: nothing, secondSite: no, restoreHosts: yes"
+                "backupInterval: 12h, restoreTime: 8h, azure: no, writes: 5MB/s, buy: nothing, secondSite: no, restoreHosts: yes"
                         + link;
 
-        assertThat(changes(assess("siteDisaster: { rpo: 24h, rto: 24h }", have).recommended()))
-                .containsExactly("Back up the VMs to another location every 12 h");
-        assertThat(assess("siteDisaster: { rpo: 26h, rto: 24h }", have)
+        assertThat(changes(assess("siteDisaster: { rpo: 12h, rto: 24h }", have).recommended()))
+                .containsExactly("Back up the VMs to another location every 8 h");
+        assertThat(assess("siteDisaster: { rpo: 13h, rto: 24h }", have)
                         .recommended()
                         .state())
                 .isEqualTo(VerdictState.MET);

@@ -157,7 +157,7 @@ class SiteDesignTest {
                 .recommended();
 
         assertThat(design.technologies()).containsExactly(Technology.BACKUP);
-        assertThat(changes(design)).contains("Back up the VMs to another location every 12 h");
+        assertThat(changes(design)).contains("Back up the VMs to another location every 24 h");
         assertThat(simulate(design).design().requirements()).singleElement().satisfies(verdict -> {
             assertThat(verdict.state()).isEqualTo(VerdictState.MET_IF);
             assertThat(verdict.isSimulated()).isFalse();

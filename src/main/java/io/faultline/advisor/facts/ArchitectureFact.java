@@ -60,4 +60,13 @@ public final class ArchitectureFact {
     ///
     /// Present if all hosts at the primary site are new.
     public record OrderedHosts(@Figure("New hosts") int orderedHosts) implements DesignFact {}
+
+    /// The processor of hosts that the design buys, or that the scenario plans to buy.
+    ///
+    /// Present for each known generation among them.
+    public record OrderedProcessor(
+            @Figure("Processor generation") String generation,
+            @Figure("No longer sold") boolean discontinued,
+            @Figure("Named in the scenario") boolean named)
+            implements DesignFact {}
 }

@@ -23,8 +23,43 @@ public record BackupTransfer(
         @Figure(value = "Highest write rate", sparse = true) long writeLimitBytesPerSecond,
 
         @Figure(value = "Demand / capacity with planning values", sparse = true)
-        double plannedLoad)
+        double plannedLoad,
+
+        @Figure(value = "Link speed or its planning value", sparse = true)
+        long plannedBitsPerSecond,
+
+        @Figure(value = "Transfer time that the RPO leaves out", sparse = true)
+        long uncountedSeconds)
         implements DesignFact {
+
+    /// Creates the fact with the figures of fact model 5.
+    public BackupTransfer(
+            long intervalSeconds,
+            String name,
+            long linkBitsPerSecond,
+            String basis,
+            long changeBytesPerSecond,
+            boolean complete,
+            long requiredBitsPerSecond,
+            long transferSeconds,
+            long firstCopySeconds,
+            long writeLimitBytesPerSecond,
+            double plannedLoad) {
+        this(
+                intervalSeconds,
+                name,
+                linkBitsPerSecond,
+                basis,
+                changeBytesPerSecond,
+                complete,
+                requiredBitsPerSecond,
+                transferSeconds,
+                firstCopySeconds,
+                writeLimitBytesPerSecond,
+                plannedLoad,
+                0,
+                0);
+    }
 
     /// Creates the fact with the figures of fact model 4.
     public BackupTransfer(

@@ -126,6 +126,11 @@ public final class CheckSteps {
         proposeIf(true, remedy, question);
     }
 
+    /// Warns, and names a remedy that is applied to the listed designs after the ranking.
+    public void warn(Remedy remedy, String warning) {
+        step(true, CheckOutcome.WARNING, remedy, remedy.piece(), warning);
+    }
+
     public void warn(String warning) {
         warnIf(true, warning);
     }

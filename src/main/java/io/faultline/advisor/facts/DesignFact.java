@@ -12,6 +12,7 @@ public sealed interface DesignFact extends DescribedFact
                 ArchitectureFact.ArchitectureOption,
                 ArchitectureFact.DefaultHeadroom,
                 ArchitectureFact.OrderedHosts,
+                ArchitectureFact.OrderedProcessor,
                 DesignLayout,
                 DesignSites,
                 DesignWindows,

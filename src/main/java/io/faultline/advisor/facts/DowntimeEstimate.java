@@ -20,8 +20,34 @@ public record DowntimeEstimate(
         long highLatencySeconds,
 
         @Figure(value = "Scenario keys of the phases", traced = false)
-        String phaseKeys)
+        String phaseKeys,
+
+        @Figure("Rests on a restore that nobody measured") boolean untestedRestore)
         implements DesignFact {
+
+    /// Creates the fact with the figures of fact model 5.
+    public DowntimeEstimate(
+            Technology technology,
+            String phases,
+            long expectedSeconds,
+            boolean hasTarget,
+            long targetSeconds,
+            boolean restartsVms,
+            int vmsPerHost,
+            long highLatencySeconds,
+            String phaseKeys) {
+        this(
+                technology,
+                phases,
+                expectedSeconds,
+                hasTarget,
+                targetSeconds,
+                restartsVms,
+                vmsPerHost,
+                highLatencySeconds,
+                phaseKeys,
+                false);
+    }
 
     /// Creates the fact with the figures of fact model 4.
     public DowntimeEstimate(

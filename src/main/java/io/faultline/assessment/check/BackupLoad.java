@@ -53,22 +53,38 @@ public final class BackupLoad {
                 oneSideMissing && interval > 0
                         ? PlanningValues.ratio(
                                 LinkSizing.requiredBitsPerSecond(plannedRate, context.limits), plannedLink)
-                        : 0);
+                        : 0,
+                plannedLink,
+                isNightly(context) ? arrivalSeconds(rate, writes.complete(), link, context) : 0);
     }
 
-    /// Returns the time that one backup takes to arrive, with planning values for missing figures. Until then, the
-    /// previous backup is the latest. A link that cannot keep up fails a rule of its own.
-    static Duration transferTime(CheckContext context) {
+    /// Returns the interval plus the time that a backup takes to arrive, since the previous one is the latest until
+    /// then. The RPO of a nightly backup counts from backup to backup.
+    static Duration dataLoss(CheckContext context) {
         BackupTransfer transfer = of(context);
-        long rate = transfer.complete()
-                ? transfer.changeBytesPerSecond()
-                : Math.max(
-                        Math.max(1, transfer.changeBytesPerSecond()),
-                        context.planning.sustainedWrites(VmGroup::usesBackup));
-        long seconds = transferSeconds(
-                (double) rate * (double) transfer.intervalSeconds(),
-                plannedSpeed(transfer.linkBitsPerSecond(), context));
-        return Duration.ofSeconds(Math.min(seconds, transfer.intervalSeconds()));
+        return context.values
+                .get(BACKUP_INTERVAL)
+                .plusSeconds(
+                        isNightly(context)
+                                ? 0
+                                : arrivalSeconds(
+                                        transfer.changeBytesPerSecond(),
+                                        transfer.complete(),
+                                        transfer.linkBitsPerSecond(),
+                                        context));
+    }
+
+    private static boolean isNightly(CheckContext context) {
+        return context.values.get(BACKUP_INTERVAL).compareTo(context.limit(ProductLimit.NIGHTLY_BACKUP_INTERVAL)) >= 0;
+    }
+
+    /// Uses planning values for missing figures. A link that cannot keep up fails a rule of its own.
+    private static long arrivalSeconds(long changeRate, boolean complete, long link, CheckContext context) {
+        long interval = context.values.time(BACKUP_INTERVAL, TimeUnit.SECONDS);
+        long rate = complete
+                ? changeRate
+                : Math.max(Math.max(1, changeRate), context.planning.sustainedWrites(VmGroup::usesBackup));
+        return Math.min(interval, transferSeconds((double) rate * (double) interval, plannedSpeed(link, context)));
     }
 
     private static long plannedSpeed(long statedBitsPerSecond, CheckContext context) {

@@ -1,6 +1,5 @@
 package io.faultline.assessment.check;
 
-import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
 import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
 import static io.faultline.advisor.ScenarioField.DECISION;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
@@ -25,10 +24,12 @@ import io.faultline.fabric.cluster.Route;
 import io.faultline.result.verdict.RecoveryEstimate;
 import io.faultline.result.verdict.RecoveryEstimate.Part;
 import io.faultline.result.verdict.RecoveryEstimate.Phase;
+import io.faultline.result.verdict.RestoreTest;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -107,6 +108,14 @@ public final class RecoveryEstimator {
                 false);
     }
 
+    /// A restore time that is assumed, or that a required change sets, is a limit to verify.
+    private Optional<RestoreTest> restoreTest() {
+        boolean measured = values.given().has(RESTORE_TIME) || (context.stated(RESTORE_RATE) > 0 && backupBytes > 0);
+        return measured
+                ? Optional.empty()
+                : Optional.of(new RestoreTest(restore().length(), backupBytes));
+    }
+
     private RecoveryEstimate ofOneVm(Requirement requirement) {
         boolean planned =
                 requirement.need() == Need.PLANNED_SITE_MOVE || requirement.need() == Need.PLANNED_HOST_MAINTENANCE;
@@ -137,7 +146,10 @@ public final class RecoveryEstimator {
             case STORAGE_REPLICA, APPLICATION_AVAILABILITY ->
                 withReplicationMode(requirement, usesSynchronous(requirement));
             case BACKUP ->
-                of(values.get(BACKUP_INTERVAL).plus(BackupLoad.transferTime(context)), decision(), restore());
+                new RecoveryEstimate(
+                        BackupLoad.dataLoss(context),
+                        of(Duration.ZERO, decision(), restore()).phases(),
+                        restoreTest());
             case SHARED_NOTHING_LIVE_MIGRATION, QUICK_MIGRATION, COLD_MOVE ->
                 throw new IllegalArgumentException("No design uses " + requirement.technology());
         };
@@ -172,6 +184,10 @@ public final class RecoveryEstimator {
                     : of(loss, decision(), boot());
         }
         Part failover = new Part(Phase.APPLICATION_FAILOVER, context.limit(ProductLimit.APPLICATION_FAILOVER), true);
+        if (requirement.need() == Need.PLANNED_SITE_MOVE) {
+            // The instances are synchronized before a planned failover, whatever the distance.
+            return of(Duration.ZERO, failover);
+        }
         Workload.Kind kind = requirement.group().kind();
         if (kind == Workload.Kind.WEB || kind == Workload.Kind.DOMAIN_CONTROLLER) {
             // These need no quorum. Active Directory always replicates asynchronously.

@@ -93,7 +93,7 @@ public final class RemediableCheck {
 
     public List<Change> remedies() {
         if (remedies == null) {
-            remedies = isUnresolved()
+            remedies = isUnresolved() || is(CheckOutcome.WARNING)
                     ? finder.get().stream()
                             .map(change -> change.withCauses(List.of(check())))
                             .toList()

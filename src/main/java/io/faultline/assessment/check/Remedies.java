@@ -22,6 +22,7 @@ import static io.faultline.advisor.ScenarioField.WITNESS;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
+import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Changes that several checks propose, and those that supply a prerequisite which a rule reports as missing.
@@ -174,34 +176,43 @@ public final class Remedies {
         return changes;
     }
 
-    /// Keeps the vendor of most hosts in an inventory, or else that of the first processor that the scenario names.
+    /// Keeps the vendor that the scenario names for new hosts, or else that of most hosts in an inventory, or else
+    /// that of the first processor.
     public static List<Change> oneVendor(CheckContext context) {
         List<ProcessorName> present = context.values.stated().get(PROCESSORS).orElse(List.of());
         if (present.isEmpty()) {
             return List.of();
         }
-        CpuVendor vendor = present.stream()
-                .map(name -> name.processor().maker())
-                .max(Comparator.comparingLong(maker -> listedHosts(context, maker::equals)))
-                .orElseThrow();
-        long others = listedHosts(context, maker -> maker != vendor);
+        Optional<ProcessorName> named = context.values.stated().get(NEW_HOSTS);
+        CpuVendor vendor = named.map(name -> name.processor().maker())
+                .orElseGet(() -> present.stream()
+                        .map(name -> name.processor().maker())
+                        .max(Comparator.comparingLong(maker -> listedHosts(context, maker::equals)))
+                        .orElseThrow());
         List<ProcessorName> kept = present.stream()
                 .filter(name -> name.processor().maker() == vendor)
                 .toList();
-        String model = kept.getFirst().processor().words();
-        return List.of(
-                kept.size() < present.size()
-                        ? Change.of(
-                                Piece.PROCESSORS,
-                                "Replace the " + (others == 0 ? "hosts" : Plural.of(others, "host"))
-                                        + " of the other processor vendor with " + model + " hosts",
-                                PROCESSORS,
-                                kept)
-                        : Change.of(
-                                Piece.PROCESSORS,
-                                "Order the replacement hosts with " + model + " processors",
-                                NEW_HOSTS,
-                                kept.getFirst()));
+        if (kept.isEmpty()) {
+            return List.of(Change.of(
+                    Piece.PROCESSORS,
+                    "Order the replacement hosts with " + named.orElseThrow().display()
+                            + " processors, and move each VM to them while it is shut down",
+                    PROCESSORS,
+                    List.of(named.orElseThrow())));
+        }
+        long others = listedHosts(context, maker -> maker != vendor);
+        Processor first = kept.getFirst().processor();
+        String model = named.map(ProcessorName::display)
+                .orElse(
+                        context.limit(ProductLimit.DISCONTINUED_PROCESSORS).contains(first)
+                                ? vendor.toString()
+                                : first.words());
+        return List.of(Change.of(
+                Piece.PROCESSORS,
+                "Replace the " + (others == 0 ? "hosts" : Plural.of(others, "host"))
+                        + " of the other processor vendor with " + model + " hosts",
+                PROCESSORS,
+                kept));
     }
 
     private static long listedHosts(CheckContext context, Predicate<CpuVendor> vendor) {

@@ -51,7 +51,8 @@ public record Requirement(VmGroup group, Demand demand, Technology technology) {
         return spansSites()
                 || uses(Technology.STORAGE_REPLICA)
                 || (uses(Technology.HYPER_V_REPLICA) && replicatesTo(ReplicaTarget.SECONDARY_SITE))
-                || (uses(Technology.APPLICATION_AVAILABILITY) && need() == Need.SITE_DISASTER);
+                || (uses(Technology.APPLICATION_AVAILABILITY)
+                        && (need() == Need.SITE_DISASTER || need() == Need.PLANNED_SITE_MOVE));
     }
 
     /// Returns whether the VMs of one host must fit on the other hosts.

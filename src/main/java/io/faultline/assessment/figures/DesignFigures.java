@@ -29,6 +29,7 @@ public final class DesignFigures {
             MemoryFigures::addTo,
             StorageFigures::addTo,
             QuorumFigures::addTo,
+            ProcessorFigures::addTo,
             MigrationFigures::addTo,
             ReplicationFigures::addTo,
             BackupFigures::addTo,

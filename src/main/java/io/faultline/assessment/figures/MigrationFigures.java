@@ -5,7 +5,6 @@ import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.DRAIN_WINDOW;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.MEMORY_WRITES;
-import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
 import static io.faultline.advisor.ScenarioField.OWN_MIGRATION_NETWORK;
 import static io.faultline.advisor.ScenarioField.PERFORMANCE_OPTION;
 import static io.faultline.advisor.ScenarioField.REFS;
@@ -15,15 +14,11 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Need;
-import io.faultline.advisor.Processor;
-import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.HostDrain;
 import io.faultline.advisor.facts.MigrationLoad;
 import io.faultline.advisor.facts.MigrationSetup;
-import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.copying.MigrationPolicy;
 import io.faultline.design.DesignHost;
@@ -32,14 +27,10 @@ import io.faultline.design.PlanningValues;
 import io.faultline.design.StorageLayout;
 import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.cluster.ClusterProperty;
-import io.faultline.processor.CpuCompatibility;
-import io.faultline.result.verdict.Phrases;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// Calculates the processor differences, the bandwidth and the drain time of live migration.
+/// Calculates the bandwidth and the drain time of live migration.
 final class MigrationFigures {
 
     private static final int STANDALONE_MIGRATIONS = 2;
@@ -55,7 +46,7 @@ final class MigrationFigures {
     }
 
     private void calculate(DesignFigures figures) {
-        figures.add(processors());
+
         if (!context.any(requirement -> requirement.uses(Technology.LIVE_MIGRATION))) {
             return;
         }
@@ -75,45 +66,6 @@ final class MigrationFigures {
                 Math.max(context.limit(ProductLimit.LIVE_MIGRATION_MINIMUM_NETWORK), single * concurrentMigrations()),
                 (long) (MigrationPolicy.HYPER_V.bytesPerSecond() * Byte.SIZE)));
         figures.add(drain(), requirement -> requirement.need() == Need.PLANNED_HOST_MAINTENANCE);
-    }
-
-    /// If an inventory lacks the processors of some hosts, the others can still show an incompatibility.
-    private ProcessorMix processors() {
-        List<Processor> stated = context.values.stated().processors().or(List.of());
-        List<Processor> present =
-                stated.isEmpty() ? context.design.scenario().actual().processors() : stated;
-        if (context.topology.stretched()) {
-            List<Processor> joining =
-                    context.design.layout().second().values().processors().or(List.of());
-            present = Stream.concat(present.stream(), joining.stream()).toList();
-        }
-        List<Processor> all = Stream.concat(
-                        present.stream(), context.values.stated().get(NEW_HOSTS).map(ProcessorName::processor).stream())
-                .distinct()
-                .toList();
-        var known =
-                all.stream().flatMap(processor -> processor.known().stream()).toList();
-        long blocked = (newHostsJoin() ? all : present)
-                .stream()
-                        .distinct()
-                        .flatMap(processor -> processor.known().stream())
-                        .flatMap(from -> known.stream()
-                                .filter(to -> CpuCompatibility.way(from, to) != CpuCompatibility.Way.LIVE))
-                        .count();
-        return new ProcessorMix(
-                Phrases.shortList(all.stream().map(Processor::words).toList()),
-                !stated.isEmpty(),
-                all.stream().map(Processor::maker).distinct().count(),
-                (long) all.size() - known.size(),
-                blocked,
-                context.values.stated().compatibilityMode());
-    }
-
-    /// VMs only move to hosts that replace the present ones, but also back from hosts that are added to them.
-    private boolean newHostsJoin() {
-        TargetHardware target = context.design.scenario().target();
-        return context.values.isProposed(NEW_HOSTS)
-                || (target.is(TargetHardware.Strategy.EXTEND) && target.values().has(NEW_HOSTS));
     }
 
     private HostDrain drain() {

@@ -71,7 +71,8 @@ final class RecoveryFigures {
                             estimate.restartsVms(),
                             estimator.vmsPerHost(requirement),
                             roundUp(distant.rto()),
-                            phaseKeys(estimate)));
+                            phaseKeys(estimate),
+                            estimate.restoreTest().isPresent()));
         }
     }
 

@@ -2,14 +2,15 @@ package io.faultline.assessment.purchase;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
+import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.TargetHardware;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.ChangeKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +24,6 @@ public final class HostPurchaseNotes {
 
     public static List<PurchaseNote> of(InfrastructureDesign design, List<Change> changes) {
         return Stream.of(
-                        discontinued(design, changes),
                         mixedGenerations(design, changes),
                         planningRatio(design, changes).stream(),
                         SurplusHostsNote.of(SiteHosts.of(design, changes, true)).stream())
@@ -31,34 +31,14 @@ public final class HostPurchaseNotes {
                 .toList();
     }
 
-    private static Stream<PurchaseNote> discontinued(InfrastructureDesign design, List<Change> changes) {
-        boolean replaced = design.scenario().target().is(TargetHardware.Strategy.REPLACE);
-        return SiteHosts.both(design, changes).stream()
-                .flatMap(site ->
-                        site.bought().stream().flatMap(host -> new HostSpecification(site, host).processor().stream()))
-                .filter(CurrentProcessors::isDiscontinued)
-                .map(name -> name.processor().generation())
-                .distinct()
-                .map(
-                        generation -> new PurchaseNote(
-                                PurchaseNote.Kind.HOSTS,
-                                generation + " is no longer sold: "
-                                        + (replaced ? "choose a current processor." : "consider Hardware > Replace."),
-                                "The hosts to buy have " + generation
-                                        + " processors, which are no longer sold in new servers. "
-                                        + (replaced
-                                                ? "Choose a current processor."
-                                                : "Before ordering, compare with new hardware: under Requirements, set Hardware to Replace.")));
-    }
-
+    /// Follows a change that orders current processors for hosts that join older ones.
     private static Stream<PurchaseNote> mixedGenerations(InfrastructureDesign design, List<Change> changes) {
-        return SiteHosts.both(design, changes).stream()
-                .filter(site -> !site.owned().isEmpty())
-                .flatMap(site -> site.bought().stream().map(host -> new HostSpecification(site, host)))
-                .filter(host -> !host.processor().equals(host.plannedProcessor()))
-                .flatMap(host -> host.plannedProcessor().stream())
-                .filter(CurrentProcessors::isDiscontinued)
-                .map(name -> name.processor().generation())
+        boolean mixed = changes.stream().anyMatch(change -> change.kind() == ChangeKind.HOST_MODEL)
+                && design.hosts().stream().anyMatch(host -> host.runsProduction() && !host.isNew());
+        return design.hosts().stream()
+                .filter(host -> mixed && host.runsProduction())
+                .flatMap(host -> host.sizedLike().filter(old -> !old.equals(host.processor())).stream())
+                .map(Processor::generation)
                 .limit(1)
                 .map(
                         generation -> new PurchaseNote(

@@ -7,6 +7,7 @@ import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
@@ -48,7 +49,9 @@ record HostSpecification(SiteHosts site, DesignHost host) {
         InfrastructureDesign design = site.design();
         Holdings given = design.values().given();
         Optional<ProcessorName> chosen = design.scenario().target().values().get(NEW_HOSTS);
-        if (site.cores(host) == 0 || (site.primary() && chosen.equals(Optional.of(name)))) {
+        if (site.cores(host) == 0
+                || given.get(NEW_HOSTS).equals(Optional.of(name))
+                || (site.primary() && chosen.equals(Optional.of(name)))) {
             return true;
         }
         Optional<Integer> ownedSockets = given.get(ScenarioField.HOST_SOCKETS)
@@ -113,24 +116,28 @@ record HostSpecification(SiteHosts site, DesignHost host) {
                 + Plural.of(cores / count, "core");
     }
 
-    /// Returns the processor to order. VMs boot anew at a recovery site, so its hosts need not match the others.
-    Optional<ProcessorName> processor() {
-        DesignValues values = site.design().values();
-        if (site.runsProduction()) {
-            return values.isProposed(NEW_HOSTS) ? values.stated().get(NEW_HOSTS) : plannedProcessor();
-        }
-        boolean chosen = site.design().scenario().target().is(TargetHardware.Strategy.REPLACE);
-        return plannedProcessor()
-                .map(name ->
-                        !chosen && CurrentProcessors.isDiscontinued(name) ? CurrentProcessors.successorOf(name) : name);
+    /// Returns the processor to order, by the name that the scenario gives it; empty if it is only assumed.
+    private Optional<ProcessorName> processor() {
+        return site.design()
+                .values()
+                .stated()
+                .get(NEW_HOSTS)
+                .filter(name -> name.processor().equals(host.processor()))
+                .or(() -> statedName(host.processor()))
+                .or(() -> plannedProcessor().map(_ -> ProcessorName.of(host.processor())));
     }
 
-    /// Returns the processor that the target states, or else that of the owned hosts.
-    Optional<ProcessorName> plannedProcessor() {
+    /// Returns the processor that the user named for new hosts, or else that of the owned hosts.
+    private Optional<ProcessorName> plannedProcessor() {
         return site.ordered(host, NEW_HOSTS)
-                .or(() -> site.design().values().stated().get(PROCESSORS).orElse(List.of()).stream()
-                        .filter(name -> name.processor().equals(host.processor()))
-                        .findFirst());
+                .or(() -> site.design().values().given().get(NEW_HOSTS))
+                .or(() -> statedName(host.withPlannedProcessor().processor()));
+    }
+
+    private Optional<ProcessorName> statedName(Processor processor) {
+        return site.design().values().stated().get(PROCESSORS).orElse(List.of()).stream()
+                .filter(name -> name.processor().equals(processor))
+                .findFirst();
     }
 
     private String adapters() {

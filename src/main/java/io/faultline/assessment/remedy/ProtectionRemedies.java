@@ -35,6 +35,7 @@ import io.faultline.result.verdict.ChangeKind;
 import io.faultline.result.verdict.ChangeSite;
 import io.faultline.result.verdict.ChangeSubject;
 import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.RestoreTest;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -195,7 +196,8 @@ final class ProtectionRemedies {
                         .orElse(usual))
                 .map(available -> Change.of(
                         Piece.SETTING,
-                        "Run a test restore to verify that the VMs can be restored within " + Phrases.hours(available)
+                        "Run a test restore to verify that the VMs can be restored within "
+                                + new RestoreTest(available, context.diskBytes(VmGroup::usesBackup)).limit()
                                 + (context.values.isYes(SECOND_SITE) ? "" : ", including the time to obtain hardware"),
                         RESTORE_TIME,
                         available))

@@ -112,6 +112,7 @@ public final class RemedySizer {
             case BALANCE_VOTES -> List.of(balanceVotes());
             case ENABLE_COMPATIBILITY_MODE -> List.of(Remedies.compatibilityMode());
             case USE_ONE_VENDOR -> Remedies.oneVendor(context);
+            case ORDER_CURRENT_PROCESSORS -> ProcessorRemedies.currentGeneration(context);
             case USE_KERBEROS ->
                 setting(
                         "Configure Kerberos constrained delegation for live migration",

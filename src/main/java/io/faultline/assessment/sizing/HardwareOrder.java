@@ -71,6 +71,10 @@ public record HardwareOrder(HardwareTrial trial, Holdings hardware) {
         Scenario owned = baseline().owned();
         TargetHardware target = baseline().target();
         Scenario scenario = owned.withTarget(target.withValues(hardware.only(target::accepts)));
+        if (!target.is(Strategy.REPLACE) && addedHosts() == 0 && plansOtherVendor(owned.have())) {
+            // The design keeps the hosts, so a later move to another vendor is no part of it.
+            return scenario.withHoldings(scenario.have().without(NEW_HOSTS));
+        }
         Holdings present = presentModel(owned);
         if (!target.is(Strategy.EXTEND)
                 || addedHosts() == 0
@@ -86,6 +90,13 @@ public record HardwareOrder(HardwareTrial trial, Holdings hardware) {
         }
         hosts.addAll(count, Collections.nCopies(addedHosts(), host(hardware)));
         return scenario.withActual(owned.actual().withHosts(hosts));
+    }
+
+    private static boolean plansOtherVendor(Holdings have) {
+        return have.get(NEW_HOSTS)
+                .filter(name -> have.processors().or(List.of()).stream()
+                        .anyMatch(own -> own.maker() != name.processor().maker()))
+                .isPresent();
     }
 
     /// Returns the scenario with the hardware in place, and with a target that keeps a planner from enlarging it.

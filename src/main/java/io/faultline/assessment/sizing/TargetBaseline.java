@@ -61,7 +61,7 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
             boolean standalone = storage.isEmpty() && options.size() > 1;
             Scenario owned = standalone
                     ? withLocalDisks(withoutPrimaryHosts(scenario))
-                    : withStorage(replaces ? withoutPrimaryHosts(scenario) : scenario, storage);
+                    : withStorage(replaces ? withoutPrimaryHosts(scenario) : withNamedProcessor(scenario), storage);
             baselines.add(
                     new TargetBaseline(newSecond ? withoutSecondHosts(owned) : owned, newSecond, false, standalone));
             if (replaces
@@ -150,6 +150,15 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
         return have.sharedStorage() == Told.UNKNOWN && !HostReplacement.hasStorageDemand(have)
                 ? List.of(Optional.of(Storage.SHARED), Optional.empty())
                 : ALL_STORAGE;
+    }
+
+    /// Hosts that extend the existing ones get the processor that the scenario names for new hosts.
+    private static Scenario withNamedProcessor(Scenario scenario) {
+        TargetHardware target = scenario.target();
+        return target.is(Strategy.EXTEND) && scenario.have().has(NEW_HOSTS)
+                ? scenario.withTarget(target.withValues(
+                        scenario.have().only(NEW_HOSTS::equals).overriddenBy(target.values())))
+                : scenario;
     }
 
     private static Scenario withLocalDisks(Scenario scenario) {

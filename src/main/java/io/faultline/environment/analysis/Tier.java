@@ -60,7 +60,7 @@ record Tier(
             Optional<Technology> technology = verdict.technology().filter(UNSIMULATED::contains);
             if (technology.isPresent()) {
                 var calculated = new UnsimulatedRecovery(
-                        technology.get(), verdict.expected().map(RecoveryEstimate::rto), rpo);
+                        technology.get(), verdict.expected().flatMap(RecoveryEstimate::knownRto), rpo);
                 unsimulated.merge(verdict.need(), calculated, (stated, _) -> rpo.isPresent() ? calculated : stated);
             } else if (verdict.need() == Need.SITE_DISASTER
                     && design.topology().stretched()

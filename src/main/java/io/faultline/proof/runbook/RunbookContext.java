@@ -190,6 +190,9 @@ public record RunbookContext(Scenario given, DesignResult assessed, FabricState 
                         && design().hosts().stream()
                                         .filter(DesignHost::runsProduction)
                                         .map(DesignHost::processor)
+                                        .map(processor -> design().values().isYes(ScenarioField.COMPATIBILITY_MODE)
+                                                ? processor.maker().name()
+                                                : processor.words())
                                         .distinct()
                                         .count()
                                 == 1);

@@ -160,8 +160,12 @@ public final class AssessmentJson {
                     verdict.demand().rpo().optional(),
                     verdict.demand().rto().optional());
             verdict.expected()
-                    .ifPresent(expected -> times(
-                            node.putObject("expected"), Optional.of(expected.rpo()), Optional.of(expected.rto())));
+                    .ifPresent(expected ->
+                            times(node.putObject("expected"), Optional.of(expected.rpo()), expected.knownRto()));
+            verdict.restoreTest()
+                    .ifPresent(test -> node.putObject("restoreTest")
+                            .put("within", Quantity.print(test.within()))
+                            .put("bytesPerSecond", test.bytesPerSecond()));
             verdict.simulated()
                     .ifPresent(result -> times(
                             node.putObject("simulated")
@@ -187,13 +191,20 @@ public final class AssessmentJson {
     }
 
     private static ObjectNode topic(TopicVerdict verdict) {
-        return JSON.objectNode()
+        ObjectNode node = JSON.objectNode()
                 .put("verdict", verdict.state().map(AdviceJson::word).orElse("not-applicable"))
                 .put(
                         "displayedVerdict",
                         verdict.finalState().map(AdviceJson::word).orElse("not-applicable"))
                 .put("text", verdict.text())
                 .set("trace", EvidenceJson.checks(verdict.trace()));
+        verdict.directions()
+                .forEach(direction -> node.withArrayProperty("directions")
+                        .addObject()
+                        .put("from", direction.from().words())
+                        .put("to", direction.to().words())
+                        .put("migration", AdviceJson.word(direction.migration())));
+        return node;
     }
 
     static ArrayNode changes(List<Change> changes) {

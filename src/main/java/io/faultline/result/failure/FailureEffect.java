@@ -64,7 +64,7 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
         return new FailureEffect(
                 status,
                 required.title() + ": " + required.figure(),
-                Optional.of(required).filter(_ -> required.rto().isPresent()),
+                Optional.of(required).filter(_ -> required.rpo().isPresent()),
                 failedOver);
     }
 

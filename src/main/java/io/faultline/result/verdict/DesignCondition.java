@@ -32,12 +32,12 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
     }
 
     /// Returns what a change requires beyond its lines on the bill. These do not state how near the second site must
-    /// be, what hosts to order in a later refresh, or the resiliency that drives were sized for.
+    /// be, how VMs move to another processor vendor, or the resiliency that drives were sized for.
     public static Optional<DesignCondition> of(Change change) {
         String rule = change.causes().stream().map(Check::rule).findFirst().orElse("");
         if (!change.isOnBill()
                 || change.values().has(ScenarioField.ROUND_TRIP)
-                || (change.piece() == Piece.PROCESSORS && change.values().has(ScenarioField.NEW_HOSTS))) {
+                || (change.piece() == Piece.PROCESSORS && change.values().has(ScenarioField.PROCESSORS))) {
             return Optional.of(
                     new DesignCondition(Kind.CHANGE, summarize(change) + ".", change.text() + ".", rule, List.of()));
         }

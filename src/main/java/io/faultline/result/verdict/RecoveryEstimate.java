@@ -4,11 +4,13 @@ import io.faultline.advisor.Demand;
 import io.faultline.advisor.Told;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// The worst data loss and outage that a design is calculated to have for one requirement.
 ///
 /// @param phases what the outage consists of, in order; none when nothing is interrupted
-public record RecoveryEstimate(Duration rpo, List<Part> phases) {
+/// @param restoreTest present if the outage rests on a restore that nobody measured
+public record RecoveryEstimate(Duration rpo, List<Part> phases, Optional<RestoreTest> restoreTest) {
 
     public static final RecoveryEstimate NO_INTERRUPTION = new RecoveryEstimate(Duration.ZERO, List.of());
 
@@ -41,6 +43,16 @@ public record RecoveryEstimate(Duration rpo, List<Part> phases) {
     /// @param assumed whether the length is a planning value and not a stated or documented one
     public record Part(Phase phase, Duration length, boolean assumed) {}
 
+    public RecoveryEstimate(Duration rpo, List<Part> phases) {
+        this(rpo, phases, Optional.empty());
+    }
+
+    /// Returns the outage as a result to show; empty if it depends on a test restore.
+    public Optional<Duration> knownRto() {
+        return restoreTest.isPresent() ? Optional.empty() : Optional.of(rto());
+    }
+
+    /// Returns the sum of the phases, in which an untested restore takes as long as it may.
     public Duration rto() {
         return phases.stream().map(Part::length).reduce(Duration.ZERO, Duration::plus);
     }

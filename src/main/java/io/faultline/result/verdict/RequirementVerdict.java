@@ -141,9 +141,15 @@ public record RequirementVerdict(
         return worst(RecoveryEstimate::rpo, SimulatedResult::worstRpo, demand.rpo());
     }
 
-    /// Returns the worst calculated or simulated outage; empty if nothing is interrupted or the VMs do not recover.
+    /// Returns the worst calculated or simulated outage; empty like the data loss, and for an untested restore.
     public Optional<RecoveryFigure> rto() {
-        return worst(RecoveryEstimate::rto, SimulatedResult::worstRto, demand.rto());
+        return worst(RecoveryEstimate::rto, SimulatedResult::worstRto, demand.rto())
+                .filter(_ -> restoreTest().isEmpty());
+    }
+
+    /// Returns what a test restore must show if the outage rests on a restore that nobody measured.
+    public Optional<RestoreTest> restoreTest() {
+        return expected.flatMap(RecoveryEstimate::restoreTest);
     }
 
     private Optional<RecoveryFigure> worst(

@@ -2,9 +2,11 @@ package io.faultline.result.verdict;
 
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +17,9 @@ import java.util.stream.Stream;
 
 /// The wording of verdicts, shared by the page and the decision record.
 public final class VerdictText {
+
+    /// Stands for the RTO of a restore that nobody measured.
+    public static final String RTO_NOT_MEASURED = "RTO not measured";
 
     private VerdictText() {}
 
@@ -57,7 +62,8 @@ public final class VerdictText {
         return verdict.expected()
                 .map(expected -> expected.phases().isEmpty()
                         ? "No interruption"
-                        : figures(Optional.of(expected.rpo()), Optional.of(expected.rto())))
+                        : figures(Optional.of(expected.rpo()), expected.knownRto())
+                                + (expected.restoreTest().isPresent() ? ", " + RTO_NOT_MEASURED : ""))
                 .orElse("–");
     }
 
@@ -76,8 +82,11 @@ public final class VerdictText {
     public static String phases(RequirementVerdict verdict) {
         return verdict.expected().stream()
                 .flatMap(expected -> expected.phases().stream())
-                .map(part ->
-                        part.phase().title() + " " + Times.words(part.length()) + (part.assumed() ? " (assumed)" : ""))
+                .map(part -> part.phase() == RecoveryEstimate.Phase.BACKUP_RESTORE
+                                && verdict.restoreTest().isPresent()
+                        ? "restore (not measured)"
+                        : part.phase().title() + " " + Times.words(part.length())
+                                + (part.assumed() ? " (assumed)" : ""))
                 .collect(Collectors.joining(" + "));
     }
 
@@ -112,10 +121,15 @@ public final class VerdictText {
 
     /// Returns the words that complete "Met if", for a place where the changes and conditions are listed nearby.
     public static String proviso(RequirementVerdict verdict) {
-        if (verdict.limits().isEmpty()) {
-            return "the changes are made";
+        List<String> clauses = new ArrayList<>();
+        verdict.restoreTest().map(RestoreTest::clause).ifPresent(clauses::add);
+        if (verdict.conditions().stream().anyMatch(change -> !change.values().has(ScenarioField.RESTORE_TIME))) {
+            clauses.add("the changes are made");
         }
-        return verdict.conditions().isEmpty() ? "the conditions hold" : "the changes are made and the conditions hold";
+        if (!verdict.limits().isEmpty()) {
+            clauses.add("the conditions hold");
+        }
+        return clauses.isEmpty() ? "the changes are made" : Phrases.list(clauses);
     }
 
     public static String topic(TopicVerdict verdict) {

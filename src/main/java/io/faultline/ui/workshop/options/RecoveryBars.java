@@ -47,6 +47,17 @@ final class RecoveryBars extends Div {
                         : result.verdicts().getFirst().isSimulated() ? Basis.SIMULATED : Basis.CALCULATED;
         result.rpo().ifPresent(figure -> addBar("RPO", figure, basis));
         result.rto().ifPresent(figure -> addBar("RTO", figure, basis));
+        result.verdicts()
+                .getFirst()
+                .restoreTest()
+                .ifPresent(test -> add(
+                        Pieces.span("dim", "RTO"),
+                        Pieces.span("recovery-value", "Not measured"),
+                        Pieces.span(
+                                "recovery-untargeted faint",
+                                result.state() == VerdictState.MET_IF
+                                        ? "Met if " + test.clause()
+                                        : "Needs a test restore")));
     }
 
     Set<Basis> bases() {

@@ -52,7 +52,7 @@ final class RequirementComparison extends Div {
                 .max(Comparator.comparing(RequirementSummary::state))
                 .map(result -> new Div(
                         StatusIcon.of(result.state()).line(result.state().title()),
-                        new Div(result.rto().isPresent() && !design.isCurrent() ? result.qualifiedFigure() : ""),
+                        new Div(result.rpo().isPresent() && !design.isCurrent() ? result.qualifiedFigure() : ""),
                         new TraceButton(result.verdicts().getFirst(), explained)))
                 .orElseGet(() -> new Div("Not assessed"));
     }

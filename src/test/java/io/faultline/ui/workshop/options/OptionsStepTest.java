@@ -53,6 +53,21 @@ class OptionsStepTest extends FlowFixture {
     }
 
     @Test
+    void aCardShowsAnUntestedRestoreWithoutABarAndBothProcessorDirections() {
+        SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
+                needs: { plannedHostMaintenance: yes, siteDisaster: { rpo: 24h, rto: 5d } }
+                have: { hosts: 3, processors: [Broadwell], sharedStorage: yes, vmCount: 6, vmMemory: 90GB, vmStorage: 25TB,
+                  secondSite: no, azure: no, backupInterval: 24h }
+                target: replace
+                """), FlowStep.OPTIONS);
+
+        assertThat(browser.texts(".recovery-bars").getFirst())
+                .contains("RPO", "1 d", "Not measured", "less than 119 h (61.2 MB/s)");
+        assertThat(browser.texts(".option-card").getFirst())
+                .contains("Live to newer CPUs, back only in compatibility mode");
+    }
+
+    @Test
     void anotherArchitectureCanBeAssessedAndDroppedAgain() {
         SimulatedBrowser browser = advisor(newHosts(), FlowStep.OPTIONS);
         List<String> recommended = browser.texts(".selected h2");
