@@ -2,8 +2,6 @@ package io.faultline.environment;
 
 import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
-import io.faultline.design.StorageLayout;
-import io.faultline.proof.SimulationCoverage;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,11 +39,6 @@ final class CurrentStateRemarks {
         if (!stopped.isEmpty()) {
             remarks.warn("The hosts do not have enough memory for " + ImportRemarks.some(stopped, "VM")
                     + ". These VMs are off in the simulation of the current state; proposed designs include them.");
-        }
-        if (current.storage().kind() == StorageLayout.Kind.POOL) {
-            SimulationCoverage.whyNoPool(current)
-                    .ifPresent(reason -> remarks.warn("The Storage Spaces Direct pool cannot be simulated. " + reason
-                            + " One array stands in for it, so the results for storage failures do not apply."));
         }
     }
 }

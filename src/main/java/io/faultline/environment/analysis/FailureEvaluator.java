@@ -10,11 +10,14 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.VmSettings.ReplicaHealth;
 import io.faultline.design.DesignValues;
+import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.StorageLayout;
 import io.faultline.design.VmGroup;
 import io.faultline.environment.analysis.Tier.UnsimulatedRecovery;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.proof.FailureSimulator.FailureRun;
 import io.faultline.proof.Interruption;
+import io.faultline.proof.SimulationCoverage;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.FailureSummary;
 import io.faultline.result.failure.SingleFailure;
@@ -70,6 +73,10 @@ final class FailureEvaluator {
         }
         if (subject.hasStandInStorage()) {
             notes.add("One array that never fails stands in for the redundant storage, which is not simulated.");
+            InfrastructureDesign design = subject.assessed().design();
+            if (design.isCurrent() && design.storage().kind() == StorageLayout.Kind.POOL) {
+                SimulationCoverage.whyNoPool(design).ifPresent(notes::add);
+            }
         }
         notes.addAll(subject.notes(failure.kind()));
         return new FailureResult(

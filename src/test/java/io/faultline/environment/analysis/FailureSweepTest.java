@@ -203,7 +203,8 @@ class FailureSweepTest {
 
         assertThat(sweep.failures()).noneMatch(failure -> failure.kind() == Kind.STORAGE);
         assertThat(subject.whyWithout(new SingleFailure(Kind.STORAGE, "SAN1"))).startsWith("Not simulated");
-        assertThat(first(sweep, Kind.HOST).note()).contains("stands in for the redundant storage");
+        assertThat(first(sweep, Kind.HOST).note())
+                .contains("stands in for the redundant storage", "Its drives are unknown.");
     }
 
     /// The oracle runs the blueprint from its start without snapshots, and reads only events and the final state.
