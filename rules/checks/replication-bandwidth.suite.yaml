@@ -47,6 +47,46 @@ reports:
     facts:
       - LinkLoad: { linkBitsPerSecond: 1Gbit/s, plannedMargin: 2.9 }
     state: question
+  - case: an average that fills the link
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 100Mbit/s, leastBitsPerSecond: 130Mbit/s }
+    state: failed
+    says: 'never catches up'
+  - case: an average without headroom
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 99Mbit/s, leastBitsPerSecond: 130Mbit/s }
+    state: failed
+    says: 'require 130 Mbit/s'
+  - case: an average with headroom, and a peak that fits
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 76Mbit/s, leastBitsPerSecond: 100Mbit/s, complete: yes }
+    state: passed
+    says: 'without a backlog'
+  - case: a peak of known duration
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 20Mbit/s, leastBitsPerSecond: 26Mbit/s, complete: yes, writeBitsPerSecond: 126Mbit/s, backlogBytes: 5GB, peakSeconds: 30m }
+    state: passed
+    says: 'builds a backlog of 5 GB'
+  - case: a peak of unknown duration
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 20Mbit/s, leastBitsPerSecond: 26Mbit/s, complete: yes, writeBitsPerSecond: 126Mbit/s, backlogBytes: 8GB, peakSeconds: 45m, longestPeakSeconds: 45m }
+    state: passed
+    says: 'at most 45 min; the RPO shown is for such a peak'
+  - case: more tolerance than the changes of a day need
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 20Mbit/s, leastBitsPerSecond: 26Mbit/s, complete: yes, writeBitsPerSecond: 126Mbit/s, backlogBytes: 8GB, peakSeconds: 46m, longestPeakSeconds: 16h }
+    state: passed
+    says: 'for a peak of 46 min'
+  - case: only the average
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 20Mbit/s, leastBitsPerSecond: 26Mbit/s, steadyBytesPerSecond: 2MB/s, highestPeakBytesPerSecond: 11MB/s }
+    state: passed
+    says: 'below 11 MB/s'
+  - case: only the average, and no margin for a peak
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 20Mbit/s, leastBitsPerSecond: 26Mbit/s, steadyBytesPerSecond: 2MB/s }
+    state: question
+    says: 'how long does it last'
 silent:
   - case: link not specified
     facts:

@@ -20,3 +20,12 @@ reports:
     facts:
       - DataLossEstimate: { hasTarget: no, expectedSeconds: 51, frequencySeconds: 30 }
     state: passed
+  - case: it depends on the duration of the peak
+    facts:
+      - DataLossEstimate: { hasTarget: yes, expectedSeconds: 193, frequencySeconds: 30, linkKnown: yes, withoutBacklogSeconds: 60, targetSeconds: 60 }
+    state: question
+    says: 'How long'
+  - case: no peak is short enough
+    facts:
+      - DataLossEstimate: { hasTarget: yes, expectedSeconds: 193, frequencySeconds: 30, linkKnown: yes, withoutBacklogSeconds: 60, targetSeconds: 59 }
+    state: failed

@@ -123,6 +123,13 @@ public final class ScenarioField<T> {
             "Average write rate of all VMs",
             FieldType.WRITE_RATE,
             "50 GB/day, 200 GB/day, 500 GB/day, 1 TB/day, 5 TB/day");
+    public static final ScenarioField<Duration> PEAK_DURATION = field(
+            "peakDuration",
+            Group.VMS,
+            "Duration of the write peak",
+            FieldType.duration(
+                    Duration.ofDays(1), "A rate that lasts longer is the average. Enter it as averageWrites."),
+            "5 min, 15 min, 30 min, 1 h, 2 h, 4 h");
     public static final ScenarioField<Integer> GROWTH_PERCENT = field(
             "growthPercent", Group.VMS, "Expected growth", FieldType.percent(0, 1_000), "0%, 10%, 20%, 50%, 100%");
     public static final ScenarioField<Integer> GROWTH_YEARS =

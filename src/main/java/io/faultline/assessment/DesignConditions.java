@@ -4,13 +4,16 @@ import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.BackupTransfer;
 import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.Times;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.VmGroup;
 import io.faultline.result.bill.Bill;
 import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignCondition;
 import io.faultline.result.verdict.DesignCondition.Kind;
+import io.faultline.result.verdict.Phrases;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +43,8 @@ final class DesignConditions {
                                         .thenComparing(Change.IN_SETUP_ORDER))
                                 .flatMap(change -> DesignCondition.of(change).stream()),
                         facts.stream().flatMap(DesignConditions::assumedBackupLink),
+                        longerFrequencies(design),
+                        design.activeTransfers().map(DesignConditions::activeTransfers).stream(),
                         DesignCondition.missingWitness(design).stream(),
                         conversion(design),
                         bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
@@ -81,6 +86,29 @@ final class DesignConditions {
                 "The RPO includes the transfer of a backup over an assumed " + link + ".",
                 "",
                 List.of(ScenarioField.BACKUP_LINK)));
+    }
+
+    private static Stream<DesignCondition> longerFrequencies(InfrastructureDesign design) {
+        return design.groupsWithLongerFrequency().entrySet().stream().map(entry -> {
+            List<String> names = entry.getValue().stream().map(VmGroup::name).toList();
+            String frequency = " at a frequency of " + Times.words(entry.getKey()) + ".";
+            return new DesignCondition(
+                    Kind.SETTING,
+                    "Keep " + Phrases.shortList(names) + frequency,
+                    "Keep " + Phrases.list(names) + frequency + " The stricter RPOs are met behind these larger logs.",
+                    "",
+                    List.of());
+        });
+    }
+
+    private static DesignCondition activeTransfers(int count) {
+        String text = "Set MaximumActiveTransfers to " + count + " on each host.";
+        return new DesignCondition(
+                Kind.SETTING,
+                text,
+                text + " The RPO is calculated for VMs that do not wait for their turn to send.",
+                "",
+                List.of());
     }
 
     private static Stream<DesignCondition> conversion(InfrastructureDesign design) {

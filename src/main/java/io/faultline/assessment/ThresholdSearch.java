@@ -12,6 +12,7 @@ import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
 import static io.faultline.advisor.ScenarioField.PEAK_CPU_CORES;
+import static io.faultline.advisor.ScenarioField.PEAK_DURATION;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
@@ -160,6 +161,7 @@ public final class ThresholdSearch {
                     .ifPresent(now -> add(
                             field, now, field.equals(GROWTH_PERCENT) ? 1_000 : 16L * now, count -> (int) count, limit));
         }
+        addTime(PEAK_DURATION, design.values().stated().get(PEAK_DURATION), Duration.ofMinutes(1), Duration.ofDays(1));
         addTime(DECISION, design.values().find(DECISION), Duration.ofSeconds(1), Duration.ofDays(7));
         addTime(GUEST_BOOT, design.values().find(GUEST_BOOT), Duration.ofSeconds(1), Duration.ofDays(7));
         addTime(ROUND_TRIP, stated.get(ROUND_TRIP), Duration.ofMillis(1), Duration.ofSeconds(10));
@@ -275,7 +277,9 @@ public final class ThresholdSearch {
     }
 
     private DesignPlan evaluate(Scenario scenario) {
-        return evaluator.evaluate(design.values().given(), scenario, design.architecture());
+        InfrastructureDesign changed = InfrastructureDesign.build(
+                design.values().given(), scenario, design.architecture(), evaluator.limits());
+        return evaluator.evaluate(changed.withFrequenciesOf(design, evaluator.limits()));
     }
 
     private List<RequirementResult> lost(DesignPlan plan) {

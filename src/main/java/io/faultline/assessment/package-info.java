@@ -10,6 +10,7 @@
             "result :: *",
             "units",
             "design",
+            "design :: *",
             "advisor",
             "advisor :: *",
             "fabric",

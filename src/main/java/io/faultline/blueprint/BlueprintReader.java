@@ -81,7 +81,7 @@ final class BlueprintReader {
         if (root.optional("backgroundEvents").map(YamlNode::bool).orElse(false)) {
             state = state.withMaintenance(state.maintenance().withBackgroundEvents());
         }
-        state = new ReplicaGroundReader(draft).read(state);
+        state = new ReplicaGroundReader(draft).read(root, state);
         for (ReplicaBroker broker : state.replicas().ground().brokers()) {
             if (!broker.online()) {
                 var deleted = ClusterAccount.inUse(broker.name()).with(ClusterAccount.Status.DELETED);

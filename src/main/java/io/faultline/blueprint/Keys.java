@@ -10,6 +10,7 @@ final class Keys {
             "windows",
             "seed",
             "startsAt",
+            "maximumActiveTransfers",
             "defaults",
             "sites",
             "networks",

@@ -29,8 +29,12 @@ final class ReplicaGroundReader {
         this.draft = draft;
     }
 
-    FabricState read(FabricState state) {
-        ReplicaGround ground = state.replicas().ground();
+    FabricState read(YamlNode root, FabricState state) {
+        ReplicaGround ground = state.replicas()
+                .ground()
+                .withActiveTransfers(root.optional("maximumActiveTransfers")
+                        .map(node -> (int) node.number(1, ReplicaGround.MOST_ACTIVE_TRANSFERS))
+                        .orElse(0));
         for (ClusterId cluster : draft.brokers.keySet()) {
             ground = ground.with(broker(cluster, draft.brokers.get(cluster)));
         }

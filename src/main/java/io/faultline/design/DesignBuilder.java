@@ -30,6 +30,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.design.VmFigures.SizedVm;
+import io.faultline.design.replication.ReplicationPlan;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.spaces.Resiliency;
 import io.faultline.units.Units;
@@ -149,7 +150,8 @@ final class DesignBuilder {
                 groups,
                 vms,
                 storage.layout(),
-                Collections.unmodifiableMap(conflicts));
+                Collections.unmodifiableMap(conflicts),
+                ReplicationPlan.NONE);
     }
 
     private void compareWriteRates() {

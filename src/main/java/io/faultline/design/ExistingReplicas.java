@@ -62,18 +62,21 @@ public final class ExistingReplicas {
         return hosts;
     }
 
-    /// Returns the replication frequency of a VM: its own, unless the scenario or a required change sets one.
+    /// Returns the replication frequency of a VM: its own, unless the scenario or the design sets one for its group.
     public static Optional<Duration> frequency(InfrastructureDesign design, DesignVm vm) {
         return vm.settings()
                 .replica()
                 .flatMap(ExistingReplica::frequency)
                 .filter(_ -> isRead(design) && design.group(vm).replicaTarget() != ReplicaTarget.AZURE_REGION)
+                .or(() -> Optional.ofNullable(
+                        design.replication().longerFrequencies().get(vm.group())))
                 .or(() -> design.values().find(REPLICATION_FREQUENCY));
     }
 
     /// Returns the longest replication frequency in a replicated group.
     public static Duration frequency(InfrastructureDesign design, VmGroup group) {
-        Duration usual = design.get(REPLICATION_FREQUENCY);
+        Duration usual =
+                design.replication().longerFrequencies().getOrDefault(group.index(), design.get(REPLICATION_FREQUENCY));
         return !isRead(design)
                 ? usual
                 : design.vms().stream()

@@ -16,16 +16,19 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.design.replication.ReplicationPlan;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.ClusterSettings;
 import io.faultline.quorum.QuorumPlan;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,14 +47,16 @@ public record InfrastructureDesign(
         List<VmGroup> groups,
         List<DesignVm> vms,
         StorageLayout storage,
-        Map<ScenarioField<?>, String> conflicts) {
+        Map<ScenarioField<?>, String> conflicts,
+        ReplicationPlan replication) {
 
     /// Builds the design for an architecture. The result depends only on `changed`; `given` marks the origins.
     ///
     /// @param changed the scenario with the required changes applied
     public static InfrastructureDesign build(
             Holdings given, Scenario changed, Architecture architecture, ProductLimits limits) {
-        return new DesignBuilder(given, changed, architecture, limits).build();
+        InfrastructureDesign design = new DesignBuilder(given, changed, architecture, limits).build();
+        return design.withReplication(ReplicationPlan.of(design, limits));
     }
 
     public <T> T get(ScenarioField<T> field) {
@@ -230,7 +235,42 @@ public record InfrastructureDesign(
     private InfrastructureDesign with(DesignHost host, List<VmGroup> otherGroups) {
         List<DesignHost> more = Stream.concat(hosts.stream(), Stream.of(host)).toList();
         return new InfrastructureDesign(
-                scenario, architecture, values, topology, more, otherGroups, vms, storage, conflicts);
+                scenario, architecture, values, topology, more, otherGroups, vms, storage, conflicts, replication);
+    }
+
+    /// Returns the design with the replication frequencies that another one has chosen for the same groups.
+    public InfrastructureDesign withFrequenciesOf(InfrastructureDesign other, ProductLimits limits) {
+        Map<Integer, Duration> chosen = other.replication.longerFrequencies();
+        return chosen.equals(replication.longerFrequencies())
+                ? this
+                : withReplication(ReplicationPlan.of(this, chosen, limits));
+    }
+
+    /// Returns the groups that replicate less often than the frequency of the design, by their own frequency.
+    public Map<Duration, List<VmGroup>> groupsWithLongerFrequency() {
+        Map<Duration, List<VmGroup>> byFrequency = new TreeMap<>();
+        new TreeMap<>(replication.longerFrequencies())
+                .forEach((group, frequency) -> byFrequency
+                        .computeIfAbsent(frequency, _ -> new ArrayList<>())
+                        .add(groups.get(group)));
+        return byFrequency;
+    }
+
+    /// Returns the `MaximumActiveTransfers` that the hosts need; empty if the default is enough.
+    public Optional<Integer> activeTransfers() {
+        return replication.activeTransfers(this);
+    }
+
+    /// Returns the longest replication frequency in a group; empty if its VMs have no replicas.
+    public Optional<Duration> replicationFrequency(VmGroup group) {
+        return group.replicaTarget() == ReplicaTarget.NONE
+                ? Optional.empty()
+                : Optional.of(ExistingReplicas.frequency(this, group));
+    }
+
+    public InfrastructureDesign withReplication(ReplicationPlan plan) {
+        return new InfrastructureDesign(
+                scenario, architecture, values, topology, hosts, groups, vms, storage, conflicts, plan);
     }
 
     /// Returns the type of the cluster's witness; empty without a cluster or without a witness.
@@ -269,7 +309,7 @@ public record InfrastructureDesign(
         var marked =
                 new DesignValues(values.given(), values.stated(), values.assumed(), values.read(), chosen, implied);
         return new InfrastructureDesign(
-                scenario, architecture, marked, topology, hosts, groups, vms, storage, conflicts);
+                scenario, architecture, marked, topology, hosts, groups, vms, storage, conflicts, replication);
     }
 
     /// Returns whether the design counts on a SAN or file server that the scenario does not state.

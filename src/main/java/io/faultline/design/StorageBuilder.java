@@ -1,5 +1,6 @@
 package io.faultline.design;
 
+import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
 import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
 import static io.faultline.advisor.ScenarioField.CACHE_DRIVE_SIZE;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
@@ -8,12 +9,14 @@ import static io.faultline.advisor.ScenarioField.CAPACITY_MEDIA;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.LARGEST_DISK;
 import static io.faultline.advisor.ScenarioField.MIRROR_PERCENT;
+import static io.faultline.advisor.ScenarioField.PEAK_DURATION;
 import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.SHARED_VOLUMES;
 import static io.faultline.advisor.ScenarioField.STRETCHED;
 import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
+import static io.faultline.advisor.ScenarioField.WRITES;
 
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.ActualEnvironment.ClusterStorage;
@@ -33,6 +36,7 @@ import io.faultline.pool.VolumeLimits;
 import io.faultline.spaces.MediaType;
 import io.faultline.spaces.Resiliency;
 import io.faultline.units.Units;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +54,9 @@ final class StorageBuilder {
 
     /// An assumed disk holds an hour of writes, so that its size never forces a resynchronization.
     private static final long SECONDS_OF_WRITES = 3_600;
+
+    /// It also holds the writes of a peak this many times, since a backlog must stay below half of it.
+    private static final long BACKLOG_FACTOR = 4;
 
     private final Assumptions values;
     private final ProductLimits limits;
@@ -146,13 +153,24 @@ final class StorageBuilder {
         }
         long most =
                 Math.max(VmPopulation.MB, (statedCapacity() - largest) / 2 / count / VmPopulation.MB * VmPopulation.MB);
+        long seconds = SECONDS_OF_WRITES
+                + BACKLOG_FACTOR * peakSeconds(Arrays.stream(writes).sum());
         long[] assumed = Arrays.stream(writes)
-                .map(rate -> Math.max(USUAL_DISK, Math.ceilDiv(Math.min(rate, GB) * SECONDS_OF_WRITES, GB) * GB))
+                .map(rate -> Math.max(USUAL_DISK, Math.ceilDiv(Math.min(rate, GB) * seconds, GB) * GB))
                 .map(size -> Math.min(size, largest == 0 ? most : Math.min(most, largest)))
                 .toArray();
         assumed[0] = Math.max(assumed[0], largest);
         values.resolve(VM_STORAGE, Arrays.stream(assumed).sum());
         return assumed;
+    }
+
+    /// Returns how long a peak above the average lasts: as stated, or until it has written a whole day's changes.
+    private long peakSeconds(long peak) {
+        long average = InputBounds.of(values.stated(), AVERAGE_WRITES).figure();
+        return average >= peak || average == 0 || !values.stated().has(WRITES)
+                ? 0
+                : values.stated().get(PEAK_DURATION).map(Duration::toSeconds).orElse((long)
+                        ((double) Duration.ofDays(1).toSeconds() * (double) average / (double) peak));
     }
 
     /// Returns the capacity that assumed disks must fit into.

@@ -123,7 +123,7 @@ public record StorageDemand(InfrastructureDesign design) {
         return design.layout().esxi() && !design.isCurrent() && !onNewStorage ? design.get(VM_STORAGE) : 0;
     }
 
-    /// Returns the largest log of a replicated VM: one cycle is written while the previous one is sent.
+    /// Returns the largest log of a replicated VM: one cycle is written while the previous one is sent, or a backlog.
     long logBytes(DesignVm vm) {
         if (design.group(vm).replicaTarget() == ReplicaTarget.NONE
                 && vm.settings().replica().isEmpty()) {
@@ -132,7 +132,13 @@ public record StorageDemand(InfrastructureDesign design) {
         long cycle = ExistingReplicas.frequency(design, vm)
                 .orElseGet(() -> ProductLimits.shipped().get(ProductLimit.REPLICA_DEFAULT_FREQUENCY))
                 .toSeconds();
-        return Math.min(vm.diskBytes() / 2, 2 * cycle * vm.writeBytesPerSecond());
+        long backlog = design.replication()
+                .load(design, vm)
+                .map(load -> load.unsent().toSeconds())
+                .orElse(0L);
+        return (long) Math.min(
+                (double) (vm.diskBytes() / 2),
+                (double) Math.max(2 * cycle, backlog) * (double) vm.writeBytesPerSecond());
     }
 
     long grown(long bytes) {

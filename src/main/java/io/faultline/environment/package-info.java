@@ -10,6 +10,7 @@
             "assessment",
             "assessment::*",
             "design",
+            "design :: *",
             "advisor",
             "advisor::*",
             "blueprint",

@@ -21,6 +21,10 @@ public record Accident(Need need, int run, SimTime at, double whom) {
         return new Accident(need, run, at, dice.roll("proof.whom", need.key(), run));
     }
 
+    Accident delayedBy(Duration delay) {
+        return new Accident(need, run, at.plus(delay), whom);
+    }
+
     int among(int count) {
         return (int) (whom * count);
     }

@@ -121,6 +121,9 @@ public final class DesignBlueprint {
                 .put("sites", entries.names(entries.sites))
                 .put("azure", design.replicatesTo(ReplicaTarget.AZURE_REGION) ? "yes" : "")
                 .put("witnessShares", "['\\\\FS1\\Witness', '\\\\FS9\\Witness']")
+                .put(
+                        "maximumActiveTransfers",
+                        design.activeTransfers().map(String::valueOf).orElse(""))
                 .list("lines", lines())
                 .list("networks", networks());
         // Defaults would also apply to the other clusters of an inventory.

@@ -2,6 +2,7 @@ package io.faultline.proof;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Times;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.Origin;
 import io.faultline.result.DesignResult;
@@ -49,6 +50,15 @@ public record DesignValueRow(String key, String label, String value, Origin orig
                                             origin,
                                             "")
                                     : new DesignValueRow(field.key(), field.label(), value, origin, reason));
+                    if (field.equals(ScenarioField.REPLICATION_FREQUENCY)) {
+                        design.groupsWithLongerFrequency()
+                                .forEach((frequency, groups) -> groups.forEach(group -> rows.add(new DesignValueRow(
+                                        field.key(),
+                                        field.label() + " of " + group.name(),
+                                        Times.words(frequency),
+                                        origin,
+                                        ""))));
+                    }
                 }
             }
         }

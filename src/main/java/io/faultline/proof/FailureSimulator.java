@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Injects independent failures into one environment. The environment starts once, and each failure branches from it
-/// at the same moment. Nothing is repaired. Not thread-safe.
+/// at the same moment: the worst one of a write peak, if that builds a backlog. Nothing is repaired. Not thread-safe.
 public final class FailureSimulator {
 
     private static final SimTime WITHOUT_REPLICATION = SimTime.ZERO.plus(Duration.ofSeconds(10));
@@ -36,13 +36,15 @@ public final class FailureSimulator {
     private final Duration decision;
     private final Duration longestRecovery;
     private final SimTime failureTime;
+    private final Optional<WritePeak> peak;
 
     /// @param longestRecovery how long a VM may take by the environment's own settings
-    public FailureSimulator(Fabric fabric, Duration longestRecovery) {
+    public FailureSimulator(InfrastructureDesign design, Fabric fabric, Duration longestRecovery) {
         this.longestRecovery = longestRecovery;
         healthy = Trial.begin(fabric);
         decision = fabric.decision();
         failureTime = healthy.state().replicas().current().isEmpty() ? WITHOUT_REPLICATION : WITH_REPLICATION;
+        peak = WritePeak.in(design, healthy);
     }
 
     /// Returns the name of the array that takes the place of storage which a design's blueprint cannot express.
@@ -98,8 +100,11 @@ public final class FailureSimulator {
             }
             if (failureTime.isAfter(healthy.now())) {
                 healthy.advanceToNext(failureTime);
-            } else {
-                Trial branch = new Trial(healthy.at(healthy.snapshot()));
+            } else if (peak.isEmpty() || !peak.get().step()) {
+                Optional<WritePeak.Moment> worst =
+                        peak.flatMap(found -> found.worstMoments().stream().findFirst());
+                Trial branch = new Trial(
+                        healthy.at(worst.map(WritePeak.Moment::snapshot).orElseGet(healthy::snapshot)));
                 branch.type(fault);
                 trial = branch;
                 recovery = branch.new Recovery(decision, longestRecovery, operators, FailureSimulator::hasLostItsDisks);

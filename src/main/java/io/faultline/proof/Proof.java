@@ -5,11 +5,13 @@ import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Technology;
 import io.faultline.design.DesignVm;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.Timer;
+import io.faultline.fabric.replica.ReplicationSettings;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
@@ -56,6 +58,8 @@ public final class Proof {
     private final List<Measured> done = new ArrayList<>();
     private final Duration longestRecovery;
     private final SimTime start;
+    private final Optional<WritePeak> peak;
+    private final int runs;
 
     /// @param runs per need
     /// @param seed gives every design of a scenario the same failures
@@ -84,13 +88,22 @@ public final class Proof {
                                 new RequirementTally(verdict, limits.get(ProductLimit.LIVE_MIGRATION_PAUSE)));
             }
         }
+        // All replicas start their first cycle together, which the simulation must have left behind.
+        Duration warmUp = design.groups().stream()
+                .flatMap(group -> design.replicationFrequency(group).stream())
+                .filter(frequency -> frequency.compareTo(ReplicationSettings.USUAL_INTERVAL) > 0)
+                .findFirst()
+                .orElse(Duration.ZERO);
         accidents = tallies.keySet().stream()
-                .flatMap(need -> IntStream.range(0, runs).mapToObj(run -> Accident.draw(seed, need, run)))
+                .flatMap(need -> IntStream.range(0, runs)
+                        .mapToObj(run -> Accident.draw(seed, need, run).delayedBy(warmUp)))
                 .sorted(Comparator.comparing(Accident::at))
                 .toList();
         longestRecovery = design.get(GUEST_BOOT).plus(design.resiliencyPeriod());
         life = environment.apply(fabric);
         start = life.now();
+        this.runs = runs;
+        peak = WritePeak.in(design, life);
     }
 
     /// Returns the runs per need: fewer above 500 VMs, where each run takes longer and more of them add little.
@@ -117,14 +130,22 @@ public final class Proof {
         if (done.size() == accidents.size()) {
             return Optional.empty();
         }
-        Accident accident = accidents.get(done.size());
+        Accident drawn = accidents.get(done.size());
+        Optional<WritePeak.Moment> worst = worstMoment(drawn);
+        Accident accident = worst.map(moment -> new Accident(
+                        drawn.need(),
+                        drawn.run(),
+                        SimTime.ZERO.plus(Duration.of(moment.at().microsSince(start), ChronoUnit.MICROS)),
+                        drawn.whom()))
+                .orElse(drawn);
         Map<Integer, RequirementTally> ofNeed = Objects.requireNonNull(tallies.get(accident.need()));
         List<DesignVm> vms = design.vms();
-        advanceTo(start.plus(Duration.of(accident.at().microsSince(SimTime.ZERO), ChronoUnit.MICROS)));
+        advanceTo(start.plus(Duration.of(drawn.at().microsSince(SimTime.ZERO), ChronoUnit.MICROS)));
         Trial trial = new Trial(
-                life.at(life.snapshot()),
+                life.at(worst.map(WritePeak.Moment::snapshot).orElseGet(life::snapshot)),
                 vm -> vm.index() < vms.size()
                         && ofNeed.containsKey(vms.get(vm.index()).group()));
+        worst.ifPresent(moment -> trial.following(moment.commands()));
         new FailureScript(
                         design,
                         trial,
@@ -151,6 +172,18 @@ public final class Proof {
         }
         done.add(new Measured(accident, trial.outcome(), withinEstimate, withinTargets));
         return Optional.of(done.getLast());
+    }
+
+    /// The first half of the failures that replicas cover strike when a write peak has put them furthest behind.
+    private Optional<WritePeak.Moment> worstMoment(Accident accident) {
+        boolean unplanned = accident.need() == Need.SITE_DISASTER || accident.need() == Need.UNPLANNED_HOST_FAILURE;
+        boolean replicated = design.groups().stream()
+                .map(group -> group.technologies().get(accident.need()))
+                .anyMatch(used -> used == Technology.HYPER_V_REPLICA || used == Technology.AZURE_SITE_RECOVERY);
+        return peak.filter(_ -> unplanned && replicated && 2 * accident.run() < runs)
+                .map(WritePeak::worstMoments)
+                .filter(moments -> !moments.isEmpty())
+                .map(moments -> moments.get(accident.run() % moments.size()));
     }
 
     /// Advances in steps, because the simulator limits the events of one call.

@@ -240,7 +240,6 @@ public final class SimulationCoverage {
                 "This value is checked by calculation, not simulated.",
                 ScenarioField.VCPUS,
                 ScenarioField.PEAK_CPU_CORES,
-                ScenarioField.AVERAGE_WRITES,
                 ScenarioField.GROWTH_PERCENT,
                 ScenarioField.GROWTH_YEARS,
                 ScenarioField.HOST_SOCKETS,
@@ -403,6 +402,15 @@ public final class SimulationCoverage {
                 REPLICATION_FREQUENCY,
                 RECOVERY_POINTS,
                 DECISION);
+        omit(
+                design.replication().loads().values().stream()
+                        .noneMatch(load -> load.hasBacklog() || !load.traffic().peakKnown()),
+                "This value is checked by calculation, not simulated.",
+                ScenarioField.AVERAGE_WRITES);
+        omit(
+                !WritePeak.occursIn(design),
+                "No write peak exceeds a replication link that carries the average.",
+                ScenarioField.PEAK_DURATION);
         omit(true, "Backup is calculated, not simulated.", BACKUP_INTERVAL, RESTORE_TIME, RESTORE_HOSTS);
     }
 }

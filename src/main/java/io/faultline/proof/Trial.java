@@ -169,6 +169,12 @@ final class Trial {
         run.play(line);
     }
 
+    /// Lists commands that ran before this trial began, so that its script reproduces it.
+    Trial following(List<Outcome.Line> earlier) {
+        done.addAll(0, earlier);
+        return this;
+    }
+
     /// The fabric as it is now.
     Snapshot<FabricState> after() {
         return run.stage().snapshot();

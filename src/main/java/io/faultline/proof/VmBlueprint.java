@@ -42,6 +42,9 @@ final class VmBlueprint {
     private final Map<DesignVm, Integer> replicaHosts;
     private final Set<String> restricted;
 
+    /// The calculation counts no compression. Only an export of the current state keeps the default of Windows.
+    private final boolean compressed;
+
     /// @param withoutBroken whether broken replicas are left out, since the simulator would take their data as
     ///     recent
     VmBlueprint(
@@ -50,6 +53,7 @@ final class VmBlueprint {
         this.entries = entries;
         this.storage = storage;
         values = design.values();
+        compressed = design.isCurrent() && !withoutBroken;
         restricted = design.scenario().actual().vmsWith(FailoverRestriction.POSSIBLE_OWNERS).stream()
                 .map(ActualVm::name)
                 .collect(Collectors.toSet());
@@ -139,7 +143,11 @@ final class VmBlueprint {
                 "processorCount", settings.vcpus() > 0 ? settings.vcpus() : "",
                 "volume", entries.name(volume),
                 "disk", Quantity.print(storage.diskBytes(vm)),
-                "changeRate", rate(vm.writeBytesPerSecond()),
+                "changeRate",
+                        rate(
+                                replication.isEmpty()
+                                        ? vm.writeBytesPerSecond()
+                                        : design.replication().steadyWrites(design, vm)),
                 "boot", design.isCurrent() && values.isStated(GUEST_BOOT) ? Quantity.print(design.get(GUEST_BOOT)) : "",
                 "workingSet", workingSet,
                 "dirtyRate", dirtyRate.map(VmBlueprint::rate).orElse(""),
@@ -202,6 +210,8 @@ final class VmBlueprint {
                         .orElse(""),
                 "state",
                 broken ? "Suspended" : "",
+                "compression",
+                compressed ? "" : "no",
                 "recoveryPoints",
                 values.find(RECOVERY_POINTS)
                         .filter(points -> points > 0)

@@ -17,6 +17,7 @@
             "assessment",
             "assessment :: *",
             "design",
+            "design :: *",
             "processor",
             "blueprint",
             "console",

@@ -17,6 +17,7 @@
             "assessment :: check",
             "assessment :: sizing",
             "design",
+            "design :: *",
             "environment",
             "environment :: analysis",
             "environment :: migration",

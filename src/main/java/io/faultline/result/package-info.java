@@ -8,6 +8,7 @@
             "inventory",
             "processor",
             "design",
+            "design :: *",
             "advisor",
             "advisor :: *",
             "fabric",

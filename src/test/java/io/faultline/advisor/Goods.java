@@ -57,6 +57,7 @@ final class Goods {
                     hostCoreReserve: 0
                     mirrorPercent: 10
                     averageWrites: 1B/s
+                    peakDuration: 30m
                     secondSiteHostCores: 64
                     secondSiteStorage: 100TB
                     backupLink: 10Gbit/s

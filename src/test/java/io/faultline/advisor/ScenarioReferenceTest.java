@@ -46,6 +46,7 @@ class ScenarioReferenceTest {
             Map.entry(ScenarioField.RESILIENCY, "As `New-Volume`"),
             Map.entry(ScenarioField.TO_AZURE, "`betweenSites`"),
             Map.entry(ScenarioField.BACKUP_LINK, "The WAN link"),
+            Map.entry(ScenarioField.PEAK_DURATION, "The longest tolerable peak becomes a condition"),
             Map.entry(ScenarioField.AVERAGE_WRITES, "`writes`"));
 
     @Test

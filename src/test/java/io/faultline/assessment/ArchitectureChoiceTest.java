@@ -168,10 +168,10 @@ class ArchitectureChoiceTest {
                 .isEqualTo(VerdictState.MET_IF);
     }
 
-    /// The link supports 91.6 MB/s, and the planned peak is three times the average.
+    /// The link supports 91.6 MB/s, which the average must not exceed.
     @ParameterizedTest
-    @CsvSource({"10MB/s, MET_IF", "10.3MB/s, UNKNOWN"})
-    void aStatedAverageGivesThePlannedPeak(String average, VerdictState state) throws IOException {
+    @CsvSource({"10MB/s, MET_IF", "90MB/s, MET_IF"})
+    void aStatedAverageNeedsNoPeak(String average, VerdictState state) throws IOException {
         Scenario scenario = file("09", "").with("writes", "unknown").with("averageWrites", average);
 
         assertThat(ASSESSOR.assess(scenario).recommended().state()).isEqualTo(state);

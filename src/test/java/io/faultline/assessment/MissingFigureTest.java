@@ -46,7 +46,7 @@ class MissingFigureTest {
             host | hostMemory           | vmMemory: 480GB                             | UNKNOWN | How much memory
             site | writes               | vmCount: 60                                 | MET_IF  | below 91 MB/s
             site | writes               | vmCount: 61                                 | UNKNOWN | peak write rate
-            site | writes               | averageWrites: 91MB/s                       | UNKNOWN | peak write rate
+            site | writes               | averageWrites: 91MB/s                       | MET_IF  | below 119 MB/s
             site | writes               | averageWrites: 92MB/s                       | NOT_MET | Average writes
             site | betweenSites         | writes: 3MB/s                               | MET_IF  | at least 33 Mbit/s
             site | betweenSites         | writes: 4MB/s                               | UNKNOWN | How fast

@@ -55,7 +55,8 @@ class DesignBlueprintTest {
                         uniform.groups(),
                         vms,
                         uniform.storage(),
-                        Map.of()))
+                        Map.of(),
+                        uniform.replication()))
                 .blueprint()
                 .state();
 

@@ -202,14 +202,16 @@ public final class DesignProperties {
                     continue; // a unit, which is checked with the bytes of the drive sizes
                 }
                 require(
-                        omitted.contains(field.key()) || values.find(field).equals(List.of(values.expected(field))),
+                        omitted.contains(field.key())
+                                || isSimulatedRate(field, design, state)
+                                || values.find(field).equals(List.of(values.expected(field))),
                         () -> field + " is given as " + values.expected(field) + ", but the blueprint has "
                                 + values.find(field));
             }
         }
         if (design.conflicts().isEmpty()) {
             for (int i = 0; i < scenario.workloads().size(); i++) {
-                checkWorkload(scenario.workloads().get(i), specs(design, i, state));
+                checkWorkload(scenario.workloads().get(i), specs(design, i, state), WritePeak.occursIn(design));
             }
         }
     }
@@ -221,14 +223,26 @@ public final class DesignProperties {
                 .toList();
     }
 
-    private void checkWorkload(Workload workload, List<VmSpec> vms) {
+    /// A peak that builds a backlog is no part of the blueprint, which then has the average. Both are compared
+    /// in `SimulatedRpoPropertyTest`.
+    private static boolean isSimulatedRate(ScenarioField<?> field, InfrastructureDesign design, FabricState state) {
+        if (field.equals(ScenarioField.AVERAGE_WRITES)) {
+            return state.replicas().current().stream()
+                    .anyMatch(replication -> replication.log().rate() > 0);
+        }
+        return WritePeak.occursIn(design)
+                && (field.equals(ScenarioField.WRITES) || field.equals(ScenarioField.PEAK_DURATION));
+    }
+
+    private void checkWorkload(Workload workload, List<VmSpec> vms, boolean belowPeak) {
         long memory = vms.stream().mapToLong(vm -> vm.memory().bytes()).sum();
         long writes =
                 vms.stream().mapToLong(vm -> Math.round(vm.disks().changes())).sum();
         require(
                 workload.vms().or(vms.size()) == vms.size()
                         && workload.memory().or(memory) == memory
-                        && workload.writes().or(writes) == writes,
+                        && (workload.writes().or(writes) == writes
+                                || (belowPeak && workload.writes().or(writes) > writes)),
                 () -> workload + " has " + vms.size() + " VMs, " + memory + " bytes and " + writes
                         + " B/s in the blueprint");
     }

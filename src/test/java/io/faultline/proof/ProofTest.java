@@ -28,8 +28,6 @@ class ProofTest {
             have: { secondSite: yes, betweenSites: 80Mbit/s, writes: 1MB/s, decision: 20m, guestBoot: 1m }
             """);
 
-    private static final int COMPRESSED = 2;
-
     private static List<Measured> runs(Scenario scenario, int runs, long seed) {
         return Scenarios.proof(scenario, runs, seed).run().evidence().getFirst().runs();
     }
@@ -45,7 +43,7 @@ class ProofTest {
     @Test
     void aReplicaForgetsWhatWasWrittenSinceTheLastChangesArrived() {
         long interval = 300;
-        double onItsWay = interval * 1.048576 * 8 / 80 / COMPRESSED;
+        double onItsWay = interval * 1.048576 * 8 / 80;
         assertThat(runs(SITE, 60, 1)).hasSize(60).allSatisfy(run -> {
             double into = run.accident().at().micros() / 1e6 % interval;
             double lost = into < onItsWay ? into + interval : into;

@@ -19,6 +19,7 @@ public final class RandomScenarios {
             ScenarioField.HOST_MEMORY_RESERVE, "12GB",
             ScenarioField.HOST_CORE_RESERVE, "2",
             ScenarioField.MIRROR_PERCENT, "10",
+            ScenarioField.PEAK_DURATION, "20m",
             ScenarioField.GROWTH_YEARS, "2");
     private static final long GB = 1L << 30;
     private static final long MBIT = 1_000_000;

@@ -100,9 +100,12 @@ class ConsistentRecordTest {
 
     @Test
     void aTightLinkAndSeedingMediaAreConditions() {
-        assertThat(TWO_SITES.summary().toString())
+        String constant = SITES.replace("averageWrites: 5MB/s", "averageWrites: 15MB/s");
+
+        assertThat(TWO_SITES.summary().toString()).doesNotContain("After growth");
+        assertThat(report(constant).summary().toString())
                 .contains("it needs 200 Mbit/s", "reserve it for replication", "media to seed 20 TB");
-        assertThat(report(SITES.replace("200Mbit", "180Mbit")).summary().toString())
+        assertThat(report(constant.replace("200Mbit", "180Mbit")).summary().toString())
                 .contains("is upgraded as the VMs grow");
         assertThat(report(SITES.replace("200Mbit", "900Mbit")).summary().toString())
                 .doesNotContain("After growth", "media");

@@ -6,5 +6,14 @@ package io.faultline.advisor.facts;
 public record AzureChurn(
         @Figure("Writes per VM") long vmBytesPerSecond,
         @Figure("VM count and writes specified") boolean certain,
-        @Figure("Limit at this frequency") long limitBytesPerSecond)
-        implements DesignFact {}
+        @Figure("Limit at this frequency") long limitBytesPerSecond,
+
+        @Figure(value = "Replication frequency of the workload", sparse = true)
+        long cycleSeconds)
+        implements DesignFact {
+
+    /// Creates the fact with the figures of fact model 5.
+    public AzureChurn(long vmBytesPerSecond, boolean certain, long limitBytesPerSecond) {
+        this(vmBytesPerSecond, certain, limitBytesPerSecond, 0);
+    }
+}

@@ -32,8 +32,73 @@ public record LinkLoad(
         @Figure(value = "Highest write rate", sparse = true) long writeLimitBytesPerSecond,
 
         @Figure(value = "Capacity / demand with planning values", sparse = true)
-        double plannedMargin)
+        double plannedMargin,
+
+        @Figure(value = "Average writes, if a backlog is tolerated", sparse = true)
+        long sustainedBitsPerSecond,
+
+        @Figure(value = "Required for the average with headroom", sparse = true)
+        long leastBitsPerSecond,
+
+        @Figure(value = "Required for the average and the RPO", sparse = true)
+        long neededBitsPerSecond,
+
+        @Figure(value = "Backlog of the peak", sparse = true)
+        long backlogBytes,
+
+        @Figure(value = "Peak duration in the calculation", sparse = true)
+        long peakSeconds,
+
+        @Figure(value = "Longest tolerable peak", sparse = true)
+        long longestPeakSeconds,
+
+        @Figure(value = "Write rate in the calculation, if the peak is missing", sparse = true)
+        long steadyBytesPerSecond,
+
+        @Figure(value = "Highest tolerable peak, if the peak is missing", sparse = true)
+        long highestPeakBytesPerSecond)
         implements DesignFact {
+
+    /// Creates the fact with the figures of fact model 5.
+    public LinkLoad(
+            String name,
+            long linkBitsPerSecond,
+            long writeBytesPerSecond,
+            long writeBitsPerSecond,
+            boolean complete,
+            long minimumBitsPerSecond,
+            long requiredBitsPerSecond,
+            long supportedBytesPerSecond,
+            boolean proposed,
+            String speedKey,
+            long averageBitsPerSecond,
+            long plannedBitsPerSecond,
+            long writeLimitBytesPerSecond,
+            double plannedMargin) {
+        this(
+                name,
+                linkBitsPerSecond,
+                writeBytesPerSecond,
+                writeBitsPerSecond,
+                complete,
+                minimumBitsPerSecond,
+                requiredBitsPerSecond,
+                supportedBytesPerSecond,
+                proposed,
+                speedKey,
+                averageBitsPerSecond,
+                plannedBitsPerSecond,
+                writeLimitBytesPerSecond,
+                plannedMargin,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0);
+    }
 
     /// Creates the fact with the figures of fact model 4.
     public LinkLoad(

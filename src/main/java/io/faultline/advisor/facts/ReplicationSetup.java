@@ -9,5 +9,20 @@ public record ReplicationSetup(
         @Figure("To Azure") boolean azure,
         @Figure("Largest log as a share of its disks") double logPercent,
         @Figure("Bandwidth required") long requiredBitsPerSecond,
-        @Figure("Host network") long networkBitsPerSecond)
-        implements DesignFact {}
+        @Figure("Host network") long networkBitsPerSecond,
+
+        @Figure(value = "Replication stays on the host network and tolerates a backlog", sparse = true)
+        boolean toleratesBacklog)
+        implements DesignFact {
+
+    /// Creates the fact with the figures of fact model 5.
+    public ReplicationSetup(
+            long frequencySeconds,
+            int recoveryPoints,
+            boolean azure,
+            double logPercent,
+            long requiredBitsPerSecond,
+            long networkBitsPerSecond) {
+        this(frequencySeconds, recoveryPoints, azure, logPercent, requiredBitsPerSecond, networkBitsPerSecond, false);
+    }
+}

@@ -3,7 +3,6 @@ package io.faultline.assessment.check;
 import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
 import static io.faultline.advisor.ScenarioField.DECISION;
 import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
-import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.RESTORE_RATE;
 import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
@@ -20,6 +19,7 @@ import io.faultline.design.DesignValues;
 import io.faultline.design.ExistingReplicas;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.VmGroup;
+import io.faultline.design.replication.ReplicationLoad;
 import io.faultline.fabric.cluster.Route;
 import io.faultline.result.verdict.RecoveryEstimate;
 import io.faultline.result.verdict.RecoveryEstimate.Part;
@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Calculates the RPO and RTO of each requirement from the values of the design.
@@ -128,18 +129,17 @@ public final class RecoveryEstimator {
                         : of(lag(), heartbeats(), resiliency(), decision(), boot());
             case HYPER_V_REPLICA -> {
                 Duration frequency = ExistingReplicas.frequency(context.design, requirement.group());
-                Duration loss = dataLoss(requirement, frequency);
                 yield planned
                         ? of(
                                 Duration.ZERO,
                                 shutdown(),
-                                new Part(Phase.FINAL_REPLICATION, loss.minus(frequency), false),
+                                new Part(Phase.FINAL_REPLICATION, finalReplication(requirement, frequency), false),
                                 boot())
-                        : of(loss, decision(), boot());
+                        : of(dataLoss(requirement, frequency), decision(), boot());
             }
             case AZURE_SITE_RECOVERY ->
                 of(
-                        dataLoss(requirement, values.get(REPLICATION_FREQUENCY)),
+                        dataLoss(requirement, ExistingReplicas.frequency(context.design, requirement.group())),
                         decision(),
                         new Part(Phase.AZURE_PROVISIONING, context.limit(ProductLimit.AZURE_VM_START), true),
                         boot());
@@ -204,16 +204,38 @@ public final class RecoveryEstimator {
         return Objects.requireNonNull(links.get(requirement.group().replicaTarget()));
     }
 
-    /// Returns the frequency plus the time to transfer what was written in one cycle.
-    public Duration dataLoss(Requirement requirement, Duration frequency) {
-        ReplicationLink link = link(requirement);
-        if (!link.stated() || !link.writes().complete()) {
+    /// Returns the load on the link that the logs of a requirement cross; empty if its write rate is unknown.
+    public Optional<ReplicationLoad> load(Requirement requirement) {
+        return context.design.replication().load(requirement.group().replicaTarget());
+    }
+
+    private Duration dataLoss(Requirement requirement, Duration frequency) {
+        return dataLoss(requirement, frequency, load -> load.dataLoss(frequency));
+    }
+
+    /// A planned failover starts when replication has caught up.
+    private Duration finalReplication(Requirement requirement, Duration frequency) {
+        return dataLoss(requirement, frequency, load -> load.leastDataLoss(frequency))
+                .minus(frequency);
+    }
+
+    /// Returns the data loss if all groups had this frequency, with or without the backlog of a peak.
+    public Duration dataLossIfAll(Requirement requirement, Duration frequency, boolean duringPeak) {
+        return dataLoss(requirement, frequency, load -> load.dataLossIfAll(frequency, duringPeak));
+    }
+
+    /// The logs cross both the link and the host network, and the slower one counts.
+    private Duration dataLoss(Requirement requirement, Duration frequency, Function<ReplicationLoad, Duration> ofLink) {
+        ReplicationLoad load = load(requirement).orElse(null);
+        if (load == null) {
             return LinkSizing.dataLoss(frequency, 0, 0, context.limits);
         }
-        Duration onLink = LinkSizing.dataLoss(
-                frequency, Math.max(1, link.writes().amount()), link.bitsPerSecond(), context.limits);
+        Duration onLink = ofLink.apply(load);
         Duration onHosts = LinkSizing.dataLoss(
-                frequency, Math.max(1, replicatedWrites), values.get(STORAGE_NETWORK), context.limits);
+                frequency,
+                Math.max(load.traffic().peak(), replicatedWrites),
+                values.get(STORAGE_NETWORK),
+                context.limits);
         return onLink.compareTo(onHosts) >= 0 ? onLink : onHosts;
     }
 

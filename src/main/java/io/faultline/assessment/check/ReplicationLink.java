@@ -1,6 +1,7 @@
 package io.faultline.assessment.check;
 
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import static io.faultline.advisor.ScenarioField.REPLICATION_FREQUENCY;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import static io.faultline.advisor.ScenarioField.TO_AZURE;
 
@@ -12,17 +13,20 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.design.DesignValues;
-import io.faultline.design.ExistingReplicas;
 import io.faultline.design.GroupFigure;
 import io.faultline.design.InfrastructureDesign;
+import io.faultline.design.PlanningValues;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.Topology;
 import io.faultline.design.VendorUnits;
 import io.faultline.design.VmGroup;
+import io.faultline.design.replication.ReplicationLoad;
+import io.faultline.design.replication.ReplicationTraffic;
 import io.faultline.result.verdict.Change;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -33,7 +37,8 @@ import java.util.function.Predicate;
 /// @param stated   false when the speed is assumed
 /// @param writes   bytes per second that cross it
 /// @param minimum  bits per second that the technology needs whatever the load
-/// @param required bits per second for the known writes with headroom, and at least the minimum
+/// @param forPeak  bits per second for the known peak with headroom, and at least the minimum
+/// @param averaged the load, if the link needs to carry only its average because a peak may build a backlog
 public record ReplicationLink(
         ScenarioField<Long> field,
         String name,
@@ -41,7 +46,8 @@ public record ReplicationLink(
         boolean stated,
         GroupFigure.Total writes,
         long minimum,
-        long required) {
+        long forPeak,
+        Optional<ReplicationLoad> averaged) {
 
     private static final long SLOWEST_LINK = 1_000_000;
 
@@ -50,7 +56,7 @@ public record ReplicationLink(
             ReplicaTarget target, InfrastructureDesign design, ProductLimits limits) {
         DesignValues values = design.values();
         Topology topology = design.topology();
-        Predicate<VmGroup> crossing = crossing(target, topology);
+        Predicate<VmGroup> crossing = ReplicationTraffic.crossing(target, topology);
         if (target == ReplicaTarget.NONE || design.groups().stream().noneMatch(crossing)) {
             return Optional.empty();
         }
@@ -67,7 +73,7 @@ public record ReplicationLink(
                 && (topology.stretched() || design.technologies().contains(Technology.STORAGE_REPLICA))) {
             minimum = limits.get(ProductLimit.STORAGE_REPLICA_MINIMUM_LINK);
         }
-        Predicate<VmGroup> sent = senders(target, design);
+        Predicate<VmGroup> sent = ReplicationTraffic.senders(target, design);
         GroupFigure.Total writes = design.writes(sent);
         return Optional.of(new ReplicationLink(
                 field,
@@ -76,13 +82,20 @@ public record ReplicationLink(
                 values.isStated(field) || (target == ReplicaTarget.AZURE_REGION && values.isStated(BETWEEN_SITES)),
                 writes,
                 minimum,
-                Math.max(minimum, LinkSizing.requiredBitsPerSecond(design.leastWrites(sent), limits))));
+                Math.max(minimum, LinkSizing.requiredBitsPerSecond(design.leastWrites(sent), limits)),
+                design.replication().load(target).filter(load -> load.traffic().toleratesBacklog())));
     }
 
-    /// Selects the groups whose writes cross the link, including those with a replica that the design keeps.
-    public static Predicate<VmGroup> senders(ReplicaTarget target, InfrastructureDesign design) {
-        Predicate<VmGroup> crossing = crossing(target, design.topology());
-        return target == ReplicaTarget.SECONDARY_SITE ? crossing.or(ExistingReplicas.keptGroups(design)) : crossing;
+    /// Returns the bits per second below which the link is too slow, whatever the RPO.
+    public long least() {
+        return averaged.map(load -> Math.max(minimum, load.sustainedBitsPerSecond()))
+                .orElse(forPeak);
+    }
+
+    /// Returns the bits per second that replication needs: for the peak, or else for the average and every RPO.
+    public long required() {
+        return averaged.map(load -> Math.max(minimum, load.requiredBitsPerSecond()))
+                .orElse(forPeak);
     }
 
     /// Returns the highest write rate that a link supports with headroom, rounded down.
@@ -95,38 +108,49 @@ public record ReplicationLink(
         return bytes / step * step;
     }
 
-    public static Predicate<VmGroup> crossing(ReplicaTarget target, Topology topology) {
-        return target == ReplicaTarget.SECONDARY_SITE
-                ? group -> topology.stretched() || group.usesSecondSite()
-                : group -> group.replicaTarget() == target;
-    }
-
     /// Returns whether the links of a design, stated or assumed, carry what the VMs of another design write.
     public static boolean carryWritesOf(InfrastructureDesign other, InfrastructureDesign design, ProductLimits limits) {
         for (ReplicaTarget target : ReplicaTarget.values()) {
             long load = other.groups().stream()
-                    .filter(crossing(target, other.topology()))
+                    .filter(ReplicationTraffic.crossing(target, other.topology()))
                     .mapToLong(group -> group.writes().amount())
                     .sum();
             Optional<ReplicationLink> link = to(target, design, limits);
-            if (link.isPresent() && link.get().bitsPerSecond < LinkSizing.requiredBitsPerSecond(load, limits)) {
+            if (link.isPresent()
+                    && !(link.get().stated && link.get().averaged.isPresent())
+                    && link.get().bitsPerSecond < LinkSizing.requiredBitsPerSecond(load, limits)) {
                 return false;
             }
         }
         return true;
     }
 
+    /// Returns whether the speed is stated, and the peak or the average writes.
+    public boolean isKnown() {
+        return stated && (writes.complete() || averaged.isPresent());
+    }
+
     /// Returns whether the link is fast enough.
     public Told carries() {
-        if (stated && bitsPerSecond < required) {
+        if (stated && bitsPerSecond < required()) {
             return Told.NO;
         }
         return stated && writes.complete() ? Told.YES : Told.UNKNOWN;
     }
 
-    /// Returns the bits per second that are required if the writes grow like the VMs.
+    /// Returns the bits per second that are required if the writes grow like the VMs. A backlog is calculated at the
+    /// shortest frequency unless one is stated, since a setting costs less than bandwidth.
     public long requiredAfterGrowth(CheckContext context) {
-        return LinkSizing.requiredBitsPerSecond(context.grown(writes.amount()), context.limits);
+        Duration frequency = context.values
+                .given()
+                .get(REPLICATION_FREQUENCY)
+                .orElse(context.limit(ProductLimit.REPLICA_SHORTEST_FREQUENCY));
+        return averaged.map(load -> load.requiredBitsPerSecond(
+                        frequency,
+                        PlanningValues.ratio(
+                                context.grown(load.traffic().peak()),
+                                load.traffic().peak())))
+                .orElseGet(() -> LinkSizing.requiredBitsPerSecond(context.grown(writes.amount()), context.limits));
     }
 
     /// Returns the changes that make the link at least this fast. A WAN link gets growth and a speed that is sold.

@@ -15,10 +15,12 @@ import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.design.ExistingReplicas;
+import io.faultline.design.replication.ReplicationLoad;
 import io.faultline.result.verdict.RecoveryEstimate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
@@ -48,7 +50,7 @@ final class RecoveryFigures {
                     index,
                     new DataLossEstimate(
                             requirement.technology(),
-                            method(requirement, estimate),
+                            method(estimator, requirement, estimate),
                             roundUp(estimate.rpo()),
                             demand.rpo().isKnown(),
                             demand.rpo().or(Duration.ZERO).toSeconds(),
@@ -56,10 +58,14 @@ final class RecoveryFigures {
                                     ? ExistingReplicas.frequency(context.design, requirement.group())
                                             .toSeconds()
                                     : 0,
-                            periodic
-                                    && estimator.link(requirement).stated()
-                                    && estimator.link(requirement).writes().complete(),
-                            roundUp(distant.rpo())));
+                            periodic && estimator.link(requirement).isKnown(),
+                            roundUp(distant.rpo()),
+                            backlog(estimator, requirement, estimate)
+                                    .filter(load -> load.longestPeak().isPresent())
+                                    .map(load -> load.leastDataLoss(
+                                                    ExistingReplicas.frequency(context.design, requirement.group()))
+                                            .toSeconds())
+                                    .orElse(0L)));
             figures.addFor(
                     index,
                     new DowntimeEstimate(
@@ -76,12 +82,22 @@ final class RecoveryFigures {
         }
     }
 
-    private String method(Requirement requirement, RecoveryEstimate estimate) {
+    private static Optional<ReplicationLoad> backlog(
+            RecoveryEstimator estimator, Requirement requirement, RecoveryEstimate estimate) {
+        return estimator
+                .load(requirement)
+                .filter(load -> requirement.replicatesVms() && !estimate.rpo().isZero() && load.hasBacklog());
+    }
+
+    private String method(RecoveryEstimator estimator, Requirement requirement, RecoveryEstimate estimate) {
         if (estimate.rpo().isZero()) {
             return requirement.technology().displayName();
         }
         if (requirement.replicatesVms()) {
-            return "Replication every " + Times.words(ExistingReplicas.frequency(context.design, requirement.group()));
+            return "Replication every " + Times.words(ExistingReplicas.frequency(context.design, requirement.group()))
+                    + backlog(estimator, requirement, estimate)
+                            .map(load -> ", in a write peak of " + Times.words(load.peakDuration()) + ",")
+                            .orElse("");
         }
         if (requirement.uses(Technology.BACKUP)) {
             return "A restore";

@@ -22,12 +22,17 @@ import io.faultline.advisor.facts.VolumeReplication;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.check.Requirement;
+import io.faultline.design.ExistingReplicas;
 import io.faultline.design.GroupFigure;
 import io.faultline.design.PlanningValues;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.design.StorageDemand;
 import io.faultline.design.VmGroup;
+import io.faultline.design.replication.ReplicationEstimate;
+import io.faultline.design.replication.ReplicationLoad;
+import io.faultline.design.replication.ReplicationTraffic;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Calculates the load on each replication link, the initial copy and the replication log.
@@ -83,17 +88,20 @@ final class ReplicationFigures {
     }
 
     private LinkLoad load(ReplicationLink link, ReplicaTarget target) {
-        Predicate<VmGroup> sent = ReplicationLink.senders(target, context.design);
+        Predicate<VmGroup> sent = ReplicationTraffic.senders(target, context.design);
         boolean complete = link.writes().complete();
         long writeLimit = complete ? 0 : writeLimit(link, target);
         long least = context.design.leastWrites(sent);
         double margin = 0;
         if (complete && !link.stated()) {
-            margin = PlanningValues.ratio(plannedSpeed(link, target), link.required());
+            margin = PlanningValues.ratio(plannedSpeed(link, target), link.forPeak());
         } else if (!complete && (link.stated() || target == ReplicaTarget.LOCAL_HOST)) {
             margin = PlanningValues.ratio(writeLimit, context.planning.peakWrites(sent));
         }
         long speed = link.stated() ? Math.max(1, link.bitsPerSecond()) : 0;
+        Optional<ReplicationLoad> averaged = link.averaged();
+        Optional<ReplicationLoad> backlog = averaged.filter(load -> complete && load.hasBacklog());
+        Optional<ReplicationLoad> steady = averaged.filter(load -> !complete && load.isCarried());
         return new LinkLoad(
                 link.name(),
                 speed,
@@ -101,14 +109,31 @@ final class ReplicationFigures {
                 link.writes().amount() * Byte.SIZE,
                 complete,
                 link.minimum(),
-                link.required(),
+                link.forPeak(),
                 ReplicationLink.supportedWrites(speed, context.limits),
                 target == ReplicaTarget.SECONDARY_SITE && context.isSecondSiteProposed(),
                 link.field().key(),
                 least > link.writes().amount() ? least * Byte.SIZE : 0,
                 link.stated() ? 0 : plannedSpeed(link, target),
                 writeLimit,
-                margin);
+                margin,
+                averaged.map(load -> load.traffic().average() * Byte.SIZE).orElse(0L),
+                averaged.isPresent() ? link.least() : 0,
+                averaged.isPresent() ? link.required() : 0,
+                backlog.map(ReplicationLoad::backlogBytes).orElse(0L),
+                backlog.map(load -> load.peakDuration().toSeconds()).orElse(0L),
+                backlog.flatMap(ReplicationLoad::longestPeak)
+                        .map(Duration::toSeconds)
+                        .orElse(0L),
+                steady.map(load -> load.traffic().peak()).orElse(0L),
+                steady.map(load -> highestPeak(load, target)).orElse(0L));
+    }
+
+    /// Returns the highest peak that needs no backlog and meets every RPO; 0 if the known writes already exceed it.
+    private long highestPeak(ReplicationLoad load, ReplicaTarget target) {
+        long limit = withinOtherLimits(load.highestSteadyWrites(), target);
+        long known = load.traffic().peak();
+        return limit < known ? 0 : Math.max(known, roundDown(limit));
     }
 
     private long plannedSpeed(ReplicationLink link, ReplicaTarget target) {
@@ -121,16 +146,30 @@ final class ReplicationFigures {
     /// Returns the write rate that the link, the host network and Site Recovery all accept, in whole MB/s if it is
     /// high.
     private long writeLimit(ReplicationLink link, ReplicaTarget target) {
-        long limit = ReplicationLink.supportedWrites(
-                Math.min(plannedSpeed(link, target), context.values.get(STORAGE_NETWORK)), context.limits);
+        long limit =
+                withinOtherLimits(ReplicationLink.supportedWrites(plannedSpeed(link, target), context.limits), target);
+        return limit < 10 * MB ? limit : roundDown(limit);
+    }
+
+    private static long roundDown(long rate) {
+        long step = rate >= 10 * MB ? MB : rate >= MB ? MB / 10 : 1 << 10;
+        return rate / step * step;
+    }
+
+    private long withinOtherLimits(long rate, ReplicaTarget target) {
+        long limit =
+                Math.min(rate, ReplicationLink.supportedWrites(context.values.get(STORAGE_NETWORK), context.limits));
         if (target == ReplicaTarget.AZURE_REGION) {
-            limit = Math.min(limit, churnLimit() * context.planning.vms(group -> group.replicaTarget() == target));
+            limit = Math.min(
+                    limit,
+                    churnLimit(context.values.get(REPLICATION_FREQUENCY))
+                            * context.planning.vms(group -> group.replicaTarget() == target));
         }
-        return limit < 10 * MB ? limit : limit / MB * MB;
+        return limit;
     }
 
     private InitialReplication initialCopy(ReplicationLink link, ReplicaTarget target) {
-        Predicate<VmGroup> crossing = ReplicationLink.crossing(target, context.topology);
+        Predicate<VmGroup> crossing = ReplicationTraffic.crossing(target, context.topology);
         var demand = new StorageDemand(context.design);
         long copied = target == ReplicaTarget.SECONDARY_SITE && !context.topology.stretched()
                 ? demand.replicatedBytes(crossing.and(group -> !group.hasOnlySecondInstance()))
@@ -139,7 +178,12 @@ final class ReplicationFigures {
         long bytes = copied > 0 ? copied : demand.replicatedBytes(crossing);
         GroupFigure.Total writes = context.sustainedWrites(crossing);
         long spare = link.bitsPerSecond() / Byte.SIZE - writes.amount();
-        long minutes = link.stated() && spare > 0 ? Math.ceilDiv(bytes, spare * 60) : 0;
+        long minutes = link.stated() && spare > 0
+                ? new ReplicationEstimate(bytes, writes.amount(), 0, Duration.ZERO, link.bitsPerSecond(), Duration.ZERO)
+                        .initialReplication()
+                        .map(time -> Math.ceilDiv(time.toSeconds(), 60))
+                        .orElse(0L)
+                : 0;
         var window = CopyWindow.of(context, INITIAL_REPLICATION_WINDOW, ProductLimit.INITIAL_REPLICATION_WINDOW);
         boolean onlyLink = link.stated() && spare > 0 && bytes == 0;
         long fitting = onlyLink ? window.bytesAt(spare) : 0;
@@ -168,12 +212,15 @@ final class ReplicationFigures {
 
     private ReplicationSetup setup() {
         Duration frequency = context.values.get(REPLICATION_FREQUENCY);
-        double longestWait =
-                (double) LinkSizing.dataLoss(frequency, 0, 0, context.limits).toSeconds();
+        double[] longestWait = context.design.groups().stream()
+                .mapToDouble(this::unsentSeconds)
+                .toArray();
         double logPercent = context.design.vms().stream()
                 .filter(vm -> context.design.group(vm).replicaTarget() != ReplicaTarget.NONE)
-                .mapToDouble(vm ->
-                        (double) vm.writeBytesPerSecond() * longestWait * 100 / (double) Math.max(1, vm.diskBytes()))
+                .mapToDouble(vm -> (double) vm.writeBytesPerSecond()
+                        * longestWait[vm.group()]
+                        * 100
+                        / (double) Math.max(1, vm.diskBytes()))
                 .max()
                 .orElse(0);
         long writes = context.design.leastWrites(group -> group.replicaTarget() != ReplicaTarget.NONE);
@@ -183,20 +230,39 @@ final class ReplicationFigures {
                 context.design.replicatesTo(ReplicaTarget.AZURE_REGION),
                 logPercent,
                 LinkSizing.requiredBitsPerSecond(writes, context.limits),
-                context.values.get(STORAGE_NETWORK));
+                context.values.get(STORAGE_NETWORK),
+                context.design
+                                .replication()
+                                .load(ReplicaTarget.LOCAL_HOST)
+                                .filter(load -> load.traffic().toleratesBacklog())
+                                .isPresent()
+                        && !context.design.replicatesTo(ReplicaTarget.SECONDARY_SITE)
+                        && !context.design.replicatesTo(ReplicaTarget.AZURE_REGION));
+    }
+
+    /// Returns for how long a VM of a group writes at its peak to fill the logs that wait on its volume.
+    private double unsentSeconds(VmGroup group) {
+        if (group.replicaTarget() == ReplicaTarget.NONE) {
+            return 0;
+        }
+        Duration cycle = LinkSizing.dataLoss(ExistingReplicas.frequency(context.design, group), 0, 0, context.limits);
+        Duration backlog = context.design
+                .replication()
+                .load(group.replicaTarget())
+                .filter(load -> context.values.isStated(VM_STORAGE))
+                .map(ReplicationLoad::unsent)
+                .orElse(Duration.ZERO);
+        return (double) Math.max(cycle.toSeconds(), backlog.toSeconds());
     }
 
     /// Premium storage has the higher limit, but not the shortest frequency.
-    private long churnLimit() {
-        boolean frequent = context.values
-                        .get(REPLICATION_FREQUENCY)
-                        .compareTo(context.limit(ProductLimit.REPLICA_DEFAULT_FREQUENCY))
-                < 0;
+    private long churnLimit(Duration frequency) {
+        boolean frequent = frequency.compareTo(context.limit(ProductLimit.REPLICA_DEFAULT_FREQUENCY)) < 0;
         return context.limit(frequent ? ProductLimit.AZURE_STANDARD_CHURN : ProductLimit.AZURE_PREMIUM_CHURN);
     }
 
     private void addChurn(DesignFigures figures) {
-        long limit = churnLimit();
+
         long[] busiest = new long[context.design.groups().size()];
         context.design
                 .vms()
@@ -204,6 +270,7 @@ final class ReplicationFigures {
         for (int index = 0; index < context.requirements.size(); index++) {
             VmGroup group = context.requirements.get(index).group();
             if (context.requirements.get(index).uses(Technology.AZURE_SITE_RECOVERY)) {
+                Duration frequency = ExistingReplicas.frequency(context.design, group);
                 figures.addFor(
                         index,
                         new AzureChurn(
@@ -211,7 +278,8 @@ final class ReplicationFigures {
                                         ? busiest[group.index()]
                                         : group.writes().amount() / group.vmCount(),
                                 group.countStated() && group.writes().basis() == GroupFigure.Basis.STATED,
-                                limit));
+                                churnLimit(frequency),
+                                frequency.toSeconds()));
             }
         }
     }

@@ -86,7 +86,7 @@ final class ProtectionRemedies {
             return List.of();
         }
         long required = Math.max(
-                link.required(),
+                link.least(),
                 result.matched(MigrationLoad.class)
                         .map(MigrationLoad::requiredBitsPerSecond)
                         .orElse(0L));

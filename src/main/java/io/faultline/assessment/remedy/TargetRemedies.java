@@ -17,6 +17,7 @@ import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.assessment.check.Remedies;
 import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.check.Requirement;
+import io.faultline.design.replication.ReplicationLoad;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.RecoveryEstimate;
@@ -26,6 +27,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -75,21 +77,36 @@ final class TargetRemedies {
                 .toList();
         if (!shorter.isEmpty()) {
             return List.of(Remedies.frequency(shorter.stream()
-                    .filter(other -> estimator.dataLoss(requirement, other).compareTo(target) <= 0)
+                    .filter(other ->
+                            estimator.dataLossIfAll(requirement, other, true).compareTo(target) <= 0)
                     .findFirst()
                     .orElse(shorter.getLast())));
         }
+        List<Change> changes = new ArrayList<>(linkForBacklog(requirement, frequency, target));
         if (frequency.compareTo(context.limit(ProductLimit.REPLICA_SHORTEST_FREQUENCY)) > 0) {
-            return List.of(Remedies.upgrade(WindowsVersion.WS2025));
+            changes.add(Remedies.upgrade(WindowsVersion.WS2025));
         }
-        return fasterLink(requirement, target.minus(frequency));
+        return changes.isEmpty() ? fasterLink(requirement, target.minus(frequency)) : changes;
+    }
+
+    /// Returns the slowest link that meets the RPO, if the present one falls behind in a peak.
+    private List<Change> linkForBacklog(Requirement requirement, Duration frequency, Duration target) {
+        return estimator.load(requirement).filter(ReplicationLoad::hasBacklog).stream()
+                .flatMapToLong(load -> load.smallestLink(frequency, target).stream())
+                .boxed()
+                .flatMap(speed -> estimator.link(requirement).upgrade(speed, context).stream())
+                .limit(1)
+                .toList();
     }
 
     /// Returns the link on which the writes of one cycle arrive within the given time.
     private List<Change> fasterLink(Requirement requirement, Duration transfer) {
         Duration frequency = context.values.get(REPLICATION_FREQUENCY);
         ReplicationLink link = estimator.link(requirement);
-        long speed = BigDecimal.valueOf(link.writes().amount() * Byte.SIZE)
+        long writes = link.averaged()
+                .map(load -> load.traffic().peak())
+                .orElse(link.writes().amount());
+        long speed = BigDecimal.valueOf(writes * Byte.SIZE)
                 .multiply(BigDecimal.valueOf(frequency.toSeconds()))
                 .divide(BigDecimal.valueOf(Math.max(1, transfer.toSeconds())), new MathContext(2, RoundingMode.CEILING))
                 .min(BigDecimal.valueOf(Long.MAX_VALUE / 1_000))
@@ -153,7 +170,9 @@ final class TargetRemedies {
                                 : context.limit(ProductLimit.FASTEST_GUEST_BOOT)
                                         .multipliedBy(estimator.startBatches(requirement) - 1L);
             case FINAL_REPLICATION ->
-                estimator.dataLoss(requirement, frequencies.getLast()).minus(frequencies.getLast());
+                estimator
+                        .dataLossIfAll(requirement, frequencies.getLast(), false)
+                        .minus(frequencies.getLast());
             case HEARTBEAT_TIMEOUT, GUEST_SHUTDOWN, AZURE_PROVISIONING, BACKUP_RESTORE, APPLICATION_FAILOVER ->
                 part.length();
         };
@@ -180,8 +199,7 @@ final class TargetRemedies {
         }
         if (part.phase() == Phase.FINAL_REPLICATION
                 && permitted.isPositive()
-                && estimator.link(requirement).stated()
-                && estimator.link(requirement).writes().complete()) {
+                && estimator.link(requirement).isKnown()) {
             return length.equals(part.length())
                     ? fasterLink(requirement, permitted).stream().findFirst()
                     : Optional.of(Remedies.frequency(frequencies.getLast()));

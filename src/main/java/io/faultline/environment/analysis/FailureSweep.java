@@ -41,6 +41,7 @@ public final class FailureSweep {
         decision = fabric.decision();
         Holdings values = subject.values();
         simulator = new FailureSimulator(
+                subject.assessed().design(),
                 fabric,
                 values.get(ScenarioField.GUEST_BOOT)
                         .orElse(Duration.ZERO)

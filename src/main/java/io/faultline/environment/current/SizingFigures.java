@@ -192,17 +192,18 @@ public final class SizingFigures {
         boolean allVms = protectedTiers.isEmpty()
                 || protectedTiers.size() == design.groups().size();
         GroupFigure.Total peak = design.writes(group -> allVms || protectedTiers.contains(group));
-        if (!peak.complete()) {
+        if (!peak.complete() && !(allVms && have.has(ScenarioField.AVERAGE_WRITES))) {
             return allVms ? unknown(topic, List.of(WRITES), "") : bandwidthAtMost(topic, protectedTiers);
         }
         JudgedFacts replicated = replicated(allVms);
         Optional<LinkLoad> load = replicated.find(LinkLoad.class);
-        return load.map(link -> replicated.figure(
+        return load.filter(link -> link.complete() || link.neededBitsPerSecond() > 0)
+                .map(link -> replicated.figure(
                         topic,
                         link,
-                        LinkSizing.format(link.requiredBitsPerSecond()),
-                        (allVms ? "All VMs write " : "The tiers that must survive a site failure write ")
-                                + Units.byteRate(link.writeBytesPerSecond()) + ". " + bandwidthBasis(link)))
+                        bandwidth(link),
+                        (allVms ? "All VMs write " : "The tiers that must survive a site failure write ") + writes(link)
+                                + ". " + bandwidthBasis(link)))
                 .orElseGet(() -> unknown(topic, List.of(WRITES), ""));
     }
 
@@ -214,7 +215,9 @@ public final class SizingFigures {
                 .findFirst()
                 .orElse(Technology.HYPER_V_REPLICA);
         if (allVms) {
-            scenario = scenario.withDemands(Map.of(Need.SITE_DISASTER, Demand.of(Need.SITE_DISASTER, Told.YES)));
+            scenario = scenario.withDemands(Map.of(
+                    Need.SITE_DISASTER,
+                    Demand.of(Need.SITE_DISASTER, Told.YES).stricter(scenario.demand(Need.SITE_DISASTER))));
         }
         return JudgedFacts.of(
                 rules,
@@ -236,18 +239,33 @@ public final class SizingFigures {
         LinkLoad link = replicated(true).find(LinkLoad.class).orElseThrow();
         return new SizingFigure(
                 topic,
-                Optional.of("At most " + LinkSizing.format(link.requiredBitsPerSecond())),
-                "All VMs write " + Units.byteRate(link.writeBytesPerSecond())
-                        + ", but only some must survive a site failure. " + bandwidthBasis(link)
+                Optional.of("At most " + bandwidth(link)),
+                "All VMs write " + writes(link) + ", but only some must survive a site failure. " + bandwidthBasis(link)
                         + " The peak write rate of " + tiers + " would narrow the figure.",
                 false);
     }
 
+    private static String bandwidth(LinkLoad link) {
+        return LinkSizing.format(
+                link.neededBitsPerSecond() > 0 ? link.neededBitsPerSecond() : link.requiredBitsPerSecond());
+    }
+
+    private static String writes(LinkLoad link) {
+        String peak = Units.byteRate(link.writeBytesPerSecond());
+        return link.sustainedBitsPerSecond() == 0
+                ? peak
+                : Units.byteRate(link.sustainedBitsPerSecond() / Byte.SIZE) + " on average"
+                        + (link.complete() ? " and " + peak + " at peak" : "");
+    }
+
     private String bandwidthBasis(LinkLoad link) {
-        return (link.requiredBitsPerSecond() == link.minimumBitsPerSecond()
-                        ? "The figure is the minimum for this replication."
-                        : "The figure adds " + rules.limits().get(ProductLimit.LINK_HEADROOM_PERCENT)
-                                + "% headroom and counts no compression.")
+        return (link.neededBitsPerSecond() > link.leastBitsPerSecond()
+                        ? "The figure keeps the backlog of a peak within the RPO and counts no compression."
+                        : link.requiredBitsPerSecond() == link.minimumBitsPerSecond()
+                                ? "The figure is the minimum for this replication."
+                                : "The figure adds " + rules.limits().get(ProductLimit.LINK_HEADROOM_PERCENT)
+                                        + "% headroom" + (link.leastBitsPerSecond() > 0 ? " to the average" : "")
+                                        + " and counts no compression.")
                 + have.get(BETWEEN_SITES)
                         .map(bits -> " The link between the sites has " + LinkSizing.format(bits) + ".")
                         .orElse("");

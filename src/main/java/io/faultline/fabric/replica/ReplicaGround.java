@@ -2,6 +2,7 @@ package io.faultline.fabric.replica;
 
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.host.HostCertificate;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -17,13 +18,18 @@ import java.util.Optional;
 /// @param certificates of hosts that have one
 /// @param inspected    a proxy between the sites opens HTTPS, which breaks it
 /// @param brokerDenied clusters that cannot create the computer account of a new broker
+/// @param activeTransfers `MaximumActiveTransfers` of every host; 0 for the default of its version
 public record ReplicaGround(
         LocalTime clock,
         List<ReplicaServer> servers,
         List<ReplicaBroker> brokers,
         List<HostCertificate> certificates,
         boolean inspected,
-        List<ClusterId> brokerDenied) {
+        List<ClusterId> brokerDenied,
+        int activeTransfers) {
+
+    /// The highest value of `MaximumActiveTransfers`.
+    public static final int MOST_ACTIVE_TRANSFERS = 1_024;
     public static final ReplicaGround NONE =
             new ReplicaGround(LocalTime.of(9, 0), List.of(), List.of(), List.of(), false);
 
@@ -41,6 +47,30 @@ public record ReplicaGround(
             List<HostCertificate> certificates,
             boolean inspected) {
         this(clock, servers, brokers, certificates, inspected, List.of());
+    }
+
+    public ReplicaGround(
+            LocalTime clock,
+            List<ReplicaServer> servers,
+            List<ReplicaBroker> brokers,
+            List<HostCertificate> certificates,
+            boolean inspected,
+            List<ClusterId> brokerDenied) {
+        this(clock, servers, brokers, certificates, inspected, brokerDenied, 0);
+    }
+
+    /// Returns how many VMs a host sends at a time by default (`05_replica/registry`).
+    public static int defaultTransfers(WindowsVersion windows) {
+        return windows == WindowsVersion.WS2012 ? 3 : 6;
+    }
+
+    /// Returns how many VMs a host of this version sends at a time.
+    public int transfers(WindowsVersion windows) {
+        return activeTransfers > 0 ? activeTransfers : defaultTransfers(windows);
+    }
+
+    public ReplicaGround withActiveTransfers(int most) {
+        return new ReplicaGround(clock, servers, brokers, certificates, inspected, brokerDenied, most);
     }
 
     public ReplicaServer server(HostId host) {
@@ -65,7 +95,7 @@ public record ReplicaGround(
     }
 
     public ReplicaGround with(LocalTime next) {
-        return new ReplicaGround(next, servers, brokers, certificates, inspected, brokerDenied);
+        return new ReplicaGround(next, servers, brokers, certificates, inspected, brokerDenied, activeTransfers);
     }
 
     public ReplicaGround with(ReplicaServer next) {
@@ -73,14 +103,14 @@ public record ReplicaGround(
         all.removeIf(other -> other.host().equals(next.host()));
         all.add(next);
         all.sort(Comparator.comparingInt(server -> server.host().index()));
-        return new ReplicaGround(clock, all, brokers, certificates, inspected, brokerDenied);
+        return new ReplicaGround(clock, all, brokers, certificates, inspected, brokerDenied, activeTransfers);
     }
 
     public ReplicaGround with(ReplicaBroker next) {
         List<ReplicaBroker> all = new ArrayList<>(brokers);
         all.removeIf(other -> other.cluster().equals(next.cluster()));
         all.add(next);
-        return new ReplicaGround(clock, servers, all, certificates, inspected, brokerDenied);
+        return new ReplicaGround(clock, servers, all, certificates, inspected, brokerDenied, activeTransfers);
     }
 
     public ReplicaGround withoutBroker(ClusterId cluster) {
@@ -92,7 +122,8 @@ public record ReplicaGround(
                         .toList(),
                 certificates,
                 inspected,
-                brokerDenied);
+                brokerDenied,
+                activeTransfers);
     }
 
     public ReplicaGround with(HostCertificate next) {
@@ -100,11 +131,11 @@ public record ReplicaGround(
         all.removeIf(other -> other.host().equals(next.host()));
         all.add(next);
         all.sort(Comparator.comparingInt(certificate -> certificate.host().index()));
-        return new ReplicaGround(clock, servers, brokers, all, inspected, brokerDenied);
+        return new ReplicaGround(clock, servers, brokers, all, inspected, brokerDenied, activeTransfers);
     }
 
     public ReplicaGround withInspected(boolean on) {
-        return new ReplicaGround(clock, servers, brokers, certificates, on, brokerDenied);
+        return new ReplicaGround(clock, servers, brokers, certificates, on, brokerDenied, activeTransfers);
     }
 
     public ReplicaGround withBrokerPermission(ClusterId cluster, boolean granted) {
@@ -113,6 +144,6 @@ public record ReplicaGround(
         if (!granted) {
             denied.add(cluster);
         }
-        return new ReplicaGround(clock, servers, brokers, certificates, inspected, denied);
+        return new ReplicaGround(clock, servers, brokers, certificates, inspected, denied, activeTransfers);
     }
 }

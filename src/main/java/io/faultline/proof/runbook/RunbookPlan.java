@@ -37,8 +37,8 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
         new InitialReplicationSteps(context, sets).removeFrom(start).ifPresent(notes::add);
         if (!sets.isEmpty()) {
             notes.add(
-                    "The simulation assumes that compression halves Hyper-V Replica traffic. The decision record counts "
-                            + "no compression, so its initial replication takes longer. Plan with the longer time.");
+                    "The steps leave compression on, as Windows does, and their simulation assumes that it halves Hyper-V Replica traffic. "
+                            + "The decision record counts no compression in its RPO, link speed and initial replication. Plan with those figures.");
         }
 
         List<ProcedurePlan> procedures = new ArrayList<>(SetupProcedures.of(context, start, azure.setup()));

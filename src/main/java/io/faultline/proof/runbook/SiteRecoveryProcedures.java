@@ -8,6 +8,7 @@ import io.faultline.fabric.replica.ReplicationSettings;
 import io.faultline.fabric.replica.VaultResource;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.proof.runbook.RunbookContext.VmBatch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +76,37 @@ final class SiteRecoveryProcedures {
                 + PowerShellText.block("Wait-RecoveryJob (" + command + ")"));
     }
 
+    private StepPlan policy(String title, String name, Vm member) {
+        ReplicationSettings settings = context.replication(member).settings();
+        StepPlan policy = create(
+                inContainer(title, member).set("name", name),
+                "Get-AzRecoveryServicesAsrPolicy",
+                "New-AzRecoveryServicesAsrPolicy -Name $name -ReplicationProvider HyperVReplicaAzure -ReplicationFrequencyInSeconds "
+                        + settings.interval().toSeconds() + " -NumberOfRecoveryPointsToRetain "
+                        + settings.recoveryHistory());
+        return create(
+                        policy.run("$policy = Get-AzRecoveryServicesAsrPolicy -Name $name"),
+                        "Get-AzRecoveryServicesAsrProtectionContainerMapping -ProtectionContainer $container",
+                        "New-AzRecoveryServicesAsrProtectionContainerMapping -Name $name -Policy $policy -PrimaryProtectionContainer $container")
+                .expect(
+                        "The policy is associated with the Hyper-V site.",
+                        state ->
+                                state
+                                        .replicas()
+                                        .recovery()
+                                        .vault()
+                                        .findAll(VaultResource.ContainerMapping.class)
+                                        .stream()
+                                        .anyMatch(mapping -> mapping.name().equals(name)));
+    }
+
+    private String tiers(List<Vm> members) {
+        return members.stream()
+                .map(vm -> context.design().group(context.designVm(vm)).name())
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
     List<StepPlan> setup() {
         if (vms.isEmpty()) {
             return List.of();
@@ -86,29 +118,21 @@ final class SiteRecoveryProcedures {
                 "Create a Recovery Services vault, a Hyper-V site, a storage account and virtual networks, and register the hosts. "
                         + "Sign in with Connect-AzAccount. In the following steps, replace ContosoVault and the site name with yours.",
                 "The vault lists the hosts as connected."));
-        ReplicationSettings settings = context.replication(vms.getFirst()).settings();
-        StepPlan policy = create(
-                inContainer("Create the replication policy", vms.getFirst()).set("name", POLICY),
-                "Get-AzRecoveryServicesAsrPolicy",
-                "New-AzRecoveryServicesAsrPolicy -Name $name -ReplicationProvider HyperVReplicaAzure -ReplicationFrequencyInSeconds "
-                        + settings.interval().toSeconds() + " -NumberOfRecoveryPointsToRetain "
-                        + settings.recoveryHistory());
-        steps.add(create(
-                        policy.run("$policy = Get-AzRecoveryServicesAsrPolicy -Name $name"),
-                        "Get-AzRecoveryServicesAsrProtectionContainerMapping -ProtectionContainer $container",
-                        "New-AzRecoveryServicesAsrProtectionContainerMapping -Name $name -Policy $policy -PrimaryProtectionContainer $container")
-                .expect(
-                        "The policy is associated with the Hyper-V site.",
-                        state -> !state.replicas()
-                                .recovery()
-                                .vault()
-                                .findAll(VaultResource.ContainerMapping.class)
-                                .isEmpty()));
+        Map<Duration, List<Vm>> byFrequency = vms.stream()
+                .collect(Collectors.groupingBy(
+                        vm -> context.replication(vm).settings().interval(), TreeMap::new, Collectors.toList()));
+        List<String> uses = new ArrayList<>();
+        byFrequency.forEach((frequency, members) -> {
+            boolean only = byFrequency.size() == 1;
+            String name = only ? POLICY : POLICY + frequency.toSeconds();
+            steps.add(policy("Create the replication policy" + (only ? "" : " " + name), name, members.getFirst()));
+            uses.add("the policy " + name + " for " + (only ? "the VMs that the next steps list" : tiers(members)));
+        });
         steps.add(StepPlan.manual(
                 "Enable replication to Azure",
                 location,
-                "Enable replication with the policy " + POLICY
-                        + " for the VMs that the next steps list. This needs their operating system disks "
+                "Enable replication with " + String.join(", and with ", uses)
+                        + ". This needs their operating system disks "
                         + "and Azure resources, which are not simulated; the simulation starts with the VMs protected.",
                 "Each VM is Protected."));
         plans.forEach((name, batch) -> steps.add(create(

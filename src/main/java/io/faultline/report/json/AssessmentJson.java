@@ -159,6 +159,13 @@ public final class AssessmentJson {
                     node.putObject("target"),
                     verdict.demand().rpo().optional(),
                     verdict.demand().rto().optional());
+            design.design()
+                    .replicationFrequency(design.design().groups().get(verdict.group()))
+                    .filter(_ -> verdict.technology()
+                            .filter(used ->
+                                    used == Technology.HYPER_V_REPLICA || used == Technology.AZURE_SITE_RECOVERY)
+                            .isPresent())
+                    .ifPresent(frequency -> node.put("replicationFrequency", Quantity.print(frequency)));
             verdict.expected()
                     .ifPresent(expected ->
                             times(node.putObject("expected"), Optional.of(expected.rpo()), expected.knownRto()));

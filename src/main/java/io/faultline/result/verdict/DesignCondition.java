@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 ///
 /// @param text a short sentence
 /// @param detail the full wording, as in the decision record
-/// @param rule the ID of the rule behind it; empty for a remark on the bill or the conversion
+/// @param rule the ID of the rule behind it; empty for a remark on the bill, a setting or the conversion
 /// @param fields the scenario values that would settle it; empty for work
 public record DesignCondition(Kind kind, String text, String detail, String rule, List<ScenarioField<?>> fields) {
 
@@ -27,6 +27,8 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
         LIMIT,
         /// Something to check about the hosts or the storage.
         EQUIPMENT,
+        /// A replication setting on which the calculated RPO rests.
+        SETTING,
         /// The conversion of VMware VMs.
         CONVERSION
     }

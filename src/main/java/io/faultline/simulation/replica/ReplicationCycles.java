@@ -4,7 +4,6 @@ import static io.faultline.simulation.support.Reaction.watchMoves;
 
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Refusal;
-import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.ReplicationEvent.*;
 import io.faultline.fabric.event.Timer;
@@ -32,9 +31,6 @@ public final class ReplicationCycles {
     /// Minutes to wait after the first, second… failure, then half an hour (`14_site_recovery/retry`).
     private static final int[] WAITS = {1, 2, 4, 8, 10};
     private static final int LONGEST_WAIT = 30;
-    /// VMs that one host ships at a time (`05_replica/registry`).
-    private static final int SENDERS = 6;
-    private static final int SENDERS_2012 = 3;
 
     private ReplicationCycles() {}
 
@@ -146,8 +142,7 @@ public final class ReplicationCycles {
 
     private static int freeSenders(FabricState state, HostId host) {
         int busy = state.replicas().countSending(host);
-        boolean old = state.host(host).windows() == WindowsVersion.WS2012;
-        return (old ? SENDERS_2012 : SENDERS) - busy;
+        return state.replicas().ground().transfers(state.host(host).windows()) - busy;
     }
 
     /// The VM of this host that has waited longest for a sender gets it. This comes with every cycle of every VM.

@@ -68,7 +68,7 @@ class RunbookTextTest {
 
         assertThat(runbook.steps().getFirst().script()).containsSubsequence("'SQL[12]'", "'O''Brien'");
         assertThat(String.join("\n", runbook.notes()))
-                .contains("must be renamed", "BROKER1", "compression halves")
+                .contains("must be renamed", "BROKER1", "leave compression on")
                 .doesNotContain("Prod", "hv0");
         assertThat(String.join("\n", runbook.inSimulationOrder().getFirst().preconditions()))
                 .containsOnlyOnce("stands for")

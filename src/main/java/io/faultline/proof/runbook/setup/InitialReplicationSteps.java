@@ -96,10 +96,12 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                 ? network
                 : Math.min(network, values.find(ScenarioField.BETWEEN_SITES).orElse(network));
         long writes = vms.stream()
-                .mapToLong(vm -> context.designVm(vm).writeBytesPerSecond())
+                .mapToLong(vm -> context.design().replication().steadyWrites(context.design(), context.designVm(vm)))
                 .sum();
-        long interval =
-                context.replication(vms.getFirst()).settings().interval().toSeconds();
+        long interval = vms.stream()
+                .mapToLong(vm -> context.replication(vm).settings().interval().toSeconds())
+                .min()
+                .orElseThrow();
         return (link / Byte.SIZE - writes)
                 * Math.min(LONGEST_SIMULATED_COPY.toSeconds(), MOST_CYCLES * interval / vms.size());
     }

@@ -76,6 +76,9 @@ public final class SetupProcedures {
             sequence.add(ChangeKind.REPLICA_REPAIR, ExistingReplicaSteps.repair(context, start));
         }
         sequence.add(ChangeKind.REPLICATION, ExistingReplicaSteps.removeSuperseded(context));
+        context.design()
+                .activeTransfers()
+                .ifPresent(count -> sequence.add(ChangeKind.REPLICATION, activeTransfers(count)));
         List<ReplicaSet> sets = ReplicaSet.of(context);
         sequence.add(ChangeKind.REPLICATION, new ReplicaSetupSteps(context, sets).steps());
         new InitialReplicationSteps(context, sets).addTo(sequence);
@@ -84,6 +87,16 @@ public final class SetupProcedures {
                 .filter(change -> !isPrecondition(change) && !hasSteps(change))
                 .toList();
         manual.reversed().forEach(change -> sequence.addFirst(change.kind(), List.of(manual(change))));
+    }
+
+    private StepPlan activeTransfers(int count) {
+        return StepPlan.manual(
+                "Let each host replicate " + count + " VMs at a time",
+                context.location(context.productionHosts()),
+                "Set the DWORD value MaximumActiveTransfers to " + count
+                        + " under `HKLM\\SOFTWARE\\Microsoft\\Windows NT\\CurrentVersion\\Virtualization\\Replication`, "
+                        + "and restart the Hyper-V Virtual Machine Management service. Otherwise, VMs wait for their turn during a write peak and can miss the RPO.",
+                "Each host has the value.");
     }
 
     private boolean hasSteps(Change change) {
