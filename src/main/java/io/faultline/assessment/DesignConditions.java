@@ -2,9 +2,9 @@ package io.faultline.assessment;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.BackupTransfer;
 import io.faultline.advisor.facts.DesignFact;
-import io.faultline.advisor.Times;
 import io.faultline.design.InfrastructureDesign;
 import io.faultline.design.VmGroup;
 import io.faultline.result.bill.Bill;

@@ -137,8 +137,7 @@ public record StorageDemand(InfrastructureDesign design) {
                 .map(load -> load.unsent().toSeconds())
                 .orElse(0L);
         return (long) Math.min(
-                (double) (vm.diskBytes() / 2),
-                (double) Math.max(2 * cycle, backlog) * (double) vm.writeBytesPerSecond());
+                (double) vm.diskBytes() / 2, (double) Math.max(2 * cycle, backlog) * (double) vm.writeBytesPerSecond());
     }
 
     long grown(long bytes) {

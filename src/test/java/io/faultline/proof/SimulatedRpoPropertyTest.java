@@ -56,6 +56,22 @@ class SimulatedRpoPropertyTest {
     }
 
     @Test
+    void theSweepOfAllFailuresHasTheSamePeak() {
+        Proof proof = simulate("30m", BASE + ", peakDuration: 30m", "", 1);
+        FailureSimulator.FailureRun run = new FailureSimulator(
+                        proof.simulatedDesign().design(), proof.fabric(), Duration.ZERO)
+                .fail(proof.fabric().blueprint().state().hosts().getFirst().site());
+        boolean more = true;
+        while (more) {
+            more = run.step();
+        }
+
+        assertThat(run.interruptions())
+                .extracting(Interruption::dataLoss)
+                .containsExactly(proof.evidence().getFirst().runs().getFirst().rpo());
+    }
+
+    @Test
     void withoutADurationTheLongestTolerablePeakIsSimulated() {
         Measured worst =
                 simulate("30m", BASE, "", 1).evidence().getFirst().runs().getFirst();

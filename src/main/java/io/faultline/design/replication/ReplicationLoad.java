@@ -27,6 +27,8 @@ public final class ReplicationLoad {
     private final Duration peakDuration;
     private final Optional<Duration> longestPeak;
 
+    /// Creates the load, and settles the duration of its peak.
+    ///
     /// @param speed the stated bits per second; 0 if they are unknown or too few for the average with headroom
     private ReplicationLoad(
             ReplicationTraffic traffic,
