@@ -26,12 +26,15 @@ limits:
   azureStandardChurn: { value: 2MB/s, source: 'https://learn.microsoft.com/azure/site-recovery/hyper-v-deployment-planner-analyze-report' }
   azurePremiumChurn: { value: 20MB/s, source: 'https://learn.microsoft.com/azure/site-recovery/hyper-v-deployment-planner-analyze-report' }
   azureVmStart: { value: 10m, chosen: Time for Site Recovery to create and start a group of VMs. }
+  azureLargestDisk: { value: 4095GB, source: 'https://learn.microsoft.com/azure/site-recovery/hyper-v-azure-support-matrix' }
 
   synchronousRoundTrip: { value: 5ms, source: 'https://learn.microsoft.com/windows-server/storage/storage-replica/stretch-cluster-replication-using-shared-storage' }
   storageReplicaMinimumLink: { value: 1Gbit/s, source: 'https://learn.microsoft.com/windows-server/storage/storage-replica/stretch-cluster-replication-using-shared-storage' }
   storageReplicaStandardVolume: { value: 2TB, source: 'https://learn.microsoft.com/windows-server/storage/storage-replica/storage-replica-overview' }
   asynchronousLag: { value: 30s, chosen: Lag of asynchronous Storage Replica or application replication on a link with headroom; the lowest AsyncRPO that can be monitored. }
   campusRoundTrip: { value: 1ms, source: 'https://learn.microsoft.com/windows-server/failover-clustering/create-storage-spaces-direct-campus-cluster' }
+  siteLinkDefaultInterval: { value: 180m, source: 'https://learn.microsoft.com/windows-server/identity/ad-ds/plan/determining-the-interval' }
+  siteLinkShortestInterval: { value: 15m, source: 'https://learn.microsoft.com/windows-server/identity/ad-ds/plan/determining-the-interval' }
 
   guestBoot: { value: 45s, chosen: Time from the start of a Windows guest until its service responds. }
   fastestGuestBoot: { value: 20s, chosen: The same for a small Linux guest. }

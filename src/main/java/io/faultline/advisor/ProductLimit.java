@@ -40,6 +40,7 @@ public final class ProductLimit<T> {
     public static final ProductLimit<Long> AZURE_STANDARD_CHURN = rate("azureStandardChurn");
     public static final ProductLimit<Long> AZURE_PREMIUM_CHURN = rate("azurePremiumChurn");
     public static final ProductLimit<Duration> AZURE_VM_START = time("azureVmStart");
+    public static final ProductLimit<Long> AZURE_LARGEST_DISK = size("azureLargestDisk", 1L << 30, 1L << 50);
 
     public static final ProductLimit<Duration> SYNCHRONOUS_ROUND_TRIP = time("synchronousRoundTrip");
     public static final ProductLimit<Long> STORAGE_REPLICA_MINIMUM_LINK = bandwidth("storageReplicaMinimumLink");
@@ -47,6 +48,8 @@ public final class ProductLimit<T> {
             size("storageReplicaStandardVolume", 1L << 30, 1L << 54);
     public static final ProductLimit<Duration> ASYNCHRONOUS_LAG = time("asynchronousLag");
     public static final ProductLimit<Duration> CAMPUS_ROUND_TRIP = time("campusRoundTrip");
+    public static final ProductLimit<Duration> SITE_LINK_DEFAULT_INTERVAL = frequency("siteLinkDefaultInterval");
+    public static final ProductLimit<Duration> SITE_LINK_SHORTEST_INTERVAL = frequency("siteLinkShortestInterval");
 
     public static final ProductLimit<Long> LIVE_MIGRATION_MINIMUM_NETWORK = bandwidth("liveMigrationMinimumNetwork");
     public static final ProductLimit<Duration> GUEST_BOOT = time("guestBoot");

@@ -67,6 +67,7 @@ public final class ProductLimits {
         checkOrder(entries, ProductLimit.REPLICA_SHORTEST_FREQUENCY, ProductLimit.REPLICA_DEFAULT_FREQUENCY, false);
         checkOrder(entries, ProductLimit.REPLICA_DEFAULT_FREQUENCY, ProductLimit.REPLICA_LONGEST_FREQUENCY, false);
         checkOrder(entries, ProductLimit.AZURE_STANDARD_CHURN, ProductLimit.AZURE_PREMIUM_CHURN, true);
+        checkOrder(entries, ProductLimit.SITE_LINK_SHORTEST_INTERVAL, ProductLimit.SITE_LINK_DEFAULT_INTERVAL, true);
         checkOrder(entries, ProductLimit.FASTEST_GUEST_BOOT, ProductLimit.GUEST_BOOT, true);
         checkOrder(entries, ProductLimit.FASTEST_FAILOVER_DECISION, ProductLimit.FAILOVER_DECISION, true);
         checkOrder(entries, ProductLimit.FASTEST_APPLICATION_FAILOVER, ProductLimit.APPLICATION_FAILOVER, true);

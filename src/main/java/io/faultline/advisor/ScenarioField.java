@@ -328,6 +328,14 @@ public final class ScenarioField<T> {
             "Time allowed for initial replication",
             FieldType.DURATION,
             "12 h, 1 d, 3 d, 7 d, 14 d");
+    public static final ScenarioField<Duration> SITE_LINK_INTERVAL = field(
+            "siteLinkInterval",
+            Group.RECOVERY,
+            "Active Directory site link interval",
+            FieldType.DURATION,
+            "15 min, 30 min, 1 h, 3 h");
+    public static final ScenarioField<Boolean> SITE_LINK_NOTIFICATION =
+            field("siteLinkNotification", Group.RECOVERY, "Change notification on the site link", FieldType.YES_NO);
     public static final ScenarioField<Boolean> REPLICAS_SEEDED = field(
             "replicasSeeded", Group.RECOVERY, "Initial replication is done or seeded from media", FieldType.YES_NO);
     public static final ScenarioField<Duration> BACKUP_INTERVAL = field(

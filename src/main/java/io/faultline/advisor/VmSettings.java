@@ -1,12 +1,14 @@
 package io.faultline.advisor;
 
 import io.faultline.advisor.ActualEnvironment.FailoverRestriction;
+import io.faultline.advisor.coverage.VmTraits;
 import io.faultline.fabric.vm.DynamicMemory;
 import io.faultline.fabric.vm.VmSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The settings of an inventory's VM, which every design keeps unless a required change alters them.
 ///
@@ -27,10 +29,38 @@ public record VmSettings(
         int volume,
         long usedDiskBytes,
         long averageWrites,
-        Optional<ExistingReplica> replica) {
-
+        Optional<ExistingReplica> replica,
+        VmTraits traits) {
     public static final VmSettings NONE = new VmSettings(
             "", 0, Optional.empty(), List.of(), List.of(), Optional.empty(), false, -1, 0, 0, Optional.empty());
+
+    /// Creates the settings of a VM without traits.
+    public VmSettings(
+            String listedName,
+            int vcpus,
+            Optional<Integer> priority,
+            List<String> possibleOwners,
+            List<String> antiAffinityClasses,
+            Optional<DynamicMemory> dynamicMemory,
+            boolean processorCompatibility,
+            int volume,
+            long usedDiskBytes,
+            long averageWrites,
+            Optional<ExistingReplica> replica) {
+        this(
+                listedName,
+                vcpus,
+                priority,
+                possibleOwners,
+                antiAffinityClasses,
+                dynamicMemory,
+                processorCompatibility,
+                volume,
+                usedDiskBytes,
+                averageWrites,
+                replica,
+                VmTraits.NONE);
+    }
 
     /// Whether a replica is current.
     public enum ReplicaHealth {
@@ -77,18 +107,39 @@ public record VmSettings(
                 replica.map(one -> new ExistingReplica(one.host(), one.frequency(), ReplicaHealth.NORMAL)));
     }
 
+    /// Returns the settings with one more anti-affinity class, unless the VM is already in it.
+    public VmSettings withAntiAffinityClass(String name) {
+        return antiAffinityClasses.contains(name)
+                ? this
+                : with(
+                        priority,
+                        possibleOwners,
+                        Stream.concat(antiAffinityClasses.stream(), Stream.of(name))
+                                .toList(),
+                        replica);
+    }
+
     private VmSettings with(Optional<Integer> newPriority, List<String> owners, Optional<ExistingReplica> newReplica) {
+        return with(newPriority, owners, antiAffinityClasses, newReplica);
+    }
+
+    private VmSettings with(
+            Optional<Integer> newPriority,
+            List<String> owners,
+            List<String> classes,
+            Optional<ExistingReplica> newReplica) {
         return new VmSettings(
                 listedName,
                 vcpus,
                 newPriority,
                 owners,
-                antiAffinityClasses,
+                classes,
                 dynamicMemory,
                 processorCompatibility,
                 volume,
                 usedDiskBytes,
                 averageWrites,
-                newReplica);
+                newReplica,
+                traits);
     }
 }

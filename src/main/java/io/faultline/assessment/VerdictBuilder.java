@@ -10,6 +10,7 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.assessment.check.CoverageBuilder;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.Requirement;
 import io.faultline.assessment.check.RequirementResult;
@@ -126,6 +127,7 @@ final class VerdictBuilder {
                 .filter(i -> !isAsGood(unchanged.get(i), results.get(i)))
                 .forEach(i ->
                         changedByOtherNeeds.remove(results.get(i).requirement().need()));
+        var coverage = new CoverageBuilder(plan.design());
         Map<Need, List<Change>> conditions = new EnumMap<>(Need.class);
         Map<Architecture.WorkloadNeed, RequirementVerdict> verdicts = new HashMap<>();
         for (int i = 0; i < results.size(); i++) {
@@ -157,7 +159,8 @@ final class VerdictBuilder {
                             needed.stream()
                                     .allMatch(change ->
                                             change.isRequested(plan.design().scenario())),
-                            Optional.empty()));
+                            Optional.empty(),
+                            coverage.build(result)));
         }
         return verdicts;
     }

@@ -22,8 +22,10 @@ import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.Workload;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.ClusterSettings;
@@ -86,6 +88,13 @@ record AssumedSettings(Assumptions values, ProductLimits limits, Set<Technology>
         if (groups.stream().anyMatch(group -> group.replicaTarget() != ReplicaTarget.NONE)) {
             values.resolve(REPLICATION_FREQUENCY, limits.get(ProductLimit.REPLICA_DEFAULT_FREQUENCY));
             values.resolve(RECOVERY_POINTS, 0);
+        }
+        if (values.stated().told(ScenarioField.SITE_LINK_NOTIFICATION) != Told.YES
+                && groups.stream()
+                        .anyMatch(group -> group.kind() == Workload.Kind.DOMAIN_CONTROLLER
+                                && group.technologies().get(Need.SITE_DISASTER)
+                                        == Technology.APPLICATION_AVAILABILITY)) {
+            values.resolve(ScenarioField.SITE_LINK_INTERVAL, limits.get(ProductLimit.SITE_LINK_DEFAULT_INTERVAL));
         }
         if (used.contains(Technology.BACKUP)) {
             values.resolve(BACKUP_INTERVAL, Duration.ofDays(1));

@@ -29,6 +29,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.coverage.VmLimitation;
 import io.faultline.design.VmFigures.SizedVm;
 import io.faultline.design.replication.ReplicationPlan;
 import io.faultline.fabric.WindowsVersion;
@@ -93,13 +94,14 @@ final class DesignBuilder {
                 : new ActualVms(outlines, scenario, bounds.writeBytesPerSecond(), conflicts);
         List<VmGroup> groups =
                 outlines.stream().map(outline -> group(outline, figures)).toList();
-        List<SizedVm> sized = groups.stream()
+        List<SizedVm> listed = groups.stream()
                 .flatMap(group -> figures.vms(group.index()).stream())
                 .sorted(
                         current
                                 ? CurrentDesign.listedOrder(actual)
                                 : Comparator.comparingLong(SizedVm::memoryBytes).reversed())
                 .toList();
+        List<SizedVm> sized = current ? listed : VmSeparation.withDomainControllerClass(listed, groups);
         long[] memory = sized.stream().mapToLong(SizedVm::memoryBytes).toArray();
         long[] writes = sized.stream().mapToLong(SizedVm::writeBytesPerSecond).toArray();
         values.resolve(VM_COUNT, sized.size());
@@ -131,7 +133,8 @@ final class DesignBuilder {
                         storage.diskBytes(vm),
                         writes[vm],
                         placed.isRunning(vm),
-                        sized.get(vm).settings()))
+                        sized.get(vm).settings(),
+                        VmLimitation.of(sized.get(vm).settings().traits(), limits)))
                 .toList();
         if (stated.has(AVERAGE_WRITES)) {
             compareWriteRates();

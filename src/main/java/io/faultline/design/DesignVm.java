@@ -1,6 +1,10 @@
 package io.faultline.design;
 
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.VmSettings;
+import io.faultline.advisor.coverage.VmLimitation;
+import java.util.List;
+import java.util.Optional;
 
 /// One VM of a design.
 ///
@@ -9,6 +13,7 @@ import io.faultline.advisor.VmSettings;
 /// @param volume      index into [StorageLayout#volumeBytes()]; -1 on local disks
 /// @param memoryBytes what is assigned while it runs
 /// @param running     false if the current state has no memory for it
+/// @param limitations what keeps some technologies from protecting it
 public record DesignVm(
         String name,
         int group,
@@ -18,11 +23,19 @@ public record DesignVm(
         long diskBytes,
         long writeBytesPerSecond,
         boolean running,
-        VmSettings settings) {
+        VmSettings settings,
+        List<VmLimitation> limitations) {
 
     public DesignVm(
             String name, int group, int host, int volume, long memoryBytes, long diskBytes, long writeBytesPerSecond) {
-        this(name, group, host, volume, memoryBytes, diskBytes, writeBytesPerSecond, true, VmSettings.NONE);
+        this(name, group, host, volume, memoryBytes, diskBytes, writeBytesPerSecond, true, VmSettings.NONE, List.of());
+    }
+
+    /// Returns why a technology cannot protect this VM; empty if it can.
+    public Optional<VmLimitation> limitationFor(Technology technology) {
+        return limitations.stream()
+                .filter(limitation -> limitation.prevents(technology))
+                .findFirst();
     }
 
     /// Returns the memory that a failover needs: with Dynamic Memory, at least the startup memory.

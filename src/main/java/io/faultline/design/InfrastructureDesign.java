@@ -11,6 +11,7 @@ import static io.faultline.advisor.ScenarioField.WRITES;
 
 import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
@@ -88,6 +89,12 @@ public record InfrastructureDesign(
 
     public VmGroup group(DesignVm vm) {
         return groups.get(vm.group());
+    }
+
+    /// Returns whether the technology that the design uses for a need does not support a VM.
+    public boolean excludes(DesignVm vm, Need need) {
+        Technology technology = group(vm).technologies().get(need);
+        return technology != null && vm.limitationFor(technology).isPresent();
     }
 
     public List<Integer> hostIndexes(Predicate<DesignHost> selected) {

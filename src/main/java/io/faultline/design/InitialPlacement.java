@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /// Where the VMs of a design run before any failure: on today's host as far as its memory allows, and otherwise on
-/// the host with the most free memory.
+/// the host with the most free memory. A proposal then separates the VMs of each anti-affinity class.
 ///
 /// A proposal keeps the reserve free and may overcommit a host, which the rules then report. The current state may use
 /// the reserve, and does not start a VM that fits nowhere, because Hyper-V does not overcommit memory.
@@ -58,6 +58,11 @@ final class InitialPlacement {
         placed = layout.current()
                 ? place(present, memory, free, candidates, 0, false)
                 : keepOrBalance(present, memory, free, candidates, reserveBytes);
+        if (!layout.current()) {
+            long[] usable =
+                    Arrays.stream(free).map(bytes -> bytes - reserveBytes).toArray();
+            new VmSeparation(vms, present, placed, usable).separate(candidates);
+        }
     }
 
     int hostOf(int vm) {

@@ -62,6 +62,14 @@ public record VmGroup(
                         .allMatch(need -> technologies.get(need) == Technology.APPLICATION_AVAILABILITY);
     }
 
+    /// Returns how many domain controllers the groups have, as far as their number is stated.
+    public static int statedDomainControllers(List<VmGroup> groups) {
+        return groups.stream()
+                .filter(group -> group.kind == Workload.Kind.DOMAIN_CONTROLLER)
+                .mapToInt(group -> group.countStated ? group.vmCount : 1)
+                .sum();
+    }
+
     public boolean usesBackup() {
         return technologies.containsValue(Technology.BACKUP);
     }

@@ -3,6 +3,7 @@ package io.faultline.design;
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Technology;
 import io.faultline.fabric.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -167,8 +168,15 @@ public final class VmPlacement {
             return ExistingReplicas.hosts(design, true);
         }
         return design.replicatesTo(ReplicaTarget.LOCAL_HOST)
-                ? alternateHosts(design, vm -> design.group(vm).replicaTarget() == ReplicaTarget.LOCAL_HOST, Map.of())
+                ? alternateHosts(
+                        design,
+                        vm -> design.group(vm).replicaTarget() == ReplicaTarget.LOCAL_HOST && isReplicable(vm),
+                        Map.of())
                 : Map.of();
+    }
+
+    private static boolean isReplicable(DesignVm vm) {
+        return vm.limitationFor(Technology.HYPER_V_REPLICA).isEmpty();
     }
 
     static Map<DesignVm, Integer> replicaHosts(InfrastructureDesign design) {
@@ -176,6 +184,8 @@ public final class VmPlacement {
         hosts.keySet()
                 .removeIf(vm -> design.group(vm).replicaTarget() != ReplicaTarget.SECONDARY_SITE
                         && !ExistingReplicas.isKept(design, vm));
+        // The second site keeps capacity for VMs that need another kind of protection.
+        hosts.keySet().removeIf(vm -> !design.isCurrent() && !isReplicable(vm) && !ExistingReplicas.isKept(design, vm));
         hosts.putAll(localReplicaHosts(design));
         // An overcommitted host may have passed a VM on to the host of its own replica.
         hosts.entrySet().removeIf(entry -> design.isCurrent() && entry.getKey().host() == entry.getValue());

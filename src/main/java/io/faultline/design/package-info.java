@@ -3,7 +3,17 @@
 ///
 /// Nothing is judged here. Start at [io.faultline.design.InfrastructureDesign].
 @NullMarked
-@ApplicationModule(allowedDependencies = {"units", "advisor", "fabric", "fabric :: *", "quorum", "spaces", "pool"})
+@ApplicationModule(
+        allowedDependencies = {
+            "units",
+            "advisor",
+            "advisor :: coverage",
+            "fabric",
+            "fabric :: *",
+            "quorum",
+            "spaces",
+            "pool"
+        })
 package io.faultline.design;
 
 import org.jspecify.annotations.NullMarked;

@@ -197,7 +197,8 @@ record ActualEnvironmentBuilder(
                 volumes.ofVm().get(vm),
                 Objects.requireNonNullElse(source.disks().usedBytes(), 0L),
                 vms.averageWrites(source).orElse(0L),
-                replicas.of(vm));
+                replicas.of(vm),
+                VmTraitsReader.read(source));
         return new ActualVm(
                 vms.included.get(vm).name(),
                 Math.max(0, tiers.indexOf(vms.tierNames.get(vm))),

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Edits the tiers of a scenario, which are its workloads.
@@ -64,6 +65,25 @@ public final class Tiers {
                                         tier.name().equals(name) ? moved.stream() : Stream.empty())
                                 .toList()))
                 .toList());
+    }
+
+    /// Moves VMs from one tier into a new one with the same targets. A name that is taken gets a number.
+    public static Scenario separate(
+            Scenario scenario, String from, String name, Workload.Kind kind, Collection<String> vms) {
+        List<Workload> tiers = new ArrayList<>(scenario.workloads());
+        String unused = IntStream.rangeClosed(1, tiers.size() + 1)
+                .mapToObj(number -> number == 1 ? name : name + " " + number)
+                .filter(candidate ->
+                        tiers.stream().noneMatch(tier -> tier.name().equalsIgnoreCase(candidate)))
+                .findFirst()
+                .orElseThrow();
+        Map<Need, Demand> demands = tiers.stream()
+                .filter(tier -> tier.name().equals(from))
+                .findFirst()
+                .map(Workload::demands)
+                .orElse(Map.of());
+        tiers.add(new Workload(unused, kind, demands, Answer.unknown(), Answer.unknown()));
+        return assign(scenario.withWorkloads(tiers), unused, vms);
     }
 
     /// Keeps the tiers and their targets, without any VM names.

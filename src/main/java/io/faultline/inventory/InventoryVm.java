@@ -166,9 +166,9 @@ public record InventoryVm(
         UEFI
     }
 
-    /// The virtual hardware that matters when a VM is converted.
+    /// The virtual hardware that matters when a VM is converted or replicated.
     ///
-    /// @param rawDisks    whether it has a raw device mapping
+    /// @param rawDisks    whether it has a raw device mapping or a pass-through disk
     /// @param sharedDisks whether it has a multi-writer disk or a shared SCSI bus
     public record Devices(
             @Nullable Firmware firmware,

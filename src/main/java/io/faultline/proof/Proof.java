@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -140,19 +141,13 @@ public final class Proof {
                 .orElse(drawn);
         Map<Integer, RequirementTally> ofNeed = Objects.requireNonNull(tallies.get(accident.need()));
         List<DesignVm> vms = design.vms();
+        Predicate<DesignVm> covered = vm -> ofNeed.containsKey(vm.group()) && !design.excludes(vm, accident.need());
         advanceTo(start.plus(Duration.of(drawn.at().microsSince(SimTime.ZERO), ChronoUnit.MICROS)));
         Trial trial = new Trial(
                 life.at(worst.map(WritePeak.Moment::snapshot).orElseGet(life::snapshot)),
-                vm -> vm.index() < vms.size()
-                        && ofNeed.containsKey(vms.get(vm.index()).group()));
+                vm -> vm.index() < vms.size() && covered.test(vms.get(vm.index())));
         worst.ifPresent(moment -> trial.following(moment.commands()));
-        new FailureScript(
-                        design,
-                        trial,
-                        vms.stream()
-                                .filter(vm -> ofNeed.containsKey(vm.group()))
-                                .toList())
-                .run(accident);
+        new FailureScript(design, trial, vms.stream().filter(covered).toList()).run(accident);
         trial.recover(
                 fabric.decision(),
                 longestRecovery,

@@ -139,6 +139,10 @@ public final class SimulationCoverage {
                 && verdict.questions().stream().anyMatch(question -> question.piece() == Piece.MEMORY)) {
             return Optional.of("The result would depend on the memory of VMs, which the inventory lacks.");
         }
+        if (design.vms().stream()
+                .allMatch(vm -> vm.group() != verdict.group() || design.excludes(vm, verdict.need()))) {
+            return Optional.of("The technology supports no VM of this group.");
+        }
         return switch (verdict.technology().get()) {
             case STORAGE_REPLICA -> Optional.of("Storage Replica is calculated, not simulated.");
             case BACKUP -> Optional.of("Backup is calculated, not simulated.");
@@ -250,6 +254,8 @@ public final class SimulationCoverage {
                 ScenarioField.CONCURRENT_VM_STARTS,
                 ScenarioField.DRAIN_WINDOW,
                 ScenarioField.INITIAL_REPLICATION_WINDOW,
+                ScenarioField.SITE_LINK_INTERVAL,
+                ScenarioField.SITE_LINK_NOTIFICATION,
                 ScenarioField.REPLICAS_SEEDED,
                 ScenarioField.BACKUP_LINK,
                 ScenarioField.RESTORE_RATE);

@@ -8,6 +8,7 @@ import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
 
 import io.faultline.advisor.ActualEnvironment.ActualVm;
 import io.faultline.advisor.ActualEnvironment.FailoverRestriction;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.VmSettings;
 import io.faultline.advisor.VmSettings.ReplicaHealth;
 import io.faultline.design.DesignHost;
@@ -113,7 +114,8 @@ final class VmBlueprint {
                         own.diskBytes(),
                         own.writeBytesPerSecond(),
                         true,
-                        own.settings());
+                        own.settings(),
+                        List.of());
                 boolean role = BlueprintEntries.isRecoveryNode(design, host)
                         && own.settings().volume() >= 0;
                 entries.vms.add(entry(vm, role ? storage.recoveryVolume() : storage.volumeOf(vm), role, ""));
@@ -188,6 +190,7 @@ final class VmBlueprint {
         Integer index = replicaHosts.get(vm);
         if (index == null) {
             return design.group(vm).replicaTarget() == ReplicaTarget.AZURE_REGION
+                            && vm.limitationFor(Technology.AZURE_SITE_RECOVERY).isEmpty()
                     ? replication(vm, AZURE_SITE, "", false)
                     : "";
         }

@@ -12,6 +12,7 @@
             "rehearsal",
             "rehearsal::health",
             "advisor",
+            "advisor::coverage",
             "advisor::facts",
             "advisor::format",
             "assessment",

@@ -22,6 +22,7 @@ import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.result.verdict.VerdictText;
+import io.faultline.result.verdict.VmCoverage;
 import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,6 +92,10 @@ public final class AdviceSummary {
                         verdict -> List.of(verdict.need(), result(verdict)), LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .forEach(this::requirement);
+        list(
+                "Not protected",
+                design.coverage().unprotected().stream().map(vms -> vms.check().text()));
+        list("Questions from VM names", design.coverage().questions().stream().map(VmCoverage.WorkloadQuestion::text));
         if (built) {
             paragraph("CPU compatibility: " + TopicSummary.describeCpu(design));
             paragraph("Quorum: " + VerdictText.topic(design.quorum()) + ". " + TopicSummary.describeQuorum(design));
@@ -162,7 +167,7 @@ public final class AdviceSummary {
     private String result(RequirementVerdict verdict) {
         Demand demand = verdict.demand();
         VerdictState state = verdict.finalState();
-        return state.title() + (state == VerdictState.MET_IF ? " " + VerdictText.proviso(verdict) : "") + ". "
+        return verdict.finalVerdict() + (state == VerdictState.MET_IF ? " " + VerdictText.proviso(verdict) : "") + ". "
                 + verdict.expected()
                         .map(expected -> expected.phases().isEmpty()
                                 ? "No interruption."

@@ -1,17 +1,20 @@
 package io.faultline.report;
 
+import io.faultline.advisor.Sentence;
 import io.faultline.environment.migration.MigrationPlan;
 import io.faultline.environment.migration.VmReadiness;
 import io.faultline.report.ReportBlock.TableRow;
+import io.faultline.result.verdict.VmCoverage;
 import io.faultline.units.Units;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the title of the appendix, and those of its sections that cite no rules.
+/// Writes the title of the appendix, and its sections about people and single VMs.
 record AppendixSections(SectionWriter out) {
 
     /// Returns the sections below the title and a list of contents.
@@ -47,6 +50,15 @@ record AppendixSections(SectionWriter out) {
                                 action.owner().isBlank() ? "Not assigned" : action.owner(),
                                 action.due().map(DecisionReport::day).orElse("No date")))
                         .toList());
+    }
+
+    /// Lists every VM of which the signed part names the first few.
+    void coverage(VmCoverage coverage, Function<Sentence, String> cite) {
+        out.section("VMs to review");
+        out.nestedBullets(coverage.entries().stream()
+                .map(entry ->
+                        new ReportBlock.Bullet(cite.apply(entry.check()), List.of(String.join(", ", entry.names()))))
+                .toList());
     }
 
     void leavingVmware(MigrationPlan plan) {

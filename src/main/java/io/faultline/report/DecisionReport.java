@@ -114,6 +114,7 @@ public final class DecisionReport {
         new PurchaseSections(bill, report.out).notes();
 
         report.requirements(proof, seed);
+        appendix.coverage(design.coverage(), report::cite);
         findings.ifPresent(found -> {
             EnvironmentSections.write(found, design, report.out);
             FailureSections.write(found, report.out);

@@ -81,7 +81,7 @@ final class RequirementRows {
             String runs = VerdictText.runs(verdict);
             cells.add(VerdictText.simulated(verdict) + (runs.isEmpty() ? "" : ". " + runs));
         }
-        cells.add(state.title() + (verdict.isSimulated() || verdict.isMissedInSweep() ? "" : " (calculated)"));
+        cells.add(verdict.finalVerdict() + (verdict.isSimulated() || verdict.isMissedInSweep() ? "" : " (calculated)"));
         String note = Stream.concat(details.stream(), verdict.simulated().map(SimulatedResult::note).stream())
                 .collect(Collectors.joining(" "));
         return new TableRow(

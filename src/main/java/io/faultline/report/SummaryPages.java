@@ -36,6 +36,7 @@ record SummaryPages(
         decision(out);
         out.section("Results");
         new WorstCaseTable(design, findings, out).write();
+        out.bullets(design.coverage().notes());
         out.section("Open questions");
         out.bullets(design.questions().stream().map(Check::text).toList());
         out.section("Conditions");
@@ -92,7 +93,7 @@ record SummaryPages(
         long failed = needs(verdict -> verdict.finalState() == VerdictState.NOT_MET);
         return switch (design.finalState()) {
             case MET, MET_IF ->
-                "This design meets " + every
+                "This design meets " + every + design.coverage().qualifier()
                         + (terms.isEmpty() ? "." : ", with the " + Phrases.list(terms) + " below.");
             case UNKNOWN ->
                 "Whether this design meets " + every + " depends on "

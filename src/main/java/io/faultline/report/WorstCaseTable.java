@@ -110,13 +110,13 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
                 .ifPresent(today -> cells.add(today.requirements().stream()
                         .filter(same ->
                                 same.need() == verdict.need() && same.workload().equals(verdict.workload()))
-                        .map(same -> same.finalState().title())
+                        .map(RequirementVerdict::finalVerdict)
                         .findFirst()
                         .orElse("Not assessed")));
         boolean open = verdict.finalState() == VerdictState.UNKNOWN
                 && verdict.expected().isPresent();
         cells.add(VerdictText.worstCase(verdict) + (open ? " (provisional)" : ""));
-        cells.add(verdict.finalState().title());
+        cells.add(verdict.finalVerdict());
         return new TableRow(
                 cells,
                 Optional.of(verdict.finalState()),

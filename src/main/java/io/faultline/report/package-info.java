@@ -10,6 +10,7 @@
             "result :: *",
             "advisor",
             "advisor :: architecture",
+            "advisor :: coverage",
             "advisor :: facts",
             "advisor :: format",
             "assessment",

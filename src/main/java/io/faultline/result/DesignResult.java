@@ -27,6 +27,7 @@ import io.faultline.result.verdict.SimulatedResult;
 import io.faultline.result.verdict.TopicVerdict;
 import io.faultline.result.verdict.VerdictAdvice;
 import io.faultline.result.verdict.VerdictState;
+import io.faultline.result.verdict.VmCoverage;
 import io.faultline.units.Plural;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -139,12 +140,17 @@ public record DesignResult(
         return Check.select(requirements.stream().flatMap(verdict -> verdict.limits().stream()), CheckOutcome.PASSED);
     }
 
-    /// Returns the checks of all requirements that ended in one way, by topic.
+    /// Returns the VMs that some verdict leaves out, and the questions that VM names raise.
+    public VmCoverage coverage() {
+        return VmCoverage.of(requirements, design.vms().size());
+    }
+
+    /// Returns the checks of all requirements that ended in one way, by topic, without those of [#coverage()].
     public List<Check> checks(CheckOutcome outcome) {
         Stream<Check> untyped =
                 outcome == CheckOutcome.NOT_CHECKED ? new UntypedVms(design).notChecked().stream() : Stream.empty();
         return Check.select(
-                        Stream.concat(requirements.stream().flatMap(verdict -> verdict.trace().stream()), untyped),
+                        Stream.concat(requirements.stream().flatMap(RequirementVerdict::checksBesideCoverage), untyped),
                         outcome)
                 .stream()
                 .sorted(Comparator.comparing(Check::topic))
@@ -227,8 +233,13 @@ public record DesignResult(
         String all = Plural.of(results.size(), "requirement");
         String some = affected == results.size() ? all : affected + " of " + all;
         return switch (worst) {
-            case MET -> results.isEmpty() ? "No requirements" : all + " met";
-            case MET_IF -> all + " met with " + (dependsOnlyOnPurchases() ? "purchases" : "conditions");
+            case MET ->
+                results.isEmpty()
+                        ? "No requirements"
+                        : all + " met" + coverage().qualifier();
+            case MET_IF ->
+                all + " met" + coverage().qualifier() + " with "
+                        + (dependsOnlyOnPurchases() ? "purchases" : "conditions");
             case UNKNOWN -> some + " unknown";
             case NOT_MET -> some + " not met";
         };

@@ -69,7 +69,7 @@ record DesignRisks(DesignResult assessed) {
                     + (design.values().isStated(ScenarioField.SECOND_SITE_HOSTS) ? "" : " (assumed)")
                     + ": after a site failure, every recovered VM depends on it.");
         }
-        risks.addAll(new UntypedVms(design).risks());
+
         longInitialReplications().forEach(risks::add);
         return risks;
     }

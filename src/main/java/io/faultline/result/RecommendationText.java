@@ -72,7 +72,8 @@ record RecommendationText(List<DesignResult> designs) {
                         : first.finalState() == VerdictState.MET_IF ? "can meet " : "may meet ")
                 + (count == 1
                         ? "“" + ScenarioTerms.title(first.byNeed().getFirst().need()) + "”"
-                        : count == 2 ? "both requirements" : "all " + count + " requirements");
+                        : count == 2 ? "both requirements" : "all " + count + " requirements")
+                + first.coverage().qualifier();
         return choiceReason()
                 .filter(reason -> !isNamed() && reason.result() == CheckOutcome.PASSED)
                 .map(reason -> reason.shortText().isEmpty()

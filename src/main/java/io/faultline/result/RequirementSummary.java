@@ -9,6 +9,7 @@ import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.result.verdict.VerdictText;
+import io.faultline.result.verdict.VmCoverage;
 import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.Comparator;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 /// @param state `MET_IF` only if it depends on something that the user did not ask for
 /// @param figure the result in a few words, such as `RPO 9 min, RTO 45 min`
 /// @param problem why it is not met, or the open question; otherwise empty
+/// @param coverage of the workloads that the title stands for
+
 /// @param verdicts one for each workload, starting with the one whose figures are shown
 public record RequirementSummary(
         Need need,
@@ -32,9 +35,11 @@ public record RequirementSummary(
         Optional<RecoveryFigure> rpo,
         Optional<RecoveryFigure> rto,
         String problem,
+        VmCoverage coverage,
         List<RequirementVerdict> verdicts) {
 
     private static final Comparator<RequirementSummary> WORST_FIRST = Comparator.comparing(RequirementSummary::state)
+            .thenComparing(summary -> !summary.coverage().unprotected().isEmpty())
             .thenComparingDouble(RequirementSummary::shareOfTarget)
             .thenComparing(summary -> summary.rto.map(RecoveryFigure::value).orElse(Duration.ZERO))
             .reversed();
@@ -59,6 +64,7 @@ public record RequirementSummary(
                 verdict.rpo(),
                 verdict.rto(),
                 problem,
+                verdict.coverage(),
                 List.of(verdict));
     }
 
@@ -68,6 +74,8 @@ public record RequirementSummary(
         RequirementSummary worst = sorted.getFirst();
         boolean sameForAll =
                 sorted.size() == workloadsInDesign && sorted.stream().allMatch(worst::covers);
+        List<RequirementVerdict> verdicts =
+                sorted.stream().flatMap(summary -> summary.verdicts.stream()).toList();
         return new RequirementSummary(
                 worst.need,
                 sameForAll ? ScenarioTerms.title(worst.need) : worst.title,
@@ -77,7 +85,19 @@ public record RequirementSummary(
                 worst.rpo,
                 worst.rto,
                 worst.problem,
-                sorted.stream().flatMap(summary -> summary.verdicts.stream()).toList());
+                sameForAll
+                        ? VmCoverage.of(
+                                verdicts,
+                                sorted.stream()
+                                        .mapToInt(summary -> summary.coverage.vms())
+                                        .sum())
+                        : worst.coverage,
+                verdicts);
+    }
+
+    /// Returns the verdict with whom it covers, such as `Met for 87 of 92 VMs`.
+    public String verdict() {
+        return coverage.describe(state);
     }
 
     /// Returns the figures, marked if they depend on an open question.

@@ -32,6 +32,7 @@ class ScenarioReferenceTest {
             planningValue(ScenarioField.GUEST_BOOT, ProductLimit.GUEST_BOOT),
             planningValue(ScenarioField.DECISION, ProductLimit.FAILOVER_DECISION),
             planningValue(ScenarioField.CONCURRENT_VM_STARTS, ProductLimit.CONCURRENT_VM_STARTS),
+            planningValue(ScenarioField.SITE_LINK_INTERVAL, ProductLimit.SITE_LINK_DEFAULT_INTERVAL),
             planningValue(ScenarioField.DRAIN_WINDOW, ProductLimit.DRAIN_WINDOW),
             planningValue(ScenarioField.INITIAL_REPLICATION_WINDOW, ProductLimit.INITIAL_REPLICATION_WINDOW),
             planningValue(ScenarioField.REPLICATION_FREQUENCY, ProductLimit.REPLICA_DEFAULT_FREQUENCY),

@@ -104,6 +104,9 @@ public final class RandomScenarios {
             if (field.equals(ScenarioField.STANDBY_HOST)) {
                 continue; // follows the others, because the text so far selects the planning values
             }
+            if (field.equals(ScenarioField.SITE_LINK_INTERVAL) || field.equals(ScenarioField.SITE_LINK_NOTIFICATION)) {
+                continue; // these follow too
+            }
             if (PLANNING_VALUES.containsKey(field)) {
                 // Draws no random number, so that each seed keeps its other values.
                 if ((text + field.key()).hashCode() % 5 == 0) {
@@ -130,6 +133,8 @@ public final class RandomScenarios {
         if (!fullSize && hosts > 2 && vms % 4 == 0) {
             text.append("  standbyHost: yes\n");
         }
+        text.append(vms % 5 == 0 ? "  siteLinkInterval: 30m\n" : "")
+                .append(vms % 7 == 0 ? "  siteLinkNotification: yes\n" : "");
         int workloads = vms >= 6 && random.nextInt(3) == 0 ? random.nextInt(1, 4) : 0;
         text.append(workloads > 0 ? "workloads:\n" : "");
         for (int i = 1; i <= workloads; i++) {

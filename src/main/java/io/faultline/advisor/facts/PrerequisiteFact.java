@@ -1,6 +1,9 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.Workload;
+import io.faultline.advisor.coverage.VmLimitation;
 
 /// The facts about what the technologies of a design require of its environment.
 public sealed interface PrerequisiteFact extends DesignFact {
@@ -109,4 +112,36 @@ public sealed interface PrerequisiteFact extends DesignFact {
     /// Present for each site failure requirement that it covers.
     record ApplicationQuorum(
             @Figure("Fails over automatically") boolean automaticFailover) implements PrerequisiteFact {}
+
+    /// The VMs of an inventory that the technology of a requirement does not support for one reason.
+    ///
+    /// Present for each requirement and limitation with such VMs.
+    record UnsupportedVms(
+            @Figure("Technology") Technology technology,
+            @Figure("Limitation") VmLimitation limitation,
+            @Figure("VMs affected") long count,
+            @Figure("Names") String names,
+            @Figure("VMs of the group that it supports") long supportedVms,
+
+            @Figure(value = "Largest disk that Site Recovery replicates", sparse = true)
+            long diskLimitBytes)
+            implements PrerequisiteFact {}
+
+    /// The VMs of the type Other whose names suggest an application.
+    ///
+    /// Present for each requirement of their group, and each application.
+    record SuspectedWorkload(
+            @Figure("Technology") Technology technology,
+            @Figure("Type that the names suggest") Workload.Kind suspectedKind,
+            @Figure("Names") String names)
+            implements PrerequisiteFact {}
+
+    /// Where the domain controllers run.
+    ///
+    /// Present for the requirements of their groups, if the scenario states that there are at least two.
+    record DomainControllers(
+            @Figure("Domain controllers") long controllers,
+            @Figure("Hosts that run them") long usedHosts,
+            @Figure("Hosts that run VMs") long availableHosts)
+            implements PrerequisiteFact {}
 }

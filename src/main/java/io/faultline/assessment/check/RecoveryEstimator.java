@@ -188,6 +188,9 @@ public final class RecoveryEstimator {
             // The instances are synchronized before a planned failover, whatever the distance.
             return of(Duration.ZERO, failover);
         }
+        if (SiteLink.carries(requirement)) {
+            return of(new SiteLink(context).dataLoss(), failover);
+        }
         Workload.Kind kind = requirement.group().kind();
         if (kind == Workload.Kind.WEB || kind == Workload.Kind.DOMAIN_CONTROLLER) {
             // These need no quorum. Active Directory always replicates asynchronously.

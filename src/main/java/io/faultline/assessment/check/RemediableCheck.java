@@ -2,6 +2,7 @@ package io.faultline.assessment.check;
 
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.result.verdict.Change;
@@ -21,6 +22,7 @@ public final class RemediableCheck {
     private final Piece piece;
     private final Supplier<Check> writer;
     private final Supplier<List<Change>> finder;
+    private final Optional<RuleResult> source;
     private @Nullable Check check;
     private @Nullable List<Change> remedies;
 
@@ -29,6 +31,7 @@ public final class RemediableCheck {
     /// @param compared selects the figures that the rule reads, by name
     /// @param finder   returns alternatives, the preferred one first; called at most once, as it may search
     public RemediableCheck(RuleResult result, Predicate<String> compared, Supplier<List<Change>> finder) {
+        source = Optional.of(result);
         outcome = result.outcome();
         topic = result.firing().topic();
         piece = result.piece();
@@ -49,6 +52,7 @@ public final class RemediableCheck {
     }
 
     RemediableCheck(Check check, Supplier<List<Change>> finder) {
+        source = Optional.empty();
         outcome = check.result();
         topic = check.topic();
         piece = check.piece();
@@ -61,6 +65,11 @@ public final class RemediableCheck {
             check = writer.get();
         }
         return check;
+    }
+
+    /// Returns the fact of a type that the design rule matched.
+    <T extends DesignFact> Optional<T> matched(Class<T> type) {
+        return source.flatMap(result -> result.matched(type));
     }
 
     public CheckOutcome outcome() {

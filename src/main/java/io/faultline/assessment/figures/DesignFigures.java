@@ -35,7 +35,8 @@ public final class DesignFigures {
             BackupFigures::addTo,
             RecoveryFigures::addTo,
             EquipmentFigures::addTo,
-            PrerequisiteFigures::addTo);
+            PrerequisiteFigures::addTo,
+            CoverageFigures::addTo);
 
     /// The calculation that produced a fact, and the indexes of its requirements.
     private record Provenance(int calculation, BitSet requirements) {}

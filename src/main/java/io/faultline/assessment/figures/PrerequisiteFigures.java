@@ -83,8 +83,23 @@ final class PrerequisiteFigures {
     private static SiteRecoveryUse siteRecovery(VmGroup group, CheckContext context) {
         boolean unassigned = context.values.isYes(ScenarioField.GUEST_CLUSTERS)
                 && context.design.groups().stream().noneMatch(other -> other.kind() == Workload.Kind.GUEST_CLUSTER);
+        // The VMs of an inventory have their own disk sizes, and only those above the limit are left out.
+        boolean perVm = context.values
+                        .read()
+                        .get(ScenarioField.LARGEST_DISK)
+                        .equals(context.values.stated().get(ScenarioField.LARGEST_DISK))
+                && context.values.read().has(ScenarioField.LARGEST_DISK);
+        long largestDisk = !perVm
+                ? context.stated(ScenarioField.LARGEST_DISK)
+                : context.design.vms().stream()
+                        .filter(vm -> vm.group() == group.index()
+                                && vm.limitationFor(Technology.AZURE_SITE_RECOVERY)
+                                        .isEmpty())
+                        .mapToLong(vm -> vm.settings().traits().largestDiskBytes())
+                        .max()
+                        .orElse(0);
         return new SiteRecoveryUse(
-                context.stated(ScenarioField.LARGEST_DISK),
+                largestDisk,
                 unassigned || group.kind() == Workload.Kind.GUEST_CLUSTER,
                 group.technologies().containsValue(Technology.HYPER_V_REPLICA));
     }

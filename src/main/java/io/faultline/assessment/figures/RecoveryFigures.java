@@ -14,6 +14,7 @@ import io.faultline.advisor.facts.DowntimeEstimate;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.assessment.check.Requirement;
+import io.faultline.assessment.check.SiteLink;
 import io.faultline.design.ExistingReplicas;
 import io.faultline.design.replication.ReplicationLoad;
 import io.faultline.result.verdict.RecoveryEstimate;
@@ -98,6 +99,9 @@ final class RecoveryFigures {
                     + backlog(estimator, requirement, estimate)
                             .map(load -> ", in a write peak of " + Times.words(load.peakDuration()) + ",")
                             .orElse("");
+        }
+        if (SiteLink.carries(requirement)) {
+            return new SiteLink(context).method();
         }
         if (requirement.uses(Technology.BACKUP)) {
             return "A restore";

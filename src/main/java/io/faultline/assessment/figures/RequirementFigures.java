@@ -95,6 +95,7 @@ final class RequirementFigures {
     private List<String> names(Requirement requirement, Predicate<DesignVm> selected) {
         return context.design.vms().stream()
                 .filter(vm -> vm.group() == requirement.group().index() && selected.test(vm))
+                .filter(vm -> !context.design.excludes(vm, requirement.need()))
                 .map(DesignVm::name)
                 .toList();
     }

@@ -17,6 +17,7 @@ import io.faultline.assessment.check.RecoveryEstimator;
 import io.faultline.assessment.check.Remedies;
 import io.faultline.assessment.check.ReplicationLink;
 import io.faultline.assessment.check.Requirement;
+import io.faultline.assessment.check.SiteLink;
 import io.faultline.design.replication.ReplicationLoad;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.result.verdict.Change;
@@ -69,7 +70,7 @@ final class TargetRemedies {
                     .toList();
         }
         if (!requirement.replicatesVms()) {
-            return List.of();
+            return SiteLink.carries(requirement) ? new SiteLink(context).changesFor(target) : List.of();
         }
         Duration frequency = context.values.get(REPLICATION_FREQUENCY);
         List<Duration> shorter = frequencies.stream()

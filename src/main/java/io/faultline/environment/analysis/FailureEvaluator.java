@@ -131,6 +131,21 @@ final class FailureEvaluator {
         }
         Tier tier = subject.tier(vm.vm());
         Demand demand = tier.demand(failure.kind());
+        InfrastructureDesign design = subject.assessed().design();
+        // Neither stand-in storage nor a replica without some of its disks shows that such a VM returns.
+        if (failure.kind() == Kind.SITE
+                && subject.vm(vm.vm())
+                        .filter(own -> design.excludes(own, Need.SITE_DISASTER))
+                        .isPresent()) {
+            return new VmOutcome(
+                    vm.vm().title(),
+                    tier.name(),
+                    Optional.empty(),
+                    Duration.ZERO,
+                    "",
+                    Target.MISSED,
+                    "The design's technology does not support its disks or its guest.");
+        }
         Duration dataLoss = replicationLoss(vm);
         if (failure.kind() == Kind.SITE && vm.recovery().isPresent()) {
             dataLoss = Collections.max(List.of(dataLoss, tier.siteDataLoss()));

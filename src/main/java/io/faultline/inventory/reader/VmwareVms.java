@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 final class VmwareVms {
 
     private static final Pattern DATASTORE = Pattern.compile("\\[([^]]+)]");
-    private static final Set<String> SHARED_BUSES = Set.of("physicalsharing", "virtualsharing");
+
+    /// Some exports have the numbers of the vSphere enumeration, in which 0 is no sharing.
+    private static final Set<String> SHARED_BUSES = Set.of("virtualsharing", "1", "physicalsharing", "2");
+
     private static final String[] VM = {"VM", "vInfoVMName", "vDiskVMName", "vPartitionVMName", "VM Name"};
     private static final String[] PROCESSORS = {"CPUs", "vInfoCPUs", "Virtual CPU"};
     private static final String[] STATE = {"Powerstate", "vInfoPowerstate", "IsRunning"};

@@ -108,7 +108,8 @@ record AzureFailoverProcedures(RunbookContext context, List<Vm> vms, String loca
                         steps)
                 .requiring(
                         "You have confirmed that the primary site is down, not just unreachable. Otherwise, the VMs would run twice.",
-                        SIGNED_IN)
+                        SIGNED_IN,
+                        DomainControllerProcedure.failoverPrecondition(context))
                 .measuring(vms, Need.SITE_DISASTER, Technology.AZURE_SITE_RECOVERY);
     }
 

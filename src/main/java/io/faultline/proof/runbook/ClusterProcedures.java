@@ -119,7 +119,8 @@ final class ClusterProcedures {
                         steps)
                 .requiring(
                         "A " + scope + " has failed, and you can reach one of the remaining nodes.",
-                        "Nobody starts copies of the VMs or forces quorum while the failed nodes might still be running.");
+                        "Nobody starts copies of the VMs or forces quorum while the failed nodes might still be running.",
+                        scope.equals("site") ? DomainControllerProcedure.failoverPrecondition(context) : "");
     }
 
     private ProcedurePlan failback(String scope, List<HostId> repaired) {

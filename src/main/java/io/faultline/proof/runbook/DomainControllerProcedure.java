@@ -9,6 +9,7 @@ import java.util.List;
 /// Recovery with Active Directory replication. All domain controllers are active, so none is failed over.
 final class DomainControllerProcedure {
 
+    private static final String TITLE = "Recovery after the loss of a domain controller";
     private static final String SURVIVOR = "A remaining domain controller";
 
     private DomainControllerProcedure() {}
@@ -31,6 +32,14 @@ final class DomainControllerProcedure {
                 + "Never connect that copy to production, and delete it after the test.";
     }
 
+    /// Returns the precondition of a failover of other VMs; empty if the runbook does not have this procedure.
+    static String failoverPrecondition(RunbookContext context) {
+        return context.tiers().stream().anyMatch(tier -> covers(tier, Technology.APPLICATION_AVAILABILITY))
+                ? "The remaining domain controllers and DNS work: complete the first two steps of \"" + TITLE
+                        + "\" before you continue."
+                : "";
+    }
+
     /// Returns the procedure, which has no steps if no tier needs it.
     static ProcedurePlan of(RunbookContext context) {
         List<String> tiers = context.tiers().stream()
@@ -39,7 +48,7 @@ final class DomainControllerProcedure {
                 .toList();
         return new ProcedurePlan(
                         ProcedurePlan.Kind.MANUAL_RECOVERY,
-                        "Recovery after the loss of a domain controller",
+                        TITLE,
                         "The remaining domain controllers keep serving clients. Check them and DNS before you fail over other VMs. "
                                 + "This is not simulated. It applies to: " + String.join(", ", tiers) + ".",
                         tiers.isEmpty() ? List.of() : steps())

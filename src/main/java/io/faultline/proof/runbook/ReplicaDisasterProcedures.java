@@ -56,6 +56,7 @@ final class ReplicaDisasterProcedures {
                         "The failed hosts stay off or disconnected from clients, because their outdated VMs can start when power returns.",
                         "You can sign in to the Replica servers without " + common.origin()
                                 + ". Remove any that are down from the host list.",
+                        DomainControllerProcedure.failoverPrecondition(context),
                         hasHistory
                                 ? "The latest data is usable. After corruption or ransomware, go to \"" + cancelTitle
                                         + "\"."

@@ -9,8 +9,8 @@ import io.faultline.proof.runbook.ProcedurePlan.Kind;
 import io.faultline.proof.runbook.setup.InitialReplicationSteps;
 import io.faultline.proof.runbook.setup.SetupProcedures;
 import io.faultline.result.DesignResult;
-import io.faultline.result.UntypedVms;
 import io.faultline.result.verdict.VerdictState;
+import io.faultline.result.verdict.VmCoverage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,7 +82,12 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
                 "Emergencies come first, but all procedures depend on the setup at the end, which was simulated first. "
                         + "Simulated times leave out manual steps and typing, and are not worst cases.");
         notes.addAll(RunbookNames.notes(context));
-        notes.addAll(new UntypedVms(context.design()).risks());
+        VmCoverage coverage = context.assessed().coverage();
+        if (!coverage.unprotected().isEmpty()) {
+            notes.add("These procedures do not replicate or recover every VM. Plan the recovery of "
+                    + coverage.unprotectedNames() + " separately.");
+        }
+        notes.addAll(coverage.notes());
         if (context.assessed().finalState().compareTo(VerdictState.UNKNOWN) >= 0) {
             notes.add(
                     "Some requirements of this design are Unknown or Not met. A step that passed does not change those verdicts.");
@@ -146,6 +151,7 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
                 .requiring(
                         "The copy or backup is current.",
                         "Before a failover, you have confirmed that the original VMs are off.",
+                        DomainControllerProcedure.failoverPrecondition(context),
                         technology == Technology.APPLICATION_AVAILABILITY
                                 ? ""
                                 : DomainControllerProcedure.testPrecondition(context));

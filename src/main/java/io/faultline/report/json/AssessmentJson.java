@@ -22,6 +22,7 @@ import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.Threshold;
 import io.faultline.result.verdict.TopicVerdict;
 import io.faultline.result.verdict.VerdictAdvice;
+import io.faultline.result.verdict.VmCoverage;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -154,6 +155,7 @@ public final class AssessmentJson {
             node.put("technology", verdict.technology().map(Technology::name).orElse(null));
             node.put("verdict", AdviceJson.word(verdict.state()));
             node.put("displayedVerdict", AdviceJson.word(verdict.finalState()));
+            node.set("coverage", coverage(verdict));
             node.put("basis", verdict.isSimulated() ? "simulated" : "calculated");
             times(
                     node.putObject("target"),
@@ -190,6 +192,28 @@ public final class AssessmentJson {
             node.set("trace", EvidenceJson.checks(verdict.trace()));
         }
         return array;
+    }
+
+    private static ObjectNode coverage(RequirementVerdict verdict) {
+        VmCoverage coverage = verdict.coverage();
+        ObjectNode node = JSON.objectNode()
+                .put("text", verdict.finalVerdict())
+                .put("vms", coverage.vms())
+                .put("coveredVms", coverage.coveredVms());
+        ArrayNode unprotected = node.putArray("unprotected");
+        coverage.unprotected().forEach(vms -> unprotected.add(entry(vms).put("reason", AdviceJson.word(vms.reason()))));
+        ArrayNode questions = node.putArray("questions");
+        coverage.questions()
+                .forEach(vms -> questions.add(entry(vms).put("suspectedKind", AdviceJson.word(vms.kind()))));
+        return node;
+    }
+
+    private static ObjectNode entry(VmCoverage.Entry entry) {
+        ObjectNode node = JSON.objectNode()
+                .put("text", entry.check().text())
+                .put("rule", entry.check().rule());
+        entry.names().forEach(node.putArray("names")::add);
+        return node;
     }
 
     private static void times(ObjectNode node, Optional<Duration> rpo, Optional<Duration> rto) {

@@ -69,6 +69,7 @@ public record FailureResult(
                 })
                 .flatMap(result -> result.interrupted.stream())
                 .filter(vm -> vm.simulated() && vm.tier().equals(verdict.workload()))
+                .filter(vm -> !verdict.coverage().excludes(vm.vm()))
                 .toList();
         List<VmOutcome> recovered = vms.stream().filter(VmOutcome::isRecovered).toList();
         return Optional.of(new SimulatedResult(

@@ -16,6 +16,7 @@ import io.faultline.result.hardware.DesignDiagram.Hosts;
 import io.faultline.result.hardware.DesignDiagram.Role;
 import io.faultline.result.hardware.DesignDiagram.Site;
 import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.VmCoverage;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
@@ -57,7 +58,9 @@ final class DiagramBuilder {
                     Optional.empty(),
                     "Async",
                     link(inAzure, ScenarioField.TO_AZURE),
-                    List.of(vms(inAzure, "Created at failover"), new DiagramLayer("Replicated disks", "", 0))));
+                    List.of(
+                            protectedVms(inAzure, "Created at failover"),
+                            new DiagramLayer("Replicated disks", "", 0))));
         }
         if (design.technologies().contains(Technology.BACKUP)) {
             DiagramLayer restored =
@@ -130,16 +133,31 @@ final class DiagramBuilder {
                 .map(VmGroup::name)
                 .toList();
         if (instances.isEmpty()) {
-            return vms(VmGroup::usesSecondSite, detail);
+            return protectedVms(VmGroup::usesSecondSite, detail);
         }
         Predicate<VmGroup> recovered = group -> group.usesSecondSite() && !group.hasOnlySecondInstance();
         return design.groups().stream().anyMatch(recovered)
-                ? vms(recovered, detail + ", plus a second instance of " + Phrases.shortList(instances))
+                ? protectedVms(recovered, detail + ", plus a second instance of " + Phrases.shortList(instances))
                 : new DiagramLayer("VMs", "Second application instances", 0);
     }
 
     private String primaryDetail() {
         return design.replicatesTo(ReplicaTarget.LOCAL_HOST) ? "With replicas on other hosts at this site" : "";
+    }
+
+    /// Counts only the VMs that the verdicts on these groups cover.
+    private DiagramLayer protectedVms(Predicate<VmGroup> selected, String detail) {
+        VmCoverage coverage = VmCoverage.of(
+                result.requirements().stream()
+                        .filter(verdict -> selected.test(design.groups().get(verdict.group())))
+                        .toList(),
+                design.groups().stream()
+                        .filter(selected)
+                        .mapToInt(VmGroup::vmCount)
+                        .sum());
+        return coverage.unprotected().isEmpty()
+                ? vms(selected, detail)
+                : new DiagramLayer(Plural.of(coverage.coveredVms(), "VM"), detail, 0);
     }
 
     private DiagramLayer vms(Predicate<VmGroup> selected, String detail) {

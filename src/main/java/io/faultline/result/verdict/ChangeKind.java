@@ -46,6 +46,8 @@ public enum ChangeKind {
     SEEDING(REPLICATION),
     REPLICATION_CHECK(REPLICATION, SEEDING),
     SECOND_INSTANCE(VM_MIGRATION, LINK),
+    /// The replication of Active Directory between the sites.
+    SITE_LINK(SECOND_INSTANCE),
     BACKUP(VM_MIGRATION, LINK),
     /// Any other value that a custom rule sets.
     OTHER_SETTING(OPERATING_SYSTEM),

@@ -92,6 +92,11 @@ public record ChangeSubject(ChangeKind kind, ChangeSite site, String key) {
                             PRIMARY,
                             ScenarioField.REPLICATION_FREQUENCY,
                             ScenarioField.RECOVERY_POINTS),
+                    fields(
+                            ChangeKind.SITE_LINK,
+                            BOTH,
+                            ScenarioField.SITE_LINK_INTERVAL,
+                            ScenarioField.SITE_LINK_NOTIFICATION),
                     fields(ChangeKind.SEEDING, BOTH, ScenarioField.REPLICAS_SEEDED),
                     fields(ChangeKind.BACKUP, PRIMARY, ScenarioField.BACKUP_INTERVAL, ScenarioField.RESTORE_HOSTS),
                     fields(

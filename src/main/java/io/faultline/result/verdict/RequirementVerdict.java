@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 /// @param simulated  empty until the simulation has finished
 /// @param requested  whether the user asked for all of its changes
 /// @param swept      the worst of its VMs when each host and site failed; empty without a failure sweep
+/// @param coverage   the VMs for which it holds
+
 public record RequirementVerdict(
         int group,
         String workload,
@@ -44,7 +46,8 @@ public record RequirementVerdict(
         List<Check> trace,
         Optional<SimulatedResult> simulated,
         boolean requested,
-        Optional<SimulatedResult> swept) {
+        Optional<SimulatedResult> swept,
+        VmCoverage coverage) {
 
     /// Returns the verdict on a requirement for which the design has no technology.
     public static RequirementVerdict uncovered(
@@ -63,7 +66,8 @@ public record RequirementVerdict(
                 trace,
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                VmCoverage.all(group.vmCount()));
     }
 
     public Need need() {
@@ -100,7 +104,8 @@ public record RequirementVerdict(
                 refuted ? Stream.concat(why.stream(), trace.stream()).toList() : trace,
                 Optional.of(result),
                 requested,
-                swept);
+                swept,
+                coverage);
     }
 
     /// Adds what the failure sweep measured.
@@ -118,7 +123,8 @@ public record RequirementVerdict(
                 trace,
                 simulated,
                 requested,
-                result);
+                result,
+                coverage);
     }
 
     /// Returns whether only the failure sweep shows that the target is missed.
@@ -134,6 +140,11 @@ public record RequirementVerdict(
             return VerdictState.NOT_MET;
         }
         return state == VerdictState.MET_IF && requested && limits().isEmpty() ? VerdictState.MET : state;
+    }
+
+    /// Returns the verdict that is shown with whom it covers, such as `Met for 87 of 92 VMs`.
+    public String finalVerdict() {
+        return coverage.describe(finalState());
     }
 
     /// Returns the worst calculated or simulated data loss; empty if nothing is interrupted or the VMs do not recover.
@@ -167,6 +178,13 @@ public record RequirementVerdict(
                         .map(VerdictText::roundUp)
                         .orElse(least))
                 .map(time -> new RecoveryFigure(time, target.optional()));
+    }
+
+    /// Returns the trace without the warnings that the coverage presents.
+    public Stream<Check> checksBesideCoverage() {
+        List<Check> presented =
+                coverage.entries().stream().map(VmCoverage.Entry::check).toList();
+        return trace.stream().filter(check -> !presented.contains(check));
     }
 
     public List<Check> notChecked() {

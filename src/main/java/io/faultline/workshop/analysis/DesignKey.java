@@ -85,6 +85,9 @@ public record DesignKey(SortedSet<String> technologies, String configuration, St
                                 + use.getValue().name()));
         Stream<String> changes = ScenarioField.all().stream()
                 .filter(field -> design.values().isProposed(field) && !assessed.isSetAfterRanking(field))
+                // Stored keys were built before designs changed the site link.
+                .filter(field -> !field.equals(ScenarioField.SITE_LINK_INTERVAL)
+                        && !field.equals(ScenarioField.SITE_LINK_NOTIFICATION))
                 .map(field -> field.key() + "=" + design.get(field));
         return Integer.toHexString(
                 Stream.concat(coverage, changes).sorted().toList().hashCode());

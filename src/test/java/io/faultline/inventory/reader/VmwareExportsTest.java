@@ -27,6 +27,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VmwareExportsTest {
 
     @Test
+    void aSharedBusIsReadAsAWordOrAsANumber() throws IOException {
+        Inventory inventory = InventoryReader.read(List.of(workbook(
+                "vInfo",
+                "VM,Powerstate,Memory\na,poweredOn,4096\nb,poweredOn,4096\nc,poweredOn,4096\nd,poweredOn,4096\ne,poweredOn,4096",
+                "vDisk",
+                "VM,Capacity MiB,Shared Bus\na,1024,0\nb,1024,1\nc,1024,2\nd,1024,2.0\ne,1024,physicalSharing")));
+
+        assertThat(inventory.vms())
+                .extracting(vm -> vm.devices().sharedDisks())
+                .containsExactly(false, true, true, true, true);
+        assertThat(String.join("\n", inventory.notes())).contains("Shared disks suggest a guest cluster");
+    }
+
+    @Test
     void rvToolsStatesCapacityRulesUsageAdaptersAndItsDate() throws IOException {
         Inventory inventory = InventoryReader.read(List.of(workbook(
                 "vInfo", """

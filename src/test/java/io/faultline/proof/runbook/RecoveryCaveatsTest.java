@@ -66,14 +66,14 @@ class RecoveryCaveatsTest {
 
         assertThat(signedPart(assessment))
                 .contains(
-                        "EXCH1 may run Exchange Server",
-                        "name, DC1 and DC2 may run",
+                        "Does Exchange Server run on EXCH1?",
+                        "Does Active Directory run on DC1 and DC2?",
                         "Initial replication takes up to",
                         "Met if you ")
                 .containsPattern("Not checked: .*Workload types");
         assertThat(runbook(assessment))
                 .contains(
-                        "EXCH1 may run Exchange Server",
+                        "Does Exchange Server run on EXCH1?",
                         "placeholder \\\\YOUR-SERVER\\Witness",
                         "$share = '\\\\YOUR-SERVER\\Witness'")
                 .doesNotContain("FS1\\Witness", "-Minutes 4320 -Since");
@@ -87,7 +87,7 @@ class RecoveryCaveatsTest {
                         "{name: Mail, kind: exchange, match: ['EXCH*']}, {name: Files, kind: fileServer, match: ['DC*', 'FS*']}"));
 
         assertThat(signedPart(assessment))
-                .doesNotContain("Judging by name", "Workload types", "Initial replication takes");
-        assertThat(runbook(assessment)).contains("-Minutes 4320 -Since").doesNotContain("Judging by name");
+                .doesNotContain("create a group", "Workload types", "Initial replication takes");
+        assertThat(runbook(assessment)).contains("-Minutes 4320 -Since").doesNotContain("create a group");
     }
 }

@@ -75,11 +75,37 @@ class SetupInstructionsTest {
         assertThat(operator.editing(withMedia("21TB")).follow(setup)).isEmpty();
     }
 
+    @Test
+    void aShareMustHoldTheExportsOfAllHosts() {
+        RunbookPlan plan = RunbookOperator.plan(scenario("""
+                needs: {siteDisaster: {rpo: 15m, rto: 2h}}
+                have: {hosts: 2, oneCluster: no, sharedStorage: no, vmCount: 2, vmMemory: 16GB, vmStorage: 20TB, domain: yes,
+                  secondSite: yes, betweenSites: 200Mbit/s, roundTrip: 14ms, writes: 5MB/s, azure: no}
+                """));
+        var operator = new RunbookOperator(plan);
+        ProcedurePlan setup = operator.advanceTo(plan, "Set up recovery");
+
+        assertThat(operator.fork().editing(withShare(15 * 1024)).follow(setup).toString())
+                .contains("Not enough free space in \\\\NAS");
+        assertThat(operator.fork().editing(withShare(21 * 1024)).follow(setup)).isEmpty();
+        assertThat(operator.fork().editing(withMedia("15TB")).follow(setup))
+                .as("a drive for each host")
+                .isEmpty();
+    }
+
+    /// The design has no file server, so the operator is asked, and the export itself goes to the usual media.
+    private static UnaryOperator<String> withShare(int freeGigabytes) {
+        return script -> script.replace("$shareFree = $null", "$media = '\\\\NAS\\Seed'; $shareFree = $null")
+                .replace("-DestinationPath $media", "-DestinationPath 'E:\\Seed'")
+                .replace("Read-Host \"Free space of $media in whole GB\"", "'" + freeGigabytes + "'");
+    }
+
     /// The simulator has no external drives.
     private static UnaryOperator<String> withMedia(String free) {
         return script -> script.replace(
-                "Get-Volume -CimSession $server",
-                "[pscustomobject]@{ DriveLetter = 'E'; SizeRemaining = " + free + " }");
+                        "Get-Volume -CimSession $server -FilePath $media",
+                        "[pscustomobject]@{ SizeRemaining = " + free + " }")
+                .replace("Get-Volume -CimSession $server", "[pscustomobject]@{ DriveLetter = 'E' }");
     }
 
     @Test

@@ -93,31 +93,44 @@ final class CollectedVms {
                     + "Enter the peak write rate if you know it.");
         }
         return new InventoryVm(
-                vm.name(),
-                vm.text("host"),
-                clusterName,
-                status(vm),
-                vm.positive("memoryAssignedBytes")
-                        .or(() -> vm.positive("memoryStartupBytes"))
-                        .orElse(null),
-                vm.integer("processors", 1, 2_048).orElse(null),
-                disks(vm),
-                null,
-                vm.text("operatingSystem"),
-                new InventoryVm.Settings(
-                        clustered.orElse(role.isPresent() ? Boolean.TRUE : null),
-                        role.flatMap(CollectedVms::priority).orElse(null),
-                        vm.flag("processorCompatibility").orElse(null),
-                        role.map(one -> one.texts("possibleOwners")).orElse(List.of()),
-                        role.map(this::antiAffinityClasses).orElse(List.of()),
-                        replication.map(one -> one.text("server")).orElse(""),
-                        seconds.orElse(null)),
-                vm.text("id"),
-                vm.object("dynamicMemory")
-                        .map(limits -> dynamicMemory(vm, limits))
-                        .orElse(null),
-                vm.object("replication").map(this::replicationStatus).orElse(null),
-                writes.orElse(null));
+                        vm.name(),
+                        vm.text("host"),
+                        clusterName,
+                        status(vm),
+                        vm.positive("memoryAssignedBytes")
+                                .or(() -> vm.positive("memoryStartupBytes"))
+                                .orElse(null),
+                        vm.integer("processors", 1, 2_048).orElse(null),
+                        disks(vm),
+                        null,
+                        vm.text("operatingSystem"),
+                        new InventoryVm.Settings(
+                                clustered.orElse(role.isPresent() ? Boolean.TRUE : null),
+                                role.flatMap(CollectedVms::priority).orElse(null),
+                                vm.flag("processorCompatibility").orElse(null),
+                                role.map(one -> one.texts("possibleOwners")).orElse(List.of()),
+                                role.map(this::antiAffinityClasses).orElse(List.of()),
+                                replication.map(one -> one.text("server")).orElse(""),
+                                seconds.orElse(null)),
+                        vm.text("id"),
+                        vm.object("dynamicMemory")
+                                .map(limits -> dynamicMemory(vm, limits))
+                                .orElse(null),
+                        vm.object("replication").map(this::replicationStatus).orElse(null),
+                        writes.orElse(null))
+                .withDevices(devices(vm));
+    }
+
+    private static InventoryVm.Devices devices(CollectedObject vm) {
+        List<CollectedObject> disks = vm.objects("disks");
+        return disks.isEmpty()
+                ? InventoryVm.Devices.UNKNOWN
+                : new InventoryVm.Devices(
+                        null,
+                        disks.stream().anyMatch(disk -> disk.text("storage").equals("PassThrough")),
+                        disks.stream()
+                                .anyMatch(disk -> disk.integer("sharedDisk", 1, Integer.MAX_VALUE)
+                                        .isPresent()));
     }
 
     private static InventoryVm.@Nullable DynamicMemory dynamicMemory(CollectedObject vm, CollectedObject limits) {

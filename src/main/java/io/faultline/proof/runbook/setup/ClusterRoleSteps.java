@@ -127,11 +127,7 @@ record ClusterRoleSteps(RunbookContext context, Cluster cluster) {
                     .run(FIND_ROLE, "$role.Priority = $row.Priority");
         }
         step.hosts(cluster.nodes()).confirm().forEach(loop);
-        if (vms.stream()
-                .anyMatch(vm ->
-                        !context.designVm(vm).settings().antiAffinityClasses().isEmpty())) {
-            step.note("Afterwards, set AntiAffinityClassNames as in the inventory. This run does not simulate them.");
-        }
+
         return step.expect(
                 "Each VM is a clustered role.",
                 "VMs",

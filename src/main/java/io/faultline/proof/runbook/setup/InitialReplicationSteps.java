@@ -32,14 +32,32 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
     private static final Duration LONGEST_SIMULATED_COPY = Duration.ofDays(1);
     private static final String MEDIA = "E:\\InitialReplication";
 
-    /// Exports run in the background, so the disks of each host are added up before the first one starts.
+    /// Only a Windows file server tells an administrator which volume is behind a share.
+    private static final String MEASURE_SHARE = """
+            $shareFree = $null
+            if ($media.StartsWith('\\\\')) {
+                $parts = $media.Split('\\')
+                try {
+                    $folder = (Get-SmbShare -CimSession $parts[2] -Name $parts[3]).Path
+                    $shareFree = (Get-Volume -CimSession $parts[2] -FilePath $folder).SizeRemaining
+                } catch { Write-Host "The file server did not report its free space: $_" }
+                if ($null -eq $shareFree) { $shareFree = 1GB * [long](Read-Host "Free space of $media in whole GB") }
+            }""";
+
+    /// Exports run in the background, so all disks are added up before the first starts. All hosts fill one share.
     private static final String CHECK_SPACE = """
             if ($vm.ReplicationState -ne 'ReadyForInitialReplication') { return }
             $server = $vm.ComputerName
-            $needed[$server] += (Get-VHD -VMId $vm.VMId -ComputerName $server | Measure-Object FileSize -Sum).Sum
-            $drive = Get-Volume -CimSession $server | Where-Object { $media -like "$($_.DriveLetter):*" }
-            if (-not $drive) { Write-Host "Free space NOT checked: $media is not on a drive of $server."; return }
-            if ($drive.SizeRemaining -lt $needed[$server]) { throw "Not enough free space in $media on $server." }
+            $target = $media
+            $free = $shareFree
+            if ($null -eq $free) {
+                $target = "$media on $server"
+                $drive = Get-Volume -CimSession $server | Where-Object { $media -like "$($_.DriveLetter):*" }
+                if ($drive) { $free = (Get-Volume -CimSession $server -FilePath $media).SizeRemaining }
+            }
+            if ($null -eq $free) { Write-Host "Free space NOT checked: $target was not found."; return }
+            $needed[$target] += (Get-VHD -VMId $vm.VMId -ComputerName $server | Measure-Object FileSize -Sum).Sum
+            if ($free -lt $needed[$target]) { throw "Not enough free space in $target." }
             """;
 
     /// Removes replication from the starting blueprint, for as many VMs as can be copied in the simulation.
@@ -124,7 +142,8 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
     void addTo(SetupSequence sequence) {
         for (ReplicaSet set : sets) {
             List<VmBatch> batches = ReplicaSetupSteps.batches(context, set);
-            batches.forEach(batch -> sequence.add(ChangeKind.REPLICATION, start(batch, set)));
+            batches.forEach(
+                    batch -> sequence.add(ChangeKind.REPLICATION, start(batch, set, batch.equals(batches.getFirst()))));
             if (isSeeded(set)) {
                 sequence.add(
                         ChangeKind.SEEDING,
@@ -156,7 +175,7 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
         }
     }
 
-    private StepPlan start(VmBatch batch, ReplicaSet set) {
+    private StepPlan start(VmBatch batch, ReplicaSet set, boolean first) {
         boolean seeded = isSeeded(set);
         String title = seeded ? "Export the initial copy of " : "Start the initial replication of ";
         var step = new StepPlan(title + batch.title(), context.location(set.primaryHosts()));
@@ -176,11 +195,14 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                     .set("media", MEDIA);
         }
         step.hosts(set.primaryHosts());
-        if (seeded) {
+        if (seeded && first) {
             step.note(
-                            "The script checks each host's drive for the VMs of this step, but not a share or running exports.")
+                            "The script first checks that the drive, mount point or share can hold all VMs, also those of later steps. It asks for the free space of a share whose server does not report it.")
+                    .run(MEASURE_SHARE)
                     .run("$needed = @{}")
-                    .forEach(VmLoop.planned(batch.vms()).findPrimary("$hosts").run(CHECK_SPACE));
+                    .forEach(VmLoop.planned(context.sorted(set.vms()))
+                            .findPrimary("$hosts")
+                            .run(CHECK_SPACE));
         }
         String send = "if ($vm.ReplicationState -eq 'ReadyForInitialReplication') { Start-VMInitialReplication -VM $vm"
                 + (seeded ? " -DestinationPath $media }" : " }");

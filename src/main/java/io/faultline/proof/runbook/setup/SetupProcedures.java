@@ -61,6 +61,7 @@ public final class SetupProcedures {
         new SettingSteps(context, start).addTo(sequence);
         context.cluster().ifPresent(cluster -> new ClusterSettingSteps(context, start, cluster).addTo(sequence));
         new DeploymentSteps(context, start).addTo(sequence);
+        sequence.add(ChangeKind.VM_PLACEMENT, new AntiAffinitySteps(context).steps(start));
         if (context.design().topology().nodes() > 1
                 && context.cluster().isPresent()
                 && context.design().witness().isEmpty()) {
@@ -119,7 +120,8 @@ public final class SetupProcedures {
         return StepPlan.manual(
                         change.text(),
                         site(change),
-                        "The simulation assumes that this is done. " + change.reason(),
+                        new ActiveDirectorySteps(context).instruction(change)
+                                + "The simulation assumes that this is done. " + change.reason(),
                         "The change is in place.")
                 .applying(new ManualWork.ApplyChange(change));
     }

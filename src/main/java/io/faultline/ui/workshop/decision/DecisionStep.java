@@ -21,6 +21,7 @@ import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.ui.workshop.options.ArchitectureDiagram;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
+import io.faultline.ui.workshop.summary.CoverageNotes;
 import io.faultline.ui.workshop.summary.UncheckedButton;
 import io.faultline.workshop.BrowserToken;
 import io.faultline.workshop.Workshop;
@@ -129,6 +130,7 @@ public final class DecisionStep extends StepPane {
                 .filter(one -> one.state() == VerdictState.UNKNOWN)
                 .forEach(one ->
                         conditions.add(StatusIcon.UNCHECKED.line(one.title() + " depends on an open question.")));
+        conditions.add(CoverageNotes.lines(state, design, state::selectedIndex));
         design.conditions().forEach(one -> conditions.add(StatusIcon.CONDITION.line(one.text())));
         if (conditions.getComponentCount() == 0) {
             conditions.add(Controls.hint("None."));

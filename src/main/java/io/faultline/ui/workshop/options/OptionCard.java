@@ -19,9 +19,11 @@ import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
+import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 
@@ -81,10 +83,13 @@ final class OptionCard extends Article {
         }
         purchases.setText(PurchaseSummary.of(design, true));
         drawback.setText(design.isBuilt() ? design.drawback() : "No protection");
-        notCovered.setText(
-                design.notCovered().isEmpty()
-                        ? "Multiple failures at once"
-                        : StringUtils.capitalize(String.join(", ", design.notCovered())));
+        int unprotected = design.coverage().vms() - design.coverage().coveredVms();
+        String gaps = Stream.of(
+                        StringUtils.capitalize(String.join(", ", design.notCovered())),
+                        unprotected == 0 ? "" : Plural.grouped(unprotected, "VM"))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+        notCovered.setText(gaps.isEmpty() ? "Multiple failures at once" : gaps);
         showConditions(design.conditions());
         if (design.failed().isEmpty()) {
             verdict.add(StatusIcon.of(design.finalState()).line(design.status()));

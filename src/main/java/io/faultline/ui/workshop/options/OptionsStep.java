@@ -18,6 +18,7 @@ import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.SegmentedControl;
 import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.ui.workshop.summary.CoverageNotes;
 import io.faultline.ui.workshop.summary.UncheckedButton;
 import io.faultline.ui.workshop.summary.WhyButton;
 import io.faultline.workshop.analysis.WorkshopDesigns;
@@ -133,6 +134,7 @@ public final class OptionsStep extends StepPane {
                 .filter(result -> !result.problem().isEmpty())
                 .max(Comparator.comparing(RequirementSummary::state))
                 .ifPresent(worst -> problem.add(ProblemLine.of(state, selected, worst)));
+        problem.add(CoverageNotes.lines(state, selected, state::selectedIndex));
         for (int index = cards.size(); index < designs.size(); index++) {
             cards.add(new OptionCard(state, index));
             grid.addComponentAtIndex(index, cards.getLast());

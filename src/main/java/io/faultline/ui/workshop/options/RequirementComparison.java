@@ -51,7 +51,7 @@ final class RequirementComparison extends Div {
                 .filter(result -> key(result).equals(row))
                 .max(Comparator.comparing(RequirementSummary::state))
                 .map(result -> new Div(
-                        StatusIcon.of(result.state()).line(result.state().title()),
+                        StatusIcon.of(result.state()).line(result.verdict()),
                         new Div(result.rpo().isPresent() && !design.isCurrent() ? result.qualifiedFigure() : ""),
                         new TraceButton(result.verdicts().getFirst(), explained)))
                 .orElseGet(() -> new Div("Not assessed"));

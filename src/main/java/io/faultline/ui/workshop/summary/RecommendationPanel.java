@@ -120,6 +120,7 @@ public final class RecommendationPanel extends Aside {
                 .warnings()
                 .forEach(warning -> content.add(StatusIcon.CONDITION.line(warning)));
         content.add(requirements);
+        content.add(CoverageNotes.lines(state, design, () -> 0));
         if (design.isBuilt()) {
 
             content.add(new ArchitectureDiagram(design), Pieces.span("subject", PurchaseSummary.labeled(design)));
@@ -142,6 +143,7 @@ public final class RecommendationPanel extends Aside {
     private static String means(DesignResult design, RequirementSummary result) {
         List<String> purchases = design.additionalPurchases(result);
         return result.technology()
+                + result.coverage().qualifier()
                 + (purchases.isEmpty()
                         ? ""
                         : "; needs " + (purchases.size() == 1 ? purchases.getFirst() : "purchases"));

@@ -16,6 +16,7 @@ import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.result.verdict.VerdictText;
+import io.faultline.result.verdict.VmCoverage;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.TraceButton;
@@ -54,6 +55,13 @@ final class RequirementResults extends Div {
         add(
                 DesignContent.section("Architecture", CitedList.of(choice, rules)),
                 results(design, rules),
+                DesignContent.section(
+                        "VMs to review",
+                        CitedList.of(
+                                design.coverage().entries().stream()
+                                        .map(VmCoverage.Entry::check)
+                                        .toList(),
+                                rules)),
                 DesignContent.section("Not met because", CitedList.of(failures, rules)),
                 DesignContent.section("Required changes", changes),
                 DesignContent.section("Alternatives to the recommendation", alternatives));
@@ -80,7 +88,7 @@ final class RequirementResults extends Div {
                 verdict.demand(),
                 result.technology(),
                 result.figure(),
-                result.state(),
+                result.verdict(),
                 EvidenceText.details(verdict),
                 VerdictText.runs(verdict));
     }
@@ -99,7 +107,7 @@ final class RequirementResults extends Div {
                 .filter(_ -> verdict.isSimulated())
                 .map(runs -> "Calculation and " + Plural.of(runs.runs(), "simulated run"))
                 .orElse("Calculated");
-        var outcome = new Div(result.state().title());
+        var outcome = new Div(result.verdict());
         if (result.state() == VerdictState.MET_IF) {
             outcome.add(Controls.hint(VerdictText.proviso(verdict)));
         }

@@ -1,0 +1,46 @@
+package io.faultline.advisor.coverage;
+
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Technology;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A property of a VM that some technologies do not support. A VM is reported for the first that applies.
+public enum VmLimitation {
+    SHARED_DISKS,
+    RAW_DISKS,
+    LARGE_DISK,
+    LINUX_GENERATION_2;
+
+    /// Returns the limitations of a VM, in the order of the constants.
+    public static List<VmLimitation> of(VmTraits vm, ProductLimits limits) {
+        if (vm.equals(VmTraits.NONE)) {
+            return List.of();
+        }
+        List<VmLimitation> found = new ArrayList<>(0);
+        if (vm.sharedDisks()) {
+            found.add(SHARED_DISKS);
+        }
+        if (vm.rawDisks()) {
+            found.add(RAW_DISKS);
+        }
+        if (vm.largestDiskBytes() > limits.get(ProductLimit.AZURE_LARGEST_DISK)) {
+            found.add(LARGE_DISK);
+        }
+        if (vm.linuxOnUefi()) {
+            found.add(LINUX_GENERATION_2);
+        }
+        return List.copyOf(found);
+    }
+
+    /// Returns whether a technology cannot protect such a VM. A raw disk is on no volume that could be replicated.
+    public boolean prevents(Technology technology) {
+        return switch (technology) {
+            case AZURE_SITE_RECOVERY -> true;
+            case HYPER_V_REPLICA -> this == SHARED_DISKS || this == RAW_DISKS;
+            case STORAGE_REPLICA, STRETCHED_CLUSTER, CAMPUS_CLUSTER -> this == RAW_DISKS;
+            default -> false;
+        };
+    }
+}

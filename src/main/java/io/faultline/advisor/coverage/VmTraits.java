@@ -1,0 +1,20 @@
+package io.faultline.advisor.coverage;
+
+import io.faultline.advisor.Workload;
+import java.util.Optional;
+
+/// What an inventory shows about a VM that can keep a technology from protecting it.
+///
+/// @param sharedDisks      whether it shares a disk or a SCSI bus with another VM
+/// @param rawDisks         whether it has a raw device mapping or a pass-through disk
+/// @param largestDiskBytes 0 if unknown
+/// @param linuxOnUefi      whether it is a Linux guest that needs generation 2
+/// @param suspectedKind    what its name suggests, which is a guess and never a fact
+public record VmTraits(
+        boolean sharedDisks,
+        boolean rawDisks,
+        long largestDiskBytes,
+        boolean linuxOnUefi,
+        Optional<Workload.Kind> suspectedKind) {
+    public static final VmTraits NONE = new VmTraits(false, false, 0, false, Optional.empty());
+}
