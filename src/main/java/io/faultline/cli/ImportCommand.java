@@ -11,6 +11,7 @@ import io.faultline.environment.InventoryClusters;
 import io.faultline.inventory.Inventory;
 import io.faultline.inventory.InventoryVm;
 import io.faultline.proof.DesignBlueprint;
+import io.faultline.proof.SimulationCoverage;
 import io.faultline.result.current.PlacedVm;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -95,6 +96,11 @@ final class ImportCommand implements Callable<Integer> {
             byName.forEach(ImportCommand::printTotals);
             printOnce("Assumed", byName, Environment::assumptions);
             printOnce("Warning", byName, Environment::warnings);
+            printOnce(
+                    "Warning",
+                    byName,
+                    one -> SimulationCoverage.poolWarning(one.current()).stream()
+                            .toList());
             write(blueprint.getBytes(StandardCharsets.UTF_8));
         });
     }

@@ -99,9 +99,10 @@ record InventoryAdvice(
     /// @param sweeps one for each design; empty without `--prove`
     ObjectNode json(List<Sweep> sweeps) {
         ObjectNode node = EnvironmentJson.of(environment, figures);
-        node.set("currentDesign", AssessmentJson.design(current.assessed()));
+        Sweep today = sweeps.isEmpty() ? new Sweep(List.of(), "") : sweep(current);
+        node.set("currentDesign", AssessmentJson.design(current.assessed().withSweep(today.results())));
         if (!sweeps.isEmpty()) {
-            node.set("current", EnvironmentJson.of(sweep(current)));
+            node.set("current", EnvironmentJson.of(today));
             ArrayNode array = node.putArray("designs");
             sweeps.forEach(sweep -> array.add(EnvironmentJson.of(sweep)));
         }

@@ -192,6 +192,15 @@ public final class SimulationCoverage {
                         || design.storage().pool().isEmpty());
     }
 
+    /// Returns the warning that the existing pool of a current state is not in its blueprint.
+    public static Optional<String> poolWarning(InfrastructureDesign design) {
+        return design.isCurrent() && design.storage().kind() == StorageLayout.Kind.POOL
+                ? whyNoPool(design)
+                        .map(reason -> "The Storage Spaces Direct pool cannot be simulated. " + reason
+                                + " One array stands in for it, so the results for storage failures do not apply.")
+                : Optional.empty();
+    }
+
     static boolean isSimulatedLatency(Duration roundTrip) {
         return roundTrip.toMillis() <= io.faultline.fabric.network.Line.MOST_LATENCY
                 && roundTrip.equals(Duration.ofMillis(roundTrip.toMillis()));

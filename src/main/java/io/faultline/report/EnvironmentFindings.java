@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// What was calculated and simulated for an imported environment.
 ///
 /// @param inventory       from which the environment was built
-/// @param current         the verdicts on the environment as it is
+/// @param current         the verdicts on the environment as it is, which a simulated failure can make worse
 /// @param currentFailures of the environment as it is; empty if they were not simulated
 /// @param designFailures  of the selected design; empty if they were not simulated
 /// @param clusters        the overview of all clusters; without rows if there is only one
@@ -28,6 +28,10 @@ public record EnvironmentFindings(
         ReportBlock.Table clusters) {
 
     public static final ReportBlock.Table ONE_CLUSTER = new ReportBlock.Table(List.of(), List.of());
+
+    public EnvironmentFindings {
+        current = current.map(today -> today.withSweep(currentFailures));
+    }
 
     /// Returns what the overview notes about clusters that were not checked together; may be empty.
     String clusterWarnings() {

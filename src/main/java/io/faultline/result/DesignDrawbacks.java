@@ -79,7 +79,13 @@ public record DesignDrawbacks(DesignResult assessed) {
         InfrastructureDesign design = assessed.design();
         List<String> failures = new ArrayList<>();
         if (!design.topology().clustered()) {
-            unprotected(Need.UNPLANNED_HOST_FAILURE, "host failure").ifPresent(failures::add);
+            // A replica at another site also takes over from one failed host.
+            describe(
+                            withoutReplica().stream()
+                                    .filter(group -> !group.technologies().containsKey(Need.UNPLANNED_HOST_FAILURE))
+                                    .toList(),
+                            "host failure")
+                    .ifPresent(failures::add);
         }
         if (hasOneArray()) {
             describe(withoutReplica(), arrayName() + " failure").ifPresent(failures::add);

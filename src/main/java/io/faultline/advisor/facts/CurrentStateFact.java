@@ -12,7 +12,8 @@ public sealed interface CurrentStateFact extends DesignFact {
     record HostFailover(
             @Figure(value = "Hosts", optional = true) int hosts,
             @Figure("Hosts are clustered") Told clustered,
-            @Figure("All hosts reach the disks") Told sharedDisks)
+            @Figure("All hosts reach the disks") Told sharedDisks,
+            @Figure("Every VM has a replica") boolean replicated)
             implements CurrentStateFact {}
 
     /// The copies of the VMs on other storage.
@@ -39,7 +40,7 @@ public sealed interface CurrentStateFact extends DesignFact {
     /// Present for the current state of a VMware inventory.
     record GuestSupport(
             @Figure("Unsupported guests") int unsupported,
-            @Figure("Unsupported guests that are off") int poweredOff,
+            @Figure("Those of them that are off") int poweredOff,
             @Figure("Windows Server version of the target") String targetVersion)
             implements CurrentStateFact {
 

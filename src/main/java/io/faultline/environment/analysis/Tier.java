@@ -72,6 +72,12 @@ record Tier(
                     .findFirst()
                     .ifPresent(check -> doubts.put(verdict.need(), check.text()));
         }
+        // Without a cluster, a copy at the second site is also what recovers a VM from the loss of its host.
+        if (!design.topology().clustered() && group.replicaTarget() == ReplicaTarget.NONE) {
+            Optional.ofNullable(unsimulated.get(Need.SITE_DISASTER))
+                    .filter(site -> site.technology() != Technology.BACKUP)
+                    .ifPresent(site -> unsimulated.putIfAbsent(Need.UNPLANNED_HOST_FAILURE, site));
+        }
         return new Tier(group.name(), group.demands(), unsimulated, siteDataLoss, doubts);
     }
 

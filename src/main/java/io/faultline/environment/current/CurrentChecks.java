@@ -55,8 +55,7 @@ final class CurrentChecks {
             subjects.put(facts.memoryOneDown, List.of());
             design.forEach(this::addClusterFact);
         }
-        subjects.put(new HostFailover(facts.hosts.size(), facts.clustered(), facts.sharedDisks()), List.of());
-        addReplicas();
+        addFailoverAndReplicas();
         subjects.put(facts.cpu(failsOver), List.of());
         design.stream()
                 .filter(fact -> fact instanceof ProcessorMix && facts.hosts.size() != 1)
@@ -82,17 +81,21 @@ final class CurrentChecks {
     }
 
     /// Only the collector reports that no VM has a replica, and a stretch cluster needs none.
-    private void addReplicas() {
+    private void addFailoverAndReplicas() {
         List<String> broken = facts.names(vm -> vm.simulated().settings().hasReplica(ReplicaHealth.BROKEN)
                 || (vm.source().replication() != null
                         && vm.source().replication().health().equals("Critical")));
-        if (!broken.isEmpty()) {
-            subjects.put(new ReplicaStatus(0, broken.size(), 0, Phrases.shortList(broken)), broken);
-        }
+
         List<String> without = facts.names(vm -> vm.source().replication() == null
                 && vm.source().settings().replicaServer().isEmpty());
         List<String> unconfirmed = facts.names(vm -> !vm.simulated().settings().hasReplica(ReplicaHealth.NORMAL));
         int replicated = facts.vms.size() - without.size();
+        boolean covered =
+                facts.have.told(COPIED_DISKS) == Told.YES || (replicated > 0 && without.isEmpty() && broken.isEmpty());
+        subjects.put(new HostFailover(facts.hosts.size(), facts.clustered(), facts.sharedDisks(), covered), List.of());
+        if (!broken.isEmpty()) {
+            subjects.put(new ReplicaStatus(0, broken.size(), 0, Phrases.shortList(broken)), broken);
+        }
         subjects.put(
                 new ReplicaCoverage(
                         replicated,
@@ -111,13 +114,8 @@ final class CurrentChecks {
                 .filter(vm -> vm.support() == VmReadiness.Support.NOT_SUPPORTED)
                 .map(VmReadiness::name)
                 .toList();
-        List<String> counted = all.stream().filter(running::contains).toList();
-        subjects.put(
-                new GuestSupport(
-                        counted.size(),
-                        all.size() - counted.size(),
-                        plan.windows().toString()),
-                counted);
+        int off = (int) all.stream().filter(name -> !running.contains(name)).count();
+        subjects.put(new GuestSupport(all.size(), off, plan.windows().toString()), all);
     }
 
     /// Returns the results that read a fact of a type.

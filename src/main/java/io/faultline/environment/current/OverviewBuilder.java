@@ -4,7 +4,9 @@ import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
 import static io.faultline.advisor.facts.CheckOutcome.FAILED;
 import static io.faultline.advisor.facts.CheckOutcome.OPEN;
 import static io.faultline.advisor.facts.CheckOutcome.PASSED;
+import static io.faultline.advisor.facts.CheckOutcome.WARNING;
 
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
@@ -13,15 +15,18 @@ import io.faultline.advisor.facts.CurrentStateFact.ReplicaCoverage;
 import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.assessment.check.DesignRuleRunner;
 import io.faultline.environment.Environment;
+import io.faultline.result.DesignResult;
+import io.faultline.result.RequirementSummary;
 import io.faultline.result.current.EnvironmentFinding;
 import io.faultline.result.current.EnvironmentFinding.Severity;
 import io.faultline.result.current.EnvironmentOverview;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.result.failure.SingleFailure;
+import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.ScenarioTerms;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -64,8 +69,11 @@ public final class OverviewBuilder {
 
     /// Returns the overview.
     ///
+    /// @param current the result of the current design; empty until it is calculated, and without an inventory
     /// @param results the failures of the current state that have been simulated so far
-    public EnvironmentOverview build(Collection<FailureResult> results) {
+    public EnvironmentOverview build(Optional<DesignResult> current, List<FailureResult> results) {
+        List<RequirementSummary> unmet =
+                current.map(today -> today.withSweep(results).failed()).orElse(List.of());
         Optional<FailureResult> worst = worstHostFailure(results);
         Map<String, String> offline = worst.map(this::offline).orElse(Map.of());
         boolean recovers = worst.map(result -> result.notReturning() == 0 && !result.needsOperator())
@@ -77,9 +85,9 @@ public final class OverviewBuilder {
         boolean idle = facts.imported.isPresent() && facts.design.vms().isEmpty();
         var capacity = new CapacityFigures(facts, checks);
         return new EnvironmentOverview(
-                idle ? "No VM runs on these hosts." : headline(offline, recovers),
+                idle ? "No VM runs on these hosts." : headline(offline, recovers, unmet),
                 describe(),
-                idle ? List.of() : findings(offline),
+                idle ? List.of() : findings(offline, unmet),
                 unknown(),
                 facts.storage(),
                 facts.sharedDisks() == Told.YES,
@@ -91,7 +99,7 @@ public final class OverviewBuilder {
 
     /// Returns nothing until all hosts are simulated, or if the result follows from an assumed size, cluster or
     /// witness.
-    private Optional<FailureResult> worstHostFailure(Collection<FailureResult> results) {
+    private Optional<FailureResult> worstHostFailure(List<FailureResult> results) {
         boolean reliable = facts.failover() == Told.NO
                 || (facts.isMemoryKnown() && facts.clustered() == Told.YES && !checks.reports(QUORUM, OPEN));
         List<FailureResult> ofHosts = facts.hosts.stream()
@@ -111,8 +119,10 @@ public final class OverviewBuilder {
         String cause = (facts.isPlacementKnown() ? "Offline if " : "With the assumed placement, offline if ")
                 + worst.failure().component() + " fails. ";
         Map<String, String> vms = new HashMap<>();
+        // A VM with a copy that is not simulated is not counted if the rule on failover relies on that copy.
+        boolean copied = checks.reports(FAILOVER, WARNING);
         worst.interrupted().stream()
-                .filter(vm -> vm.recovery().isEmpty())
+                .filter(vm -> copied ? vm.isLost() : vm.recovery().isEmpty())
                 .forEach(vm -> vms.put(vm.vm(), cause + vm.reason()));
         facts.unstarted().forEach(vm -> vms.put(vm, "Fits on no host, even with all hosts up."));
         return vms;
@@ -127,7 +137,7 @@ public final class OverviewBuilder {
                         || facts.memoryOneDown.unplacedVms() == 0);
     }
 
-    private List<EnvironmentFinding> findings(Map<String, String> offline) {
+    private List<EnvironmentFinding> findings(Map<String, String> offline, List<RequirementSummary> unmet) {
         List<EnvironmentFinding> found =
                 new ArrayList<>(checks.findings(offline).distinct().toList());
         if (isOutageCertain(offline)
@@ -140,16 +150,33 @@ public final class OverviewBuilder {
                     "A simulated host failure leaves VMs offline.",
                     offline));
         }
+        unmet.stream()
+                .filter(requirement -> !isExplained(requirement))
+                .forEach(requirement -> found.add(new EnvironmentFinding(
+                        Severity.PROBLEM, "Not met: " + requirement.title(), requirement.problem(), Map.of())));
         return found.stream()
                 .sorted(Comparator.comparing(EnvironmentFinding::severity))
                 .toList();
     }
 
-    private String headline(Map<String, String> offline, boolean recovers) {
+    /// Returns whether the first reason why a requirement is not met is a finding of its own.
+    private boolean isExplained(RequirementSummary requirement) {
+        boolean needsOtherHost = requirement.need() == Need.UNPLANNED_HOST_FAILURE
+                || (requirement.need() == Need.PLANNED_HOST_MAINTENANCE && facts.hosts.size() == 1);
+        return (needsOtherHost && checks.reports(FAILOVER, FAILED))
+                || requirement.verdicts().getFirst().reasons().stream()
+                        .limit(1)
+                        .anyMatch(reason -> checks.reports(reason.rule(), FAILED));
+    }
+
+    private String headline(Map<String, String> offline, boolean recovers, List<RequirementSummary> unmet) {
         // vSphere overcommits memory and has no quorum, so these results do not describe it.
         String when = facts.isVmware() ? "Under Hyper-V, " : "Today, ";
         if (checks.reports(ALL_VMS_FIT, FAILED) && facts.memoryAllUp.isShort()) {
             return when + "memory is " + facts.memoryAllUp.shortage() + " short even with all hosts up.";
+        }
+        if (checks.reports(FAILOVER, WARNING) && offline.isEmpty()) {
+            return when + "a host failure needs a manual failover" + reservation(unmet, false);
         }
         if (isOutageCertain(offline)) {
             return when + "one host failure leaves "
@@ -161,6 +188,7 @@ public final class OverviewBuilder {
         if (checks.reports(FAILOVER, FAILED)) {
             return when + "no VM restarts automatically when its host fails.";
         }
+
         if (checks.reports(SPARE_MEMORY, FAILED) && facts.memoryOneDown.isShort()) {
             return when + "memory is " + facts.memoryOneDown.shortage() + " short when one host fails.";
         }
@@ -172,17 +200,28 @@ public final class OverviewBuilder {
             return when + (cpuShort ? "CPU is short and " : "") + "some VMs may not fit when one host fails.";
         }
         if (checks.reports(SPARE_MEMORY, PASSED)) {
+            String recovery = unmet.isEmpty()
+                    ? "the cluster recovers every VM after one host failure"
+                    : "every VM restarts after a host failure";
             return when
-                    + (recovers
-                            ? "the cluster recovers every VM after one host failure"
-                            : "there is enough memory for one host failure")
-                    + (cpuShort ? ", but CPU is short." : ".");
+                    + (recovers ? recovery : "there is enough memory for one host failure")
+                    + reservation(unmet, cpuShort);
         }
         if (facts.isMemoryKnown()) {
             return "It is not confirmed that the VMs restart when one host fails.";
         }
         String missing = facts.memoryAllUp.hostsSized() ? "the memory of the VMs" : "the memory of the hosts";
         return "Add " + (facts.hosts.isEmpty() ? "your hosts" : missing) + " to see what a host failure does.";
+    }
+
+    private static String reservation(List<RequirementSummary> unmet, boolean cpuShort) {
+        if (unmet.isEmpty()) {
+            return cpuShort ? ", but CPU is short." : ".";
+        }
+        Need need = unmet.getFirst().need();
+        return unmet.size() == 1 && need != Need.UNPLANNED_HOST_FAILURE && need != Need.NO_EXTERNAL_SAN
+                ? ", but " + Phrases.lowerFirst(ScenarioTerms.title(need)) + " is not met."
+                : ", but " + Plural.of(unmet.size(), "requirement is", "requirements are") + " not met.";
     }
 
     private List<String> unknown() {

@@ -12,7 +12,6 @@ import io.faultline.result.verdict.RequirementVerdict;
 import io.faultline.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// What the selected failure does to one design. Only a requirement has figures, so no target is missed without one.
@@ -44,7 +43,7 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
         String restart = "VMs restart only if quorum, memory and storage remain.";
         return switch (part) {
             case NONE -> plannedWork(result);
-            case HOST -> topology.clustered() ? notCovered(restart) : stopped(result, "VMs on this host stop");
+            case HOST -> topology.clustered() ? notCovered(restart) : disksLost(result, "VMs on this host stop");
             case STORAGE -> storage(result);
             case WITNESS -> tolerated("VMs keep running. Restore the witness before a host fails.");
             case WAN_LINK ->
@@ -118,18 +117,6 @@ public record FailureEffect(Status status, String text, Optional<RequirementSumm
                         "Partly covered. " + outage + "; only replicated VMs can fail over.",
                         Optional.empty(),
                         remote);
-    }
-
-    /// Describes an outage without a requirement, in which the copies kept for another failure may still help.
-    private static FailureEffect stopped(DesignResult result, String outage) {
-        Set<Technology> used = result.technologies();
-        boolean replicated = Stream.of(
-                        Technology.HYPER_V_REPLICA,
-                        Technology.AZURE_SITE_RECOVERY,
-                        Technology.STORAGE_REPLICA,
-                        Technology.STRETCHED_CLUSTER)
-                .anyMatch(used::contains);
-        return notCovered(outage + (replicated ? "; replicated VMs can fail over." : " until repair or restore."));
     }
 
     private static FailureEffect tolerated(String text) {

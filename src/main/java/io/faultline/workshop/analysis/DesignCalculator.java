@@ -12,12 +12,11 @@ import io.faultline.result.verdict.VerdictText;
 import io.faultline.workshop.InventoryReplacement;
 import io.faultline.workshop.WorkshopInputs;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,8 +36,9 @@ public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
 
     /// Checks the environment as it is, which takes one run of the design rules and needs no requirements.
     ///
-    /// @return the overview for the failures that have been simulated; empty if the inventory cannot be assessed
-    public Optional<Function<Collection<FailureResult>, EnvironmentOverview>> today(WorkshopInputs inputs) {
+    /// @return the overview for the current design's result and failures; empty if the inventory is invalid
+    public Optional<BiFunction<Optional<DesignResult>, List<FailureResult>, EnvironmentOverview>> today(
+            WorkshopInputs inputs) {
         var rules = new Assessor(advisor);
         return inputs.inventory()
                 .map(inventory -> inputs.environment()

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
@@ -98,6 +99,49 @@ class EnvironmentOverviewTest {
     }
 
     @Test
+    void goodNewsNamesTheRequirementThatTheRecordCallsNotMet() {
+        String yaml =
+                "needs: {plannedHostMaintenance: yes, unplannedHostFailure: %s}\nhave: {sharedStorage: yes, storageNetwork: 1Gbit/s, drainWindow: %s}";
+        var slowDrain = judged(cluster(3, 9), yaml.formatted("yes", "1m"));
+
+        assertThat(slowDrain.headline())
+                .endsWith("every VM restarts after a host failure, but host maintenance is not met.");
+        assertThat(titles(slowDrain)).startsWith("Not met: Host maintenance");
+        assertThat(judged(cluster(3, 9), yaml.formatted("{rto: 5s}", "1m")).headline())
+                .endsWith(", but 2 requirements are not met.");
+        assertThat(judged(cluster(3, 9), yaml.formatted("yes", "1h")).headline())
+                .endsWith("after one host failure.");
+        assertThat(titles(judged(cluster(3, 66), yaml.formatted("yes", "1h"))))
+                .as("A reason is listed once")
+                .noneMatch(title -> title.startsWith("Not met"));
+    }
+
+    @Test
+    void aStandaloneHostRecoversFromItsReplicasAtTheSecondSite() {
+        var settings = new InventoryVm.Settings(false, null, null, List.of(), List.of(), "dr", 300);
+        var replicated = vm("app", "a", GB, InventoryVm.Status.RUNNING, settings);
+        var hosts = List.of(host("a", "", 64));
+        var overview = simulated(TestInventories.of(hosts, List.of(replicated)), "secondSite: yes");
+
+        assertThat(overview.headline()).endsWith("a host failure needs a manual failover.");
+        assertThat(titles(overview)).contains("Host failover is manual").doesNotContain("There is only one host");
+        assertThat(overview.failure().orElseThrow().summary()).startsWith("1 VM returns");
+        assertThat(simulated(TestInventories.of(hosts, List.of(replicated, vm("other", "a", 1))), "secondSite: yes")
+                        .headline())
+                .endsWith("leaves 1 of 2 VMs offline.");
+    }
+
+    @Test
+    void aStandaloneHostOnReplicatedVolumesNeedsARecoveryThatIsNotSimulated() {
+        var inventory = TestInventories.of(List.of(host("a", "", 64)), List.of(vm("app", "a", 1)));
+        var overview = simulated(inventory, "secondSite: yes, " + ScenarioField.COPIED_DISKS.key() + ": yes");
+
+        assertThat(overview.headline()).endsWith("needs a manual failover.");
+        assertThat(overview.failure().orElseThrow().summary())
+                .startsWith("1 VM needs a recovery that is not simulated");
+    }
+
+    @Test
     void overcommittedMemoryComesFirst() {
         var overview = simulated(cluster(3, 99), SAN);
         assertThat(overview.headline()).endsWith("48 GB short even with all hosts up.");
@@ -140,7 +184,7 @@ class EnvironmentOverviewTest {
     void aTypedEnvironmentIsJudgedByWhatItStates(String have, String headline) {
         var scenario = Scenario.of("test", "format: faultline/scenario/1\nneeds: {}\nhave: {" + have + "}");
         var overview =
-                OverviewBuilder.of(scenario, new Assessor(Advisor.shipped())).build(List.of());
+                OverviewBuilder.of(scenario, new Assessor(Advisor.shipped())).build(Optional.empty(), List.of());
         assertThat(overview.headline()).contains(headline);
         assertThat(overview.allUp().hosts()).allMatch(host -> host.vms().isEmpty());
     }
@@ -153,7 +197,19 @@ class EnvironmentOverviewTest {
         Environment environment = TestEnvironments.environment(inventory, "have: {" + have + "}");
         var sweep = new FailureSweep(AnalysisSubject.current(environment));
         return OverviewBuilder.of(environment, Optional.empty(), new Assessor(Advisor.shipped()))
-                .build(sweep.failures().stream().map(sweep::run).toList());
+                .build(
+                        Optional.empty(),
+                        sweep.failures().stream().map(sweep::run).toList());
+    }
+
+    private static EnvironmentOverview judged(Inventory inventory, String yaml) {
+        Environment environment = TestEnvironments.environment(inventory, yaml);
+        var subject = AnalysisSubject.current(environment);
+        var sweep = new FailureSweep(subject);
+        return OverviewBuilder.of(environment, Optional.empty(), new Assessor(Advisor.shipped()))
+                .build(
+                        Optional.of(subject.assessed()),
+                        sweep.failures().stream().map(sweep::run).toList());
     }
 
     private static List<String> titles(EnvironmentOverview overview) {

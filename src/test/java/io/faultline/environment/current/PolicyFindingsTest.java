@@ -53,7 +53,7 @@ class PolicyFindingsTest {
     }
 
     @Test
-    void aGuestThatIsOffIsNotCounted() {
+    void aGuestThatIsOffCountsAsInTheConversionWork() {
         List<InventoryVm> vms = Stream.of(InventoryVm.Status.RUNNING, InventoryVm.Status.POWERED_OFF)
                 .map(status -> new InventoryVm(
                         status.name(),
@@ -69,7 +69,7 @@ class PolicyFindingsTest {
                 .toList();
 
         assertThat(titles(TestInventories.of(List.of(TestInventories.host("esx1", "Prod", 256)), vms), "have: {}"))
-                .contains("1 unsupported guest");
+                .contains("2 unsupported guests");
     }
 
     private static List<String> titles(Inventory inventory, String yaml) {
@@ -83,6 +83,6 @@ class PolicyFindingsTest {
                         TestEnvironments.environment(inventory, yaml),
                         Optional.empty(),
                         new Assessor(Advisor.shipped()))
-                .build(List.of());
+                .build(Optional.empty(), List.of());
     }
 }

@@ -32,7 +32,7 @@ class RandomOverviewTest {
             var scenario =
                     Scenario.of("test", seed % 10 == 0 ? RandomScenarios.fullSize(seed) : RandomScenarios.small(seed));
             assertConsistent(OverviewBuilder.of(scenario, new Assessor(Advisor.shipped()))
-                    .build(List.of()));
+                    .build(Optional.empty(), List.of()));
         }
     }
 
@@ -42,10 +42,12 @@ class RandomOverviewTest {
             Environment environment = RandomInventories.environment(seed);
             var sweep = new FailureSweep(AnalysisSubject.current(environment));
             assertConsistent(OverviewBuilder.of(environment, Optional.empty(), new Assessor(Advisor.shipped()))
-                    .build(sweep.failures().stream()
-                            .filter(failure -> failure.kind() == SingleFailure.Kind.HOST)
-                            .map(sweep::run)
-                            .toList()));
+                    .build(
+                            Optional.empty(),
+                            sweep.failures().stream()
+                                    .filter(failure -> failure.kind() == SingleFailure.Kind.HOST)
+                                    .map(sweep::run)
+                                    .toList()));
         }
     }
 
@@ -63,7 +65,9 @@ class RandomOverviewTest {
                 TestInventories.of(TestInventories.cluster(3, 0).hosts(), vms), "");
         var sweep = new FailureSweep(AnalysisSubject.current(environment));
         return OverviewBuilder.of(environment, Optional.empty(), new Assessor(Advisor.shipped()))
-                .build(sweep.failures().stream().map(sweep::run).toList())
+                .build(
+                        Optional.empty(),
+                        sweep.failures().stream().map(sweep::run).toList())
                 .headline();
     }
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +68,7 @@ class ReplacedRuleTest {
                 have: { hosts: 3, hostMemory: 256GB, vmMemory: 200GB, hostCores: 20, peakCpuCores: %d, oneCluster: yes,
                   sharedStorage: yes, witness: yes, secondSite: no, azure: no, buy: nothing }
                 """.formatted(busyCores));
-        EnvironmentOverview today = OverviewBuilder.of(scenario, assessor).build(List.of());
+        EnvironmentOverview today = OverviewBuilder.of(scenario, assessor).build(Optional.empty(), List.of());
         List<String> problems = today.findings().stream()
                 .filter(finding -> finding.severity() == EnvironmentFinding.Severity.PROBLEM)
                 .map(EnvironmentFinding::detail)

@@ -54,6 +54,21 @@ class FailureEffectTest {
     }
 
     @Test
+    void aStandaloneHostFailsOverToTheSecondSiteOnlyWithReplicas() {
+        String have =
+                "\nhave: { hosts: 1, sharedStorage: no, secondSite: yes, azure: no, betweenSites: 1Gbit/s, writes: 2MB/s }";
+        DesignResult replicated = design("needs: { siteDisaster: { rpo: 15m } }" + have, Technology.HYPER_V_REPLICA);
+        DesignResult alone =
+                design("needs: { storageMoveWithoutDowntime: yes }" + have, Technology.STORAGE_LIVE_MIGRATION);
+
+        assertThat(replicated.notCovered()).containsExactly("data corruption");
+        assertThat(FailureEffect.of(replicated, FailedPart.HOST).text())
+                .isEqualTo("VMs on this host stop until they are failed over to their replicas.");
+        assertThat(alone.notCovered()).contains("host failure");
+        assertThat(FailureEffect.of(alone, FailedPart.HOST).status()).isEqualTo(Status.NOT_COVERED);
+    }
+
+    @Test
     void aPoolToleratesADrive() {
         DesignResult pool = designs(Founding.NO_SAN.scenario()).getFirst();
 

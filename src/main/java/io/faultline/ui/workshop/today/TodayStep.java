@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.result.DesignResult;
 import io.faultline.result.current.EnvironmentOverview;
 import io.faultline.result.failure.FailureResult;
 import io.faultline.ui.advisor.element.Pieces;
@@ -15,9 +16,10 @@ import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.workshop.ScopedVm;
 import io.faultline.workshop.WorkshopInputs;
-import java.util.Collection;
+import io.faultline.workshop.analysis.WorkshopDesigns;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /// The first step: what a host failure does to the environment as it is, and what else matters about it.
 @StyleSheet("flow-today.css")
@@ -36,7 +38,8 @@ public final class TodayStep extends StepPane {
             capacity);
     private final Div start = Pieces.div("today-columns today-start");
     private final InventoryActions inventory = new InventoryActions(state);
-    private Optional<Function<Collection<FailureResult>, EnvironmentOverview>> checked = Optional.empty();
+    private Optional<BiFunction<Optional<DesignResult>, List<FailureResult>, EnvironmentOverview>> checked =
+            Optional.empty();
 
     public TodayStep(FlowState state) {
         super(state);
@@ -56,11 +59,13 @@ public final class TodayStep extends StepPane {
             checked = state.services().calculator().today(inputs);
             showScope(inputs);
         }
-        Collection<FailureResult> simulated = failures.update();
-        if (!changed("overview", inputs.revision(), simulated.size(), state.section())) {
+        List<FailureResult> simulated = List.copyOf(failures.update());
+        Optional<DesignResult> current =
+                state.designs().filter(_ -> !state.isOutdated()).flatMap(WorkshopDesigns::current);
+        if (!changed("overview", inputs.revision(), current.isPresent(), simulated.size(), state.section())) {
             return;
         }
-        Optional<EnvironmentOverview> overview = checked.map(known -> known.apply(simulated))
+        Optional<EnvironmentOverview> overview = checked.map(known -> known.apply(current, simulated))
                 .filter(known ->
                         !known.description().isEmpty() || !known.findings().isEmpty());
         results.setVisible(overview.isPresent());

@@ -30,8 +30,7 @@ class ScopeTableTest extends TodayFixture {
     @Test
     void vmsAreLeftOutAndIncludedWhileAParticipantWatches() {
         SimulatedBrowser owner = workshop(read(VMS), FlowStep.TODAY);
-        // The only unsupported guest is powered off.
-        assertThat(owner.text()).containsOnlyOnce("VMware").doesNotContain("unsupported guest");
+        assertThat(owner.text()).containsOnlyOnce("VMware").contains("1 unsupported guest", "Powered off: 1 of them");
         SimulatedBrowser ann = participant(owner, "Ann", FlowStep.TODAY).press("Show VMs");
         assertThat(ann.text()).contains("<b>Ubuntu</b>").doesNotContain("Leave out", "Import again", "Edit values");
 
@@ -49,7 +48,7 @@ class ScopeTableTest extends TodayFixture {
         assertThat(check(owner, "Size powered-off VMs as running").text())
                 .contains("3 of 5 VMs in scope")
                 .doesNotContain("Disk space only");
-        awaitText(owner, "1 unsupported guest");
+        awaitText(owner, "1 unsupported guest", "Such VMs may still run");
     }
 
     @Test

@@ -3,14 +3,18 @@ package io.faultline.ui.workshop.today;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
+import io.faultline.environment.TestInventories;
+import io.faultline.inventory.InventoryHost;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ApplicationContext;
 
-/// One rule judges the CPU load in both steps.
+/// The same rules judge the current state and the options.
 @NullMarked
 class TodayAndOptionsTest extends TodayFixture {
 
@@ -41,5 +45,14 @@ class TodayAndOptionsTest extends TodayFixture {
         assertThat(visitor.texts("h1").getFirst().contains("CPU is short")).isEqualTo(fails);
         assertThat(goTo(visitor, FlowStep.OPTIONS).text().contains("the peak CPU load is"))
                 .isEqualTo(fails);
+    }
+
+    @Test
+    void theHeadlineNamesTheRequirementThatIsNotMetToday() {
+        var amd = new InventoryHost("b", "C", "", 64L << 30, "AMD EPYC 7543 32-Core Processor", 1, 32, 64, true);
+        var inventory = TestInventories.of(
+                List.of(TestInventories.host("a", "C", 64), amd), List.of(TestInventories.vm("app", "a", 8)));
+
+        awaitText(workshop(inventory, FlowStep.TODAY), "CPU vendors are mixed", ", but host maintenance is not met.");
     }
 }
