@@ -14,6 +14,7 @@ import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.DesignCondition;
 import io.faultline.result.verdict.DesignCondition.Kind;
 import io.faultline.result.verdict.Phrases;
+import io.faultline.result.verdict.TopicVerdict;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ final class DesignConditions {
 
     /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
     static List<DesignCondition> of(
-            InfrastructureDesign design, List<Change> changes, Bill bill, List<DesignFact> facts, List<Check> limits) {
+            InfrastructureDesign design, List<Change> changes, Bill bill, TopicVerdict quorum, List<DesignFact> facts, List<Check> limits) {
         return Stream.of(
                         bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
                         limits.stream()
@@ -45,7 +46,14 @@ final class DesignConditions {
                         facts.stream().flatMap(DesignConditions::assumedBackupLink),
                         longerFrequencies(design),
                         design.activeTransfers().map(DesignConditions::activeTransfers).stream(),
-                        DesignCondition.missingWitness(design).stream(),
+                        quorum.trace().stream()
+                                .filter(Check::advisesWitness)
+                                .map(advice -> new DesignCondition(
+                                        Kind.EQUIPMENT,
+                                        advice.summary(),
+                                        advice.text(),
+                                        advice.rule(),
+                                        advice.fields())),
                         conversion(design),
                         bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
                 .flatMap(Function.identity())

@@ -14,6 +14,7 @@ import io.faultline.assessment.architecture.ArchitectureFigures;
 import io.faultline.assessment.architecture.ArchitectureRating;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.RemediableCheck;
+import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.assessment.sizing.HardwareTrial;
 import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.Architecture;
@@ -136,10 +137,20 @@ final class DesignEvaluator {
     /// @param confirmed whether no requirement has an open question
     ArchitectureRating rate(CheckContext context, List<BillLine> purchases, boolean confirmed) {
         DesignFact option = new ArchitectureFigures(scenario, context).option(purchases, confirmed);
-        return new ArchitectureRating(check(List.of(option), scenario.off()).stream()
-                .filter(result -> result.firing().facts().contains(option))
-                .map(result -> toCheck(result, List::of).check())
-                .toList());
+        return new ArchitectureRating(
+                checkAlone(option).stream().map(RemediableCheck::check).toList());
+    }
+
+    /// Returns the witnesses that a design can get, the preferred one first.
+    List<Change> witnesses(CheckContext context) {
+        return WitnessChanges.alternatives(context, this::checkAlone);
+    }
+
+    private List<RemediableCheck> checkAlone(DesignFact fact) {
+        return check(List.of(fact), scenario.off()).stream()
+                .filter(result -> result.firing().facts().contains(fact))
+                .map(result -> toCheck(result, List::of))
+                .toList();
     }
 
     /// Runs the design rules. Results of one rule are in the order of their facts, however the rules fire.

@@ -109,7 +109,10 @@ final class DesignPlan {
     }
 
     boolean hasResultOf(String rule) {
-        return checks.hasResultOf(rule);
+        return checks.hasResultOf(rule)
+                || changes.stream()
+                        .flatMap(change -> change.causes().stream())
+                        .anyMatch(cause -> cause.rule().equals(rule));
     }
 
     List<DesignFact> facts() {

@@ -22,6 +22,7 @@ import io.faultline.result.ArchitectureChoice;
 import io.faultline.result.DesignAim;
 import io.faultline.result.DesignResult;
 import io.faultline.result.bill.Bill;
+import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.hardware.DesignSizing;
 import io.faultline.result.hardware.PoolBreakdown;
 import io.faultline.result.verdict.Change;
@@ -49,11 +50,12 @@ public final class DesignResults {
             TopicVerdict quorum,
             List<DesignFinding> findings,
             List<DesignFact> facts,
+            List<PurchaseNote> savings,
             Cost cost,
             Advice advice,
             Optional<ArchitectureChoice> choice,
             ProductLimits limits) {
-        Bill bill = PurchaseList.bill(design, changes, facts);
+        Bill bill = PurchaseList.bill(design, changes, facts, savings);
         return new DesignResult(
                 DesignResult.label(design, choice),
                 aims,
@@ -75,6 +77,7 @@ public final class DesignResults {
                         design,
                         changes,
                         bill,
+                        quorum,
                         facts,
                         Check.select(
                                 requirements.stream().flatMap(verdict -> verdict.limits().stream()),

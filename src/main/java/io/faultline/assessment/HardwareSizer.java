@@ -17,13 +17,11 @@ import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.check.RemediableCheck;
 import io.faultline.assessment.check.Remedies;
 import io.faultline.assessment.check.RequirementResult;
-import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.assessment.sizing.HardwareOrder;
 import io.faultline.assessment.sizing.HardwareSearch;
 import io.faultline.assessment.sizing.HardwareTrial;
 import io.faultline.assessment.sizing.TargetBaseline;
 import io.faultline.design.Architecture;
-import io.faultline.design.InfrastructureDesign;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.VerdictState;
@@ -39,14 +37,7 @@ import java.util.stream.Stream;
 final class HardwareSizer {
 
     private static final Map<DesignTopic, Piece> EVIDENCE = Map.of(
-            DesignTopic.CPU_CAPACITY,
-            Piece.HOSTS,
-            DesignTopic.MEMORY,
-            Piece.HOSTS,
-            DesignTopic.STORAGE,
-            Piece.DRIVES,
-            DesignTopic.QUORUM,
-            Piece.WITNESS);
+            DesignTopic.CPU_CAPACITY, Piece.HOSTS, DesignTopic.MEMORY, Piece.HOSTS, DesignTopic.STORAGE, Piece.DRIVES);
 
     private final DesignEvaluator evaluator;
     private final HardwareTrial trial;
@@ -187,22 +178,9 @@ final class HardwareSizer {
                         changes)
                 .serving(needs)
                 .withRejected(showsFailure ? List.of() : plan.rejected());
-        return withEvidence(withWitness(whole, order)).withRejected(rejected).on(order);
-    }
-
-    /// Microsoft recommends a witness for every cluster, so a new one gets it even if no requirement depends on it.
-    private DesignPlan withWitness(DesignPlan plan, HardwareOrder order) {
-        InfrastructureDesign design = plan.design();
-        if (!baseline.target().is(Strategy.REPLACE)
-                || !design.topology().clustered()
-                || design.witness().isPresent()) {
-            return plan;
-        }
-        Stream<Change> witness =
-                WitnessChanges.alternatives(plan.context()).stream().limit(1);
-        return plan.withChanges(
-                order.scenario(),
-                Stream.concat(plan.changes().stream(), witness).toList());
+        return withEvidence(baseline.target().is(Strategy.REPLACE) ? PlanCompletion.withWitness(whole) : whole)
+                .withRejected(rejected)
+                .on(order);
     }
 
     /// Returns a setting that new hosts lack, citing the rules that fail without it.

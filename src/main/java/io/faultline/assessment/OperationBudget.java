@@ -76,6 +76,7 @@ final class OperationBudget {
                 topic,
                 List.of(),
                 List.of(),
+                List.of(),
                 new Cost(List.of()),
                 screening,
                 Optional.empty(),

@@ -95,7 +95,8 @@ final class PlanChecks {
                         result,
                         requirements,
                         change -> recheck(result, change),
-                        accepted))
+                        accepted,
+                        () -> evaluator.witnesses(context)))
                 .changes();
     }
 
@@ -145,7 +146,10 @@ final class PlanChecks {
     private RuleChecks review() {
         if (scenarioRules == null) {
             scenarioRules = new RuleChecks(
-                    context, evaluator::review, evaluator.advisor().customScenarioRules());
+                    context,
+                    evaluator::review,
+                    evaluator.advisor().customScenarioRules(),
+                    () -> evaluator.witnesses(context));
             scenarioRules.addTo(
                     results, evaluator.findings(context.design.withChosenResiliency(context.design.scenario())));
         }

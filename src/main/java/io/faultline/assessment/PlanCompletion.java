@@ -1,25 +1,15 @@
 package io.faultline.assessment;
 
-import static io.faultline.advisor.ScenarioField.AZURE;
-import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
-import static io.faultline.advisor.ScenarioField.WITNESS;
-import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
-
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
-import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.advisor.facts.Remedy;
 import io.faultline.assessment.check.Requirement;
-import io.faultline.assessment.check.WitnessChanges;
-import io.faultline.design.InfrastructureDesign;
-import io.faultline.fabric.Witness;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.ChangeKind;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -33,22 +23,11 @@ final class PlanCompletion {
         return plan.design().technologies().isEmpty() ? plan : withWitness(withCurrentProcessors(plan));
     }
 
-    /// An existing Hyper-V cluster may have a witness that nobody stated, which a runbook must not replace.
-    private static DesignPlan withWitness(DesignPlan plan) {
-        InfrastructureDesign design = plan.design();
-        boolean certain = design.values().isNo(WITNESS)
-                || design.layout().esxi()
-                || design.values().given().told(ONE_CLUSTER) == Told.NO;
-        if (!certain
-                || !design.topology().clustered()
-                || design.topology().nodes() < 2
-                || design.witness().isPresent()) {
-            return plan;
-        }
-        // Advice that nobody asked for should not bring an Azure subscription with it.
-        return WitnessChanges.alternatives(plan.context()).stream()
-                .sorted(Comparator.comparing(change -> !design.values().isYes(AZURE)
-                        && change.values().get(WITNESS_KIND).equals(Optional.of(Witness.Kind.CLOUD))))
+    /// Adds the witness that a rule advises.
+    static DesignPlan withWitness(DesignPlan plan) {
+        return plan.checks().stream()
+                .filter(check -> check.is(CheckOutcome.WARNING) && check.remedy() == Remedy.CONFIGURE_WITNESS)
+                .flatMap(check -> check.remedies().stream())
                 .map(plan::with)
                 .filter(other -> other.isAsGoodAs(plan))
                 .findFirst()

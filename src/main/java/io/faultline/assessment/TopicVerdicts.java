@@ -1,5 +1,6 @@
 package io.faultline.assessment;
 
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.assessment.check.RemediableCheck;
@@ -19,6 +20,19 @@ import java.util.stream.Stream;
 final class TopicVerdicts {
 
     private TopicVerdicts() {}
+
+    /// Returns the verdict on quorum, whose trace ends with the advice on witnesses that the plan does not follow.
+    static TopicVerdict ofQuorum(DesignPlan plan, List<RequirementVerdict> verdicts) {
+        TopicVerdict votes = of(DesignTopic.QUORUM, plan, verdicts);
+        Stream<Check> advice = plan.checks().stream()
+                .filter(check -> check.piece() == Piece.WITNESS)
+                .map(RemediableCheck::check)
+                .filter(Check::advisesWitness);
+        return new TopicVerdict(
+                votes.state(),
+                votes.text(),
+                Stream.concat(votes.trace().stream(), advice).toList());
+    }
 
     static TopicVerdict of(DesignTopic topic, DesignPlan plan, List<RequirementVerdict> verdicts) {
         List<Check> blocking = verdicts.stream()

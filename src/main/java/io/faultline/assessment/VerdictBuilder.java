@@ -96,9 +96,10 @@ final class VerdictBuilder {
                 List.copyOf(verdicts),
                 new ProcessorDirections(stated, design)
                         .addTo(TopicVerdicts.of(DesignTopic.CPU_COMPATIBILITY, plan, verdicts)),
-                TopicVerdicts.of(DesignTopic.QUORUM, plan, verdicts),
+                TopicVerdicts.ofQuorum(plan, verdicts),
                 plan.findings(),
                 plan.facts(),
+                FewerHosts.savings(plan),
                 plan.cost(),
                 advice,
                 choice,
@@ -139,7 +140,10 @@ final class VerdictBuilder {
             List<Change> needed = independent
                     ? List.of()
                     : conditions.computeIfAbsent(requirement.need(), need -> changesFor(need, plan));
-            List<Check> trace = result.all().map(RemediableCheck::check).toList();
+            List<Check> trace = result.all()
+                    .map(RemediableCheck::check)
+                    .filter(check -> !check.advisesWitness())
+                    .toList();
             boolean conditional = !needed.isEmpty() || trace.stream().anyMatch(Check::isLimit);
             verdicts.put(
                     requirement.key(),

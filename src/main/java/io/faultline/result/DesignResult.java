@@ -6,6 +6,7 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Sentence;
+import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
@@ -147,8 +148,11 @@ public record DesignResult(
 
     /// Returns the checks of all requirements that ended in one way, by topic, without those of [#coverage()].
     public List<Check> checks(CheckOutcome outcome) {
-        Stream<Check> untyped =
-                outcome == CheckOutcome.NOT_CHECKED ? new UntypedVms(design).notChecked().stream() : Stream.empty();
+        Stream<Check> untyped = outcome == CheckOutcome.NOT_CHECKED
+                ? Stream.concat(
+                        new UntypedVms(design).notChecked().stream(),
+                        changes.stream().flatMap(change -> change.causes().stream()))
+                : Stream.empty();
         return Check.select(
                         Stream.concat(requirements.stream().flatMap(RequirementVerdict::checksBesideCoverage), untyped),
                         outcome)
@@ -176,12 +180,17 @@ public record DesignResult(
         return DesignTitle.recommendation(this);
     }
 
-    /// Returns whether a value was set after the ranking. Such changes come last, and no check asked for the first.
+    /// Returns whether a value was set after the ranking. Such changes come last, and no requirement needs them.
     public boolean isSetAfterRanking(ScenarioField<?> field) {
         return changes.stream()
-                .dropWhile(change -> change.kind() != ChangeKind.HOST_MODEL
-                        && (!change.causes().isEmpty() || change.kind() != ChangeKind.WITNESS))
+                .dropWhile(change -> change.kind() != ChangeKind.HOST_MODEL && !isAdvisedWitness(change))
                 .anyMatch(change -> change.values().has(field));
+    }
+
+    /// New hosts are sized together with their witness, so that one does not count.
+    private boolean isAdvisedWitness(Change change) {
+        return change.causes().stream().anyMatch(Check::advisesWitness)
+                && !design.scenario().target().is(TargetHardware.Strategy.REPLACE);
     }
 
     public ArchitectureName architecture() {

@@ -1,6 +1,5 @@
 package io.faultline.result;
 
-import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
@@ -51,7 +50,7 @@ record DesignRisks(DesignResult assessed) {
                             : "No quorum witness (assumed)")
                     + ": quorum rests on the votes of the nodes alone.");
         }
-        recoveryWitness().ifPresent(risks::add);
+
         List<VmGroup> atOneSite = without(Need.SITE_DISASTER);
         if (!atOneSite.isEmpty() && !design.topology().stretched()) {
             risks.add((atOneSite.size() < design.groups().size()
@@ -90,24 +89,6 @@ record DesignRisks(DesignResult assessed) {
     Stream<String> manualRecoveries() {
         return Stream.of(Need.UNPLANNED_HOST_FAILURE, Need.SITE_DISASTER)
                 .flatMap(need -> manualFailover(need).stream());
-    }
-
-    private Optional<String> recoveryWitness() {
-        InfrastructureDesign design = assessed.design();
-        ActualLayout.ActualSite site = design.layout().second();
-        Optional<Boolean> witness = site.values().get(ScenarioField.WITNESS);
-        int nodes = design.topology().secondaryHosts();
-        if (site.cluster().isEmpty()
-                || design.topology().stretched()
-                || nodes < 2
-                || witness.orElse(site.values().has(ScenarioField.WITNESS_KIND))) {
-            return Optional.empty();
-        }
-        return Optional.of("No quorum witness at the second site" + (witness.isPresent() ? ": " : " (assumed): ")
-                + (nodes == 2
-                        ? "one host failure can stop its two-node cluster."
-                        : "quorum rests on the votes of its nodes alone.")
-                + " Configure a witness outside the primary site.");
     }
 
     /// Returns whether a sentence already states what this simulated failure shows.

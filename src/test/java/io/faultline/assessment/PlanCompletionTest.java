@@ -9,6 +9,7 @@ import io.faultline.result.Assessment;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.ChangeKind;
+import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.VerdictState;
 import io.faultline.workshop.analysis.DesignKey;
 import org.jspecify.annotations.NullMarked;
@@ -27,7 +28,7 @@ class PlanCompletionTest {
     void aClusterWithoutAWitnessGetsOneButTheAnswerKeyStays() {
         Assessment assessment = Assessments.assess(NEEDS, CLUSTER + "200GB, witness: no");
 
-        assertThat(assessment.recommended().design().witness()).contains(Witness.Kind.FILE_SHARE);
+        assertThat(assessment.recommended().design().witness()).contains(Witness.Kind.CLOUD);
         assertThat(assessment.recommended().state())
                 .isEqualTo(assessment.withoutPurchases().state());
         assertThat(assessment.withoutPurchases().changes()).isEmpty();
@@ -39,6 +40,20 @@ class PlanCompletionTest {
     void aWitnessThatMayExistIsNotReplaced() {
         assertThat(Assessments.assess(NEEDS, CLUSTER + "200GB").recommended().changes())
                 .isEmpty();
+    }
+
+    @Test
+    void anEmptySecondSiteIsSizedOnceTheUserSaysSo() {
+        String needs = NEEDS + ", siteDisaster: {rpo: 4h, rto: 8h}";
+        String have = CLUSTER + "600GB, secondSite: yes, azure: no, writes: 1MB/s, betweenSites: 1Gbit/s";
+        assertThat(Assessments.assess(needs, have).recommended().questions())
+                .map(Check::text)
+                .anyMatch(question -> question.contains("If it has none"));
+        assertThat(Assessments.assess(needs, have + ", secondSiteCapacity: no")
+                        .recommended()
+                        .changes())
+                .map(Change::text)
+                .contains("Provide 2 hosts of 384 GB at the second site");
     }
 
     @ParameterizedTest

@@ -57,9 +57,8 @@ class RecoveryClusterReportTest {
     }
 
     @Test
-    void aMissingWitnessAndATightAssumptionAreTopRisks() {
-        String[] risks = {
-            "No quorum witness at the second site (assumed)", "assumed to be 45 s, and must be at most 50 s"
+    void aMissingWitnessAndATightAssumptionAreInTheSummary() {
+        String[] risks = {"Add a quorum witness to the recovery cluster", "assumed to be 45 s, and must be at most 50 s"
         };
 
         assertThat(ASSUMED.summary().toString()).contains(risks);

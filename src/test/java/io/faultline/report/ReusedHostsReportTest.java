@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
 import io.faultline.assessment.Assessor;
 import io.faultline.environment.Environment;
 import io.faultline.environment.TestInventories;
@@ -23,14 +24,18 @@ import io.faultline.result.failure.SingleFailure;
 import io.faultline.result.verdict.DesignCondition;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The record and the summary explain a design that reuses many hosts for few VMs.
 @NullMarked
 class ReusedHostsReportTest {
     private static final Assessor ASSESSOR = new Assessor(Advisor.shipped());
+    private static final String SAVING = "Using only %d of the 7 reused hosts would save %d core licenses.";
     private static final String LOCAL = "needs: {unplannedHostFailure: yes}\nhave: {sharedStorage: yes}";
     private static final String REPLICA = """
             needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 15m, rto: 2h}}
@@ -63,11 +68,47 @@ class ReusedHostsReportTest {
     @Test
     void hostsThatAreKeptNeededOrLicensedAllStay() {
         String keep = LOCAL + "\ntarget: keep";
-        assertThat(conditions(cluster(3, keep))).startsWith("Licenses for 7 hosts: consider 2, or Standard.");
-        assertThat(conditions(cluster(30, keep))).startsWith("Licenses for 7 hosts: consider 3 hosts.");
-        assertThat(conditions(cluster(100, LOCAL))).noneMatch(text -> text.contains("7 hosts"));
+        assertThat(conditions(cluster(3, keep))).startsWith(SAVING.formatted(3, 256));
+        assertThat(report(cluster(3, keep))).contains("compare Windows Server Standard");
+        assertThat(conditions(cluster(30, keep))).startsWith(SAVING.formatted(3, 256));
+        assertThat(conditions(cluster(130, LOCAL))).noneMatch(text -> text.contains("would save"));
         assertThat(conditions(cluster(3, LOCAL.replace("have: {", "have: {datacenterEdition: yes, "))))
-                .noneMatch(text -> text.contains("7 hosts"));
+                .noneMatch(text -> text.contains("would save"));
+    }
+
+    @Test
+    void aSurplusOfLessThanHalfIsStatedWithItsSaving() {
+        assertThat(conditions(cluster(70, LOCAL))).startsWith(SAVING.formatted(4, 192));
+    }
+
+    @Test
+    void everyOptionUsesFewerHostsOrSaysWhatItWouldSave() {
+        assertThat(ASSESSOR.assess(cluster(30, REPLICA).scenario()).allDesigns())
+                .map(design ->
+                        design.label() + ": " + design.design().topology().primaryHosts() + " hosts"
+                                + design.conditions().stream()
+                                        .map(DesignCondition::text)
+                                        .filter(text -> text.contains("would save"))
+                                        .map(text -> ". " + text)
+                                        .collect(Collectors.joining()))
+                .containsExactly(
+                        "Cluster with Replica: 3 hosts",
+                        "Cluster with Replica, all hosts: 7 hosts. " + SAVING.formatted(3, 256),
+                        "Stretch cluster: 7 hosts. " + SAVING.formatted(2, 320));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1TB, 3", "9TB, 6", "14TB, 0"})
+    void aPoolKeepsTheHostsThatItsDrivesNeed(String disks, int needed) {
+        Scenario scenario = TestReports.scenario("""
+                needs: {unplannedHostFailure: yes, noExternalSan: yes}
+                have: {windows: 2025, datacenterEdition: no, hosts: 7, hostCores: 20, hostMemory: 256GB, vmMemory: 100GB,
+                  vcpus: 30, capacityDrives: 4, capacityDriveSize: 2TB, storageNetwork: 25Gbit/s, vmStorage: %s}
+                """.formatted(disks));
+        assertThat(ASSESSOR.assess(scenario).recommended().conditions())
+                .map(DesignCondition::text)
+                .filteredOn(text -> text.contains("would save"))
+                .isEqualTo(needed == 0 ? List.of() : List.of(SAVING.formatted(needed, 20 * (7 - needed))));
     }
 
     @Test

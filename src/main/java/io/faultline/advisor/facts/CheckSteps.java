@@ -83,6 +83,16 @@ public final class CheckSteps {
         return step(condition, CheckOutcome.NOT_CHECKED, detail, subject);
     }
 
+    /// Chooses among remedies where another rule has asked for one of them.
+    public CheckSteps passIf(boolean condition, Remedy choice, String reason) {
+        return step(condition, CheckOutcome.PASSED, choice, choice.piece(), reason);
+    }
+
+    /// Advises a remedy on which no verdict depends.
+    public CheckSteps warnIf(boolean condition, Remedy remedy, String warning, String shortText) {
+        return step(condition, CheckOutcome.WARNING, remedy, remedy.piece(), warning, shortText, "");
+    }
+
     public CheckSteps warnIf(boolean condition, String warning) {
         return warnIf(condition, warning, "");
     }

@@ -144,4 +144,21 @@ public sealed interface PrerequisiteFact extends DesignFact {
             @Figure("Hosts that run them") long usedHosts,
             @Figure("Hosts that run VMs") long availableHosts)
             implements PrerequisiteFact {}
+
+    /// One cluster of a proposed design. A cluster that the design creates is known to have no witness yet.
+    ///
+    /// Present for each cluster with several nodes.
+    record ClusterWitness(
+            @Figure("Separate recovery cluster") boolean recoveryCluster,
+            @Figure("Has a witness") Told witnessed) implements PrerequisiteFact {}
+
+    /// What decides the type of a new witness. Rules see it alone, whenever a change configures a witness.
+    record WitnessChoice(
+            @Figure("Azure permitted") Told azure,
+
+            @Figure("Version and policy allow a cloud witness")
+            boolean cloudPossible,
+
+            @Figure("Policy allows a file share witness") boolean fileSharePossible)
+            implements PrerequisiteFact {}
 }

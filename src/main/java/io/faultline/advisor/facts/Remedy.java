@@ -32,6 +32,11 @@ public enum Remedy {
     ADD_SECOND_SITE_STORAGE(Piece.DRIVES),
     CONFIGURE_WITNESS(Piece.WITNESS),
     BALANCE_VOTES(Piece.WITNESS),
+    /// With a warning: the reader gets a condition, and the design stays as it is.
+    CHECK_WITNESS(Piece.WITNESS),
+    USE_CLOUD_WITNESS(Piece.WITNESS),
+    USE_FILE_SHARE_WITNESS(Piece.WITNESS),
+    USE_DISK_WITNESS(Piece.WITNESS),
     ENABLE_COMPATIBILITY_MODE(Piece.SETTING),
     USE_ONE_VENDOR(Piece.PROCESSORS),
     ORDER_CURRENT_PROCESSORS(Piece.SETTING),

@@ -4,6 +4,7 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.advisor.facts.Remedy;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.Check;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A check with the changes that would resolve it. Both are produced on demand, since most designs are discarded.
@@ -20,6 +22,7 @@ public final class RemediableCheck {
     private final CheckOutcome outcome;
     private final DesignTopic topic;
     private final Piece piece;
+    private final Remedy remedy;
     private final Supplier<Check> writer;
     private final Supplier<List<Change>> finder;
     private final Optional<RuleResult> source;
@@ -35,6 +38,7 @@ public final class RemediableCheck {
         outcome = result.outcome();
         topic = result.firing().topic();
         piece = result.piece();
+        remedy = result.remedy();
         writer = () -> new Check(
                 outcome,
                 topic,
@@ -56,6 +60,7 @@ public final class RemediableCheck {
         outcome = check.result();
         topic = check.topic();
         piece = check.piece();
+        remedy = Remedy.NONE;
         writer = () -> check;
         this.finder = finder;
     }
@@ -84,6 +89,10 @@ public final class RemediableCheck {
         return piece;
     }
 
+    public Remedy remedy() {
+        return remedy;
+    }
+
     public boolean is(CheckOutcome other) {
         return outcome == other;
     }
@@ -104,7 +113,8 @@ public final class RemediableCheck {
         if (remedies == null) {
             remedies = isUnresolved() || is(CheckOutcome.WARNING)
                     ? finder.get().stream()
-                            .map(change -> change.withCauses(List.of(check())))
+                            .map(change -> change.withCauses(Stream.concat(Stream.of(check()), change.causes().stream())
+                                    .toList()))
                             .toList()
                     : List.of();
         }

@@ -143,7 +143,7 @@ public final class Remedies {
     public static List<Change> supplying(Piece piece, CheckContext context) {
         return switch (piece) {
             case SETTING -> List.of(compatibilityMode());
-            case WITNESS -> WitnessChanges.alternatives(context);
+
             case VOLUME ->
                 List.of(Change.of(
                         Piece.VOLUME, "Add a destination volume with space for the disks", SECOND_VOLUME, true));
@@ -161,7 +161,7 @@ public final class Remedies {
             case AZURE -> List.of(Change.of(Piece.AZURE, "Obtain approval to use Azure", AZURE, true));
             case SECOND_SITE -> List.of(secondSite());
             case HOSTS -> context.topology.primaryHosts() == 1 ? List.of(hosts(context, true, 2)) : List.of();
-            case SHARED_STORAGE, MEMORY, LINE, OTHER -> List.of();
+            case WITNESS, SHARED_STORAGE, MEMORY, LINE, OTHER -> List.of();
         };
     }
 

@@ -51,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Adapts a finished design to the scenario rules for their findings, and turns what custom ones report into checks.
@@ -84,11 +85,14 @@ public final class RuleChecks {
     private final DesignValues values;
     private final Reviewer reviewer;
     private final Set<String> customRules;
+    private final Supplier<List<Change>> witnesses;
     private final Holdings holdings;
     private final Set<Finding> found = new LinkedHashSet<>();
     private final Set<String> blocking = new HashSet<>();
 
-    public RuleChecks(CheckContext context, Reviewer reviewer, Set<String> customRules) {
+    public RuleChecks(
+            CheckContext context, Reviewer reviewer, Set<String> customRules, Supplier<List<Change>> witnesses) {
+        this.witnesses = witnesses;
         this.customRules = customRules;
         this.context = context;
         this.values = context.values;
@@ -265,7 +269,9 @@ public final class RuleChecks {
                             missing.piece(),
                             "Missing prerequisite: " + missing.line().text() + ".",
                             missing.line()),
-                    () -> Remedies.supplying(missing.piece(), context)));
+                    () -> missing.piece() == Piece.WITNESS
+                            ? witnesses.get()
+                            : Remedies.supplying(missing.piece(), context)));
         }
         for (Prerequisite unknown : option.prerequisites(need, Told.UNKNOWN)) {
             // The design rules size memory wherever the VMs recover, and ask with figures.
@@ -320,7 +326,7 @@ public final class RuleChecks {
                         ? Check.reported(
                                 CheckOutcome.OPEN, topic, Piece.OTHER, finding.text() + " Which is correct?", finding)
                         : Check.reported(CheckOutcome.FAILED, topic, Piece.OTHER, finding.text(), finding),
-                () -> topic == DesignTopic.QUORUM ? WitnessChanges.alternatives(context) : List.of());
+                () -> topic == DesignTopic.QUORUM ? witnesses.get() : List.of());
     }
 
     private boolean blocks(Finding finding, Requirement requirement) {

@@ -8,28 +8,61 @@ import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Workload;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.PrerequisiteFact;
+import io.faultline.advisor.facts.Remedy;
 import io.faultline.design.StorageLayout;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.result.verdict.Change;
+import io.faultline.result.verdict.Check;
 import io.faultline.result.verdict.Phrases;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Proposes a witness that the cluster supports and the policy allows.
 public final class WitnessChanges {
 
+    private static final Map<Remedy, Witness.Kind> DEFAULTS = Map.of(
+            Remedy.USE_CLOUD_WITNESS, Witness.Kind.CLOUD,
+            Remedy.USE_FILE_SHARE_WITNESS, Witness.Kind.FILE_SHARE,
+            Remedy.USE_DISK_WITNESS, Witness.Kind.DISK);
+
     private WitnessChanges() {}
 
-    /// Returns a change for each possible type: the stated one first, then cloud, file share and disk.
-    public static List<Change> alternatives(CheckContext context) {
-        Stream<Witness.Kind> usual = Stream.of(Witness.Kind.CLOUD, Witness.Kind.FILE_SHARE, Witness.Kind.DISK)
-                .filter(kind -> kind != Witness.Kind.CLOUD || !context.values.isNo(AZURE));
-        return Stream.concat(context.values.stated().get(WITNESS_KIND).stream(), usual)
-                .distinct()
-                .filter(kind -> isPossible(kind, context) && isAllowed(kind, context))
-                .map(kind -> change(kind, context))
+    /// Returns a change for each possible type: the stated one, the default that the rules choose, and the others.
+    ///
+    /// @param rules runs the design rules on one fact
+    public static List<Change> alternatives(CheckContext context, Function<DesignFact, List<RemediableCheck>> rules) {
+        Predicate<Witness.Kind> usable = kind -> isPossible(kind, context) && isAllowed(kind, context);
+        List<RemediableCheck> choices = rules.apply(new PrerequisiteFact.WitnessChoice(
+                context.values.stated().azure(),
+                usable.test(Witness.Kind.CLOUD),
+                usable.test(Witness.Kind.FILE_SHARE)));
+        Map<Witness.Kind, List<Check>> causes = new LinkedHashMap<>();
+        context.values.stated().get(WITNESS_KIND).ifPresent(kind -> causes.put(kind, List.of()));
+        for (RemediableCheck choice : choices) {
+            Witness.Kind kind = DEFAULTS.get(choice.remedy());
+            if (kind != null) {
+                causes.putIfAbsent(kind, List.of(choice.check()));
+            }
+        }
+        List<Check> disabled = choices.stream()
+                .filter(choice -> choice.is(CheckOutcome.NOT_CHECKED))
+                .map(RemediableCheck::check)
+                .toList();
+        Stream.of(Witness.Kind.FILE_SHARE, Witness.Kind.CLOUD, Witness.Kind.DISK)
+                .filter(kind -> kind != Witness.Kind.CLOUD || !context.values.isNo(AZURE))
+                .forEach(kind -> causes.putIfAbsent(kind, disabled));
+        return causes.entrySet().stream()
+                .filter(entry -> usable.test(entry.getKey()))
+                .map(entry -> change(entry.getKey(), context).withCauses(entry.getValue()))
                 .toList();
     }
 

@@ -1,12 +1,18 @@
 package io.faultline.assessment.figures;
 
 import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
+import io.faultline.advisor.ActualLayout;
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.PrerequisiteFact;
 import io.faultline.advisor.facts.QuorumVotes;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.fabric.Witness;
@@ -30,6 +36,35 @@ final class QuorumFigures {
 
     private void calculate(DesignFigures figures) {
         context.design.quorum().ifPresent(votes -> figures.add(count(votes)));
+        if (context.design.isCurrent() || context.requirements.isEmpty()) {
+            return;
+        }
+        if (context.topology.nodes() > 1) {
+            figures.add(new PrerequisiteFact.ClusterWitness(false, hasWitness()));
+        }
+        ActualLayout.ActualSite second = context.design.layout().second();
+        if (!second.cluster().isEmpty() && !context.topology.stretched() && context.topology.secondaryHosts() > 1) {
+            figures.add(new PrerequisiteFact.ClusterWitness(true, recoveryClusterHasWitness(second.values())));
+        }
+    }
+
+    /// An existing Hyper-V cluster may have a witness that nobody stated.
+    private Told hasWitness() {
+        if (context.design.witness().isPresent()) {
+            return Told.YES;
+        }
+        boolean isNew = context.design.layout().esxi()
+                || context.values.given().told(ONE_CLUSTER) == Told.NO
+                || context.design.scenario().target().is(Strategy.REPLACE);
+        return isNew ? Told.NO : context.values.stated().witness();
+    }
+
+    private Told recoveryClusterHasWitness(Holdings site) {
+        if (context.design.layout().esxi()
+                || !context.design.scenario().actual().hasHostsAt(false)) {
+            return Told.NO;
+        }
+        return !site.has(WITNESS) && site.has(WITNESS_KIND) ? Told.YES : site.witness();
     }
 
     private QuorumVotes count(QuorumPlan votes) {

@@ -31,7 +31,7 @@ public final class CoreLicenses {
 
     private static final int MINIMUM_CORES = 16;
     private static final int MINIMUM_PER_PROCESSOR = 8;
-    private static final int CORES_PER_PACK = 2;
+    static final int CORES_PER_PACK = 2;
     private static final int VMS_PER_STANDARD_LICENSE = ProductLimits.shipped().get(ProductLimit.STANDARD_EDITION_VMS);
 
     private CoreLicenses() {}

@@ -25,8 +25,7 @@ public final class HostPurchaseNotes {
     public static List<PurchaseNote> of(InfrastructureDesign design, List<Change> changes) {
         return Stream.of(
                         mixedGenerations(design, changes),
-                        planningRatio(design, changes).stream(),
-                        SurplusHostsNote.of(SiteHosts.of(design, changes, true)).stream())
+                        planningRatio(design, changes).stream())
                 .flatMap(notes -> notes)
                 .toList();
     }
@@ -46,11 +45,6 @@ public final class HostPurchaseNotes {
                                 generation + " is no longer sold: consider Hardware > Replace.",
                                 generation
                                         + " is no longer sold, so the added hosts have current processors. Live migration between the generations needs compatibility mode. Before ordering, compare with replacing all hosts."));
-    }
-
-    /// Returns about how many reused hosts the VMs need, if licenses are bought for at least twice as many.
-    public static Optional<Long> sufficientHosts(InfrastructureDesign design, List<Change> changes) {
-        return SurplusHostsNote.sufficientHosts(SiteHosts.of(design, changes, true));
     }
 
     private static Optional<PurchaseNote> planningRatio(InfrastructureDesign design, List<Change> changes) {

@@ -12,6 +12,7 @@ import io.faultline.result.bill.Bill;
 import io.faultline.result.bill.BillLine;
 import io.faultline.result.bill.BillLine.Sizes;
 import io.faultline.result.bill.PurchaseKind;
+import io.faultline.result.bill.PurchaseNote;
 import io.faultline.result.verdict.Change;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
@@ -31,11 +32,16 @@ public final class PurchaseList {
     ///
     /// @param changes the required changes that the design was built with
     /// @param facts the figures that the design rules judged
-    public static Bill bill(InfrastructureDesign design, List<Change> changes, List<DesignFact> facts) {
+    /// @param savings what the design would save on fewer hosts
+    public static Bill bill(
+            InfrastructureDesign design, List<Change> changes, List<DesignFact> facts, List<PurchaseNote> savings) {
         List<BillLine> lines = of(design, changes).stream()
                 .map(line -> isImplied(line, design) ? line.with(BillLine.Flag.IMPLIED) : line)
                 .toList();
-        return new Bill(lines, PurchaseNotes.of(design, changes, facts, lines));
+        return new Bill(
+                lines,
+                Stream.concat(savings.stream(), PurchaseNotes.of(design, changes, facts, lines).stream())
+                        .toList());
     }
 
     private static boolean isImplied(BillLine line, InfrastructureDesign design) {

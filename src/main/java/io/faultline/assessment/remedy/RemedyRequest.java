@@ -24,19 +24,22 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// A result whose remedy is to be sized.
 ///
 /// @param affected the requirements that it counts for
 /// @param recheck  runs the rules on the same figures of the design after a change
 /// @param accepted the changes that the planner would take; others need not be sized
+/// @param witnesses returns the possible witnesses, the preferred one first
 public record RemedyRequest(
         CheckContext context,
         RecoveryEstimator estimator,
         RuleResult result,
         List<Requirement> affected,
         Function<Change, List<RuleResult>> recheck,
-        Predicate<Change> accepted) {
+        Predicate<Change> accepted,
+        Supplier<List<Change>> witnesses) {
 
     private static final long MOST_STEPS = 1 << 15;
 

@@ -26,7 +26,6 @@ import io.faultline.advisor.facts.DataLossEstimate;
 import io.faultline.advisor.facts.VmRestriction;
 import io.faultline.assessment.check.CheckContext;
 import io.faultline.assessment.check.Remedies;
-import io.faultline.assessment.check.WitnessChanges;
 import io.faultline.fabric.MigrationAuthentication;
 import io.faultline.fabric.MigrationPerformance;
 import io.faultline.fabric.WindowsVersion;
@@ -53,7 +52,7 @@ public final class RemedySizer {
         StorageRemedies storage = new StorageRemedies(request);
         ProtectionRemedies protection = new ProtectionRemedies(request);
         return switch (request.result().remedy()) {
-            case NONE -> List.of();
+            case NONE, CHECK_WITNESS, USE_CLOUD_WITNESS, USE_FILE_SHARE_WITNESS, USE_DISK_WITNESS -> List.of();
             case ADD_HOSTS -> hosts.moreHosts().stream().toList();
             case ADD_CORES -> hosts.moreCores();
             case ADD_MEMORY -> hosts.moreMemory();
@@ -108,7 +107,7 @@ public final class RemedySizer {
             case CHANGE_RESILIENCY -> storage.otherResiliency();
             case DIVIDE_VOLUMES -> List.of(storage.divideVolumes());
             case ADD_SECOND_SITE_STORAGE -> storage.moreAtSecondSite();
-            case CONFIGURE_WITNESS -> request.firstOf(WitnessChanges.alternatives(context));
+            case CONFIGURE_WITNESS -> request.firstOf(request.witnesses().get());
             case BALANCE_VOTES -> List.of(balanceVotes());
             case ENABLE_COMPATIBILITY_MODE -> List.of(Remedies.compatibilityMode());
             case USE_ONE_VENDOR -> Remedies.oneVendor(context);

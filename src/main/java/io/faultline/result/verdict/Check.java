@@ -133,6 +133,11 @@ public record Check(
                 result, topic, piece, kind, technology, message, shortText, rule, List.of(), source, "", List.of());
     }
 
+    /// Returns whether it advises a witness on which no verdict depends. It is shown as a condition.
+    public boolean advisesWitness() {
+        return result == CheckOutcome.WARNING && piece == Piece.WITNESS;
+    }
+
     public static List<Check> firstOfEachRule(Stream<Check> checks) {
         Set<String> rules = new HashSet<>();
         return checks.filter(check -> rules.add(check.rule)).toList();

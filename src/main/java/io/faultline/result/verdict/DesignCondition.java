@@ -5,7 +5,6 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
-import io.faultline.design.InfrastructureDesign;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -60,25 +59,6 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
                 .flatMap(verdict -> verdict.limits().stream())
                 .map(limit -> "confirm that " + limit.condition());
         return Stream.concat(changes, limits).distinct().collect(Collectors.joining("; ", "you ", "."));
-    }
-
-    /// Returns the advice to add a witness to a cluster that meets its requirements without one.
-    public static Optional<DesignCondition> missingWitness(InfrastructureDesign design) {
-        if (design.technologies().isEmpty()
-                || !design.topology().clustered()
-                || design.topology().nodes() < 2
-                || design.witness().isPresent()) {
-            return Optional.empty();
-        }
-        boolean certain = design.values().isStated(ScenarioField.WITNESS)
-                || design.layout().esxi();
-        String text = "Add a quorum witness" + (certain ? "." : " if there is none.");
-        return Optional.of(new DesignCondition(
-                Kind.EQUIPMENT,
-                text,
-                text + " Microsoft recommends one; the results do not count on it.",
-                "",
-                List.of()));
     }
 
     private static String summarize(Change change) {

@@ -186,6 +186,7 @@ class RunbookRunTest {
                         design.quorum(),
                         design.findings(),
                         design.facts(),
+                        List.of(),
                         design.cost(),
                         design.advice(),
                         Optional.empty(),

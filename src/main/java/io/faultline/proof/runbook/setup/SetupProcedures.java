@@ -14,6 +14,7 @@ import io.faultline.result.bill.BillLine;
 import io.faultline.result.bill.PurchaseKind;
 import io.faultline.result.verdict.Change;
 import io.faultline.result.verdict.ChangeKind;
+import io.faultline.result.verdict.Check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -62,17 +63,19 @@ public final class SetupProcedures {
         context.cluster().ifPresent(cluster -> new ClusterSettingSteps(context, start, cluster).addTo(sequence));
         new DeploymentSteps(context, start).addTo(sequence);
         sequence.add(ChangeKind.VM_PLACEMENT, new AntiAffinitySteps(context).steps(start));
-        if (context.design().topology().nodes() > 1
-                && context.cluster().isPresent()
-                && context.design().witness().isEmpty()) {
-            sequence.add(
-                    ChangeKind.WITNESS,
-                    StepPlan.manual(
-                            "Add a quorum witness if there is none",
-                            "Cluster " + context.cluster().orElseThrow().id(),
-                            "Check with Get-ClusterQuorum, and add one with Set-ClusterQuorum. Microsoft recommends a witness; the simulation does not count on it.",
-                            "The witness is online."));
-        }
+        context.assessed().quorum().trace().stream()
+                .filter(Check::advisesWitness)
+                .forEach(advice -> sequence.add(
+                        ChangeKind.WITNESS,
+                        StepPlan.manual(
+                                advice.summary().replaceFirst("\\.$", ""),
+                                advice.fields().isEmpty()
+                                        ? "The recovery cluster"
+                                        : context.cluster()
+                                                .map(cluster -> "Cluster " + cluster.id())
+                                                .orElse("The cluster"),
+                                advice.text() + " Use Get-ClusterQuorum and Set-ClusterQuorum.",
+                                "The witness is online.")));
         if (context.today().requires(ChangeKind.REPLICA_REPAIR)) {
             sequence.add(ChangeKind.REPLICA_REPAIR, ExistingReplicaSteps.repair(context, start));
         }
