@@ -24,8 +24,8 @@ public final class ConditionsDialog {
         List<Check> limits = design.limits();
         var list = new OpenItemList(state, design, StatusIcon.CONDITION, limits);
         design.conditions().stream()
+                .filter(condition -> condition.kind() != DesignCondition.Kind.LIMIT)
                 .map(DesignCondition::detail)
-                .filter(text -> limits.stream().noneMatch(limit -> limit.text().equals(text)))
                 .forEach(text -> list.add(new ListItem(StatusIcon.CONDITION.line(text))));
         return design.conditions().isEmpty()
                 ? StatusIcon.MET.line("No conditions remain.")
