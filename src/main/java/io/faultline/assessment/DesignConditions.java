@@ -29,7 +29,12 @@ final class DesignConditions {
 
     /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
     static List<DesignCondition> of(
-            InfrastructureDesign design, List<Change> changes, Bill bill, TopicVerdict quorum, List<DesignFact> facts, List<Check> limits) {
+            InfrastructureDesign design,
+            List<Change> changes,
+            Bill bill,
+            TopicVerdict quorum,
+            List<DesignFact> facts,
+            List<Check> limits) {
         return Stream.of(
                         bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
                         limits.stream()

@@ -23,9 +23,7 @@ public final class HostPurchaseNotes {
     private HostPurchaseNotes() {}
 
     public static List<PurchaseNote> of(InfrastructureDesign design, List<Change> changes) {
-        return Stream.of(
-                        mixedGenerations(design, changes),
-                        planningRatio(design, changes).stream())
+        return Stream.of(mixedGenerations(design, changes), planningRatio(design, changes).stream())
                 .flatMap(notes -> notes)
                 .toList();
     }
