@@ -31,6 +31,8 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.coverage.VmLimitation;
 import io.faultline.design.VmFigures.SizedVm;
+import io.faultline.design.host.HostNames;
+import io.faultline.design.host.HostProcessors;
 import io.faultline.design.replication.ReplicationPlan;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.spaces.Resiliency;
@@ -115,7 +117,12 @@ final class DesignBuilder {
                         || groups.get(vm.group()).usesSecondSite())
                 .mapToLong(vm -> vm.settings().restartBytes(vm.memoryBytes()))
                 .toArray();
-        var processors = new HostProcessors(given, scenario, values, limits.get(ProductLimit.DISCONTINUED_PROCESSORS));
+        var processors = new HostProcessors(
+                given,
+                scenario,
+                values.stated(),
+                usual -> values.resolve(ScenarioField.PROCESSORS, usual),
+                limits.get(ProductLimit.DISCONTINUED_PROCESSORS));
         List<DesignHost> hosts = new HostBuilder(given, actual, values, topology, reserveBytes)
                 .build(processors, windows, memory, recovered);
         StorageBuilder storage = new StorageBuilder(values, limits, topology, sized, scenario, given, conflicts);

@@ -15,6 +15,8 @@ import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.Told;
+import io.faultline.design.host.HostNames;
+import io.faultline.design.host.HostProcessors;
 import io.faultline.fabric.WindowsVersion;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -17,6 +17,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.design.host.HostNames;
 import io.faultline.design.replication.ReplicationPlan;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.ClusterSettings;

@@ -291,6 +291,17 @@ public final class SimulationCoverage {
         List<Processor> processors = values.stated().processors().or(List.of());
         omit(processors.size() > design.hosts().size(), "There are more processor types than hosts.", PROCESSORS);
         omit(
+                !design.hosts().stream().map(DesignHost::processor).toList().containsAll(processors),
+                "New hosts have another processor.",
+                PROCESSORS);
+        omit(
+                values.stated()
+                        .get(NEW_HOSTS)
+                        .filter(name -> name.processor().generation().isEmpty())
+                        .isPresent(),
+                "A processor of unknown generation is simulated as a recent model from the same vendor.",
+                NEW_HOSTS);
+        omit(
                 processors.isEmpty()
                         || processors.stream()
                                 .anyMatch(processor -> processor.generation().isEmpty()),

@@ -5,6 +5,8 @@ import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Processor;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.fabric.Edition;
@@ -27,6 +29,7 @@ import io.faultline.fabric.storage.VirtualDisk;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmSpec;
+import io.faultline.processor.CpuCompatibility;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -92,6 +95,9 @@ final class GivenValues {
 
     /// Returns the given value in the form in which [#find] returns it.
     Object expected(ScenarioField<?> field) {
+        if (field.equals(ScenarioField.NEW_HOSTS)) {
+            return given.get(ScenarioField.NEW_HOSTS).orElseThrow().processor().generation();
+        }
         return field.equals(ScenarioField.PROCESSORS)
                 ? given.processors().or(List.of()).stream()
                         .map(Processor::generation)
@@ -110,12 +116,29 @@ final class GivenValues {
             case "processors" ->
                 Stream.of(Stream.concat(primary.stream(), secondary.stream())
                         .map(host -> host.cpu().name())
+                        .filter(generation -> !isOnlyOfNewHosts(generation))
                         .collect(Collectors.toSet()));
+            case "newHosts" ->
+                Stream.concat(primary.stream(), secondary.stream())
+                        .map(host -> host.cpu().name())
+                        .filter(expected(ScenarioField.NEW_HOSTS)::equals);
             case "domain" ->
                 primary.stream()
                         .map(host -> state.directory().domainOf(host.id()).equals(Directory.DOMAIN));
             default -> Stream.empty();
         };
+    }
+
+    /// New hosts have the processor that is named for them, or the successor of a discontinued one.
+    private boolean isOnlyOfNewHosts(String generation) {
+        List<Processor> present = given.processors().or(List.of());
+        var discontinued = ProductLimits.shipped().get(ProductLimit.DISCONTINUED_PROCESSORS);
+        Stream<Processor> ordered = given.get(ScenarioField.NEW_HOSTS)
+                .map(name -> Stream.of(name.processor()))
+                .orElseGet(() -> present.stream().flatMap(old -> discontinued.successorOf(old).stream()));
+        return present.stream().noneMatch(old -> old.generation().equals(generation))
+                && ordered.anyMatch(next -> generation.equals(
+                        next.generation().isEmpty() ? CpuCompatibility.standIn(next.maker()) : next.generation()));
     }
 
     private Stream<?> vm(String key) {

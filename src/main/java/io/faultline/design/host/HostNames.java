@@ -1,20 +1,20 @@
-package io.faultline.design;
+package io.faultline.design.host;
 
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Hands out names for new hosts that differ from those of existing ones, with or without their DNS suffix.
-final class HostNames {
+public final class HostNames {
 
     private final Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-    HostNames(Stream<String> existing) {
+    public HostNames(Stream<String> existing) {
         existing.forEach(name -> taken.add(name.contains(".") ? name.substring(0, name.indexOf('.')) : name));
     }
 
     /// Returns `HV03` for `HV` and index 2, or the next higher name that is free.
-    String take(String prefix, int index) {
+    public String take(String prefix, int index) {
         int free = index;
         while (!taken.add(numbered(prefix, free))) {
             free++;
@@ -22,7 +22,7 @@ final class HostNames {
         return numbered(prefix, free);
     }
 
-    static String numbered(String prefix, int index) {
+    public static String numbered(String prefix, int index) {
         return prefix + (index < 9 ? "0" : "") + (index + 1);
     }
 }

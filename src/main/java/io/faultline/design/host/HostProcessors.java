@@ -1,4 +1,4 @@
-package io.faultline.design;
+package io.faultline.design.host;
 
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
@@ -20,9 +20,10 @@ import io.faultline.advisor.Told;
 import io.faultline.fabric.CpuVendor;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Gives each host of a design its processor. An owned host keeps its own, and a new one gets what is ordered.
-final class HostProcessors {
+public final class HostProcessors {
 
     private static final Processor USUAL_PROCESSOR = new Processor(CpuVendor.INTEL, "Ice Lake");
 
@@ -34,15 +35,23 @@ final class HostProcessors {
     private final Optional<Processor> named;
     private final boolean decided;
 
-    HostProcessors(Holdings given, Scenario scenario, Assumptions values, Processor.Discontinued discontinued) {
+    /// Creates the choice for one design.
+    ///
+    /// @param resolve returns the stated processors, or else records its argument as assumed and returns that
+    public HostProcessors(
+            Holdings given,
+            Scenario scenario,
+            Holdings stated,
+            UnaryOperator<List<ProcessorName>> resolve,
+            Processor.Discontinued discontinued) {
         this.given = given;
         this.discontinued = discontinued;
-        stated = values.stated();
+        this.stated = stated;
         actual = scenario.actual();
         List<Processor> listed = actual.processors();
         List<Processor> usual = listed.isEmpty() ? List.of(USUAL_PROCESSOR) : listed;
         List<ProcessorName> names =
-                values.resolve(PROCESSORS, usual.stream().map(ProcessorName::of).toList());
+                resolve.apply(usual.stream().map(ProcessorName::of).toList());
         present = names.isEmpty()
                 ? usual
                 : names.stream().map(ProcessorName::processor).toList();
@@ -51,7 +60,7 @@ final class HostProcessors {
     }
 
     /// Returns the processor that an inventory lists for a host, or else one of the stated processors in turn.
-    Processor planned(ActualHost host, int index) {
+    public Processor planned(ActualHost host, int index) {
         // A processor that the scenario no longer lists has been replaced by a required change.
         return host.processor()
                 .optional()
@@ -63,13 +72,13 @@ final class HostProcessors {
 
     /// Returns the processor of a new host. VMs boot anew on a recovery host, so it need not match the others; for a
     /// host that runs production VMs, a rule decides.
-    Processor ordered(Processor planned, boolean runsProduction) {
+    public Processor ordered(Processor planned, boolean runsProduction) {
         return named.or(() -> discontinued.successorOf(planned).filter(_ -> !runsProduction && !decided))
                 .orElse(planned);
     }
 
     /// Returns whether a host must be bought, as an addition or in place of one of another vendor.
-    boolean isNew(ActualHost host, int index, int inSite, boolean runsProduction) {
+    public boolean isNew(ActualHost host, int index, int inSite, boolean runsProduction) {
         return isAdded(host.primarySite(), inSite) || (runsProduction && changesVendor(host, index));
     }
 
@@ -79,8 +88,7 @@ final class HostProcessors {
                 && (isProposed(SECOND_SITE)
                         || (isProposed(SECOND_SITE_CAPACITY)
                                 && (!given.has(count) || given.told(SECOND_SITE_CAPACITY) == Told.NO)));
-        return emptySite
-                || (stated.has(count) && inSite >= InputBounds.of(given, count).least());
+        return emptySite || (stated.has(count) && inSite >= given.get(count).orElse(0));
     }
 
     private boolean changesVendor(ActualHost host, int index) {
