@@ -107,6 +107,6 @@ public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
         design.requirements()
                 .forEach(verdict -> verdicts.put(
                         subject + ": " + VerdictText.requirement(verdict),
-                        verdict.coverage().describe(verdict.state())));
+                        verdict.finalVerdict()));
     }
 }

@@ -1,4 +1,5 @@
 package io.faultline.workshop.edit;
+import io.faultline.result.verdict.DesignCondition;
 
 import static io.faultline.advisor.ScenarioField.AZURE;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
@@ -123,8 +124,16 @@ public final class OpenQuestions {
         List<ScenarioField<?>> missing =
                 missing(List.of(check), design, assessed).toList();
         return check.result() == CheckOutcome.OPEN && OPTIONAL.containsAll(missing)
-                ? related(check, design, assessed).toList()
+                ? relevant(named(check), design, assessed).toList()
                 : missing;
+    }
+
+    /// Returns the missing values that would settle a condition. The list may be empty.
+    public static List<ScenarioField<?>> fieldsOf(DesignCondition condition, DesignResult design, Scenario assessed) {
+        Stream<ScenarioField<?>> fields = condition.fields().isEmpty() && condition.kind() == DesignCondition.Kind.LIMIT
+                ? design.limits().stream().filter(limit -> limit.rule().equals(condition.rule())).flatMap(OpenQuestions::named)
+                : condition.fields().stream();
+        return unknown(relevant(fields, design, assessed), design, assessed).distinct().toList();
     }
 
     /// Returns whether a field is asked about the new hosts, because the existing ones are replaced.
@@ -141,20 +150,23 @@ public final class OpenQuestions {
     }
 
     private static Stream<ScenarioField<?>> missing(List<Check> checks, DesignResult design, Scenario assessed) {
+        Stream<ScenarioField<?>> fields = checks.stream().sorted(Comparator.comparing(Check::topic)).flatMap(OpenQuestions::named);
+        return unknown(relevant(fields, design, assessed), design, assessed);
+    }
+
+    private static Stream<ScenarioField<?>> unknown(Stream<ScenarioField<?>> fields, DesignResult design, Scenario assessed) {
         Holdings known = assessed.together().have();
-        return checks.stream()
-                .sorted(Comparator.comparing(Check::topic))
-                .flatMap(check -> related(check, design, assessed))
-                .filter(field -> !design.design().values().isStated(field))
+        return fields.filter(field -> !design.design().values().isStated(field))
                 .filter(field -> !known.has(field) || isForNewHosts(field, assessed));
     }
 
-    private static Stream<ScenarioField<?>> related(Check check, DesignResult design, Scenario assessed) {
-        return (check.fields().isEmpty() ? about(check.piece()) : check.fields())
-                .stream()
-                        .filter(field -> !isRuledOut(field, assessed))
-                        .filter(field ->
-                                !field.equals(TO_AZURE) || design.design().replicatesTo(ReplicaTarget.AZURE_REGION));
+    private static Stream<ScenarioField<?>> relevant(Stream<ScenarioField<?>> fields, DesignResult design, Scenario assessed) {
+        return fields.filter(field -> !isRuledOut(field, assessed))
+                .filter(field -> !field.equals(TO_AZURE) || design.design().replicatesTo(ReplicaTarget.AZURE_REGION));
+    }
+
+    private static Stream<ScenarioField<?>> named(Check check) {
+        return (check.fields().isEmpty() ? about(check.piece()) : check.fields()).stream();
     }
 
     /// Returns the likely fields for a rule that names none.

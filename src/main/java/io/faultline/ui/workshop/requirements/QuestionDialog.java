@@ -1,4 +1,5 @@
 package io.faultline.ui.workshop.requirements;
+import java.util.List;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -19,7 +20,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Asks for the values that answer one open, conditional or skipped check.
+/// Asks for the values that answer an open or skipped check, or settle a condition.
 public final class QuestionDialog {
 
     private final FlowState state;
@@ -34,6 +35,13 @@ public final class QuestionDialog {
 
     public static void open(FlowState state, Check check) {
         new QuestionDialog(state).show(check);
+    }
+
+    /// Asks for given fields below a text.
+    public static void open(FlowState state, String text, List<ScenarioField<?>> wanted) {
+        var dialog = new QuestionDialog(state);
+        wanted.stream().filter(dialog::isEditable).forEach(dialog::ask);
+        dialog.show(text);
     }
 
     private void show(Check check) {
@@ -55,13 +63,17 @@ public final class QuestionDialog {
                     "Host maintenance RTO",
                     new DemandProperties(Need.PLANNED_HOST_MAINTENANCE).rto()));
         }
+        show(check.text());
+    }
+
+    private void show(String text) {
         var more = new Select<ScenarioField<?>>();
         more.setLabel("Another value");
         more.setWidthFull();
         more.setItemLabelGenerator(ScenarioField::label);
         more.setItems(ScenarioField.all().stream().filter(this::isEditable).toList());
         more.addValueChangeListener(_ -> more.getOptionalValue().ifPresent(this::ask));
-        new FlowDialog("Open question", new Paragraph(check.text()), fields, more).open();
+        new FlowDialog("Open question", new Paragraph(text), fields, more).open();
     }
 
     private void ask(ScenarioField<?> field) {

@@ -1,4 +1,6 @@
 package io.faultline.ui.workshop.summary;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.result.verdict.DesignCondition;
 
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -21,27 +23,50 @@ final class OpenItemList extends UnorderedList {
     private final FlowState state;
     private final DesignResult design;
 
-    OpenItemList(FlowState state, DesignResult design, StatusIcon icon, List<Check> checks) {
+    private OpenItemList(FlowState state, DesignResult design) {
         this.state = state;
         this.design = design;
         addClassName("open-items");
-        checks.forEach(check -> addCheck(icon, check));
     }
 
-    private void addCheck(StatusIcon icon, Check check) {
+    static OpenItemList ofChecks(FlowState state, DesignResult design, List<Check> checks) {
+        var list = new OpenItemList(state, design);
+        checks.forEach(list::addCheck);
+        return list;
+    }
+
+    static OpenItemList ofConditions(FlowState state, DesignResult design) {
+        var list = new OpenItemList(state, design);
+        design.conditions().forEach(list::addCondition);
+        return list;
+    }
+
+    private void addCheck(Check check) {
         boolean hasSubject = !check.shortText().isEmpty() && check.result() == CheckOutcome.NOT_CHECKED;
         var item = new ListItem(
                 hasSubject
-                        ? icon.line(Pieces.span("subject", check.shortText() + ": "), new Span(check.message()))
-                        : icon.line(check.text()));
-        if (state.canEdit()
-                && (check.result() == CheckOutcome.OPEN
-                        || !OpenQuestions.fieldsOf(check, design, state.inputs().scenario())
-                                .isEmpty())) {
-            NativeButton answer = Controls.button("Answer", "small", () -> QuestionDialog.open(state, check));
-            answer.setAriaLabel("Answer: " + (hasSubject ? check.shortText() : check.text()));
-            item.add(answer);
+                        ? StatusIcon.UNCHECKED.line(Pieces.span("subject", check.shortText() + ": "), new Span(check.message()))
+                        : StatusIcon.UNCHECKED.line(check.text()));
+        if (check.result() == CheckOutcome.OPEN || !OpenQuestions.fieldsOf(check, design, state.inputs().scenario()).isEmpty()) {
+            offerAnswer(item, check.summary(), () -> QuestionDialog.open(state, check));
         }
         add(item);
+    }
+
+    private void addCondition(DesignCondition condition) {
+        var item = new ListItem(StatusIcon.CONDITION.line(condition.detail()));
+        List<ScenarioField<?>> fields = OpenQuestions.fieldsOf(condition, design, state.inputs().scenario());
+        if (!fields.isEmpty()) {
+            offerAnswer(item, condition.text(), () -> QuestionDialog.open(state, condition.detail(), fields));
+        }
+        add(item);
+    }
+
+    private void offerAnswer(ListItem item, String subject, Runnable open) {
+        if (state.canEdit()) {
+            NativeButton answer = Controls.button("Answer", "small", open);
+            answer.setAriaLabel("Answer: " + subject);
+            item.add(answer);
+        }
     }
 }

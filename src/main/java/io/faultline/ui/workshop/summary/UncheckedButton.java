@@ -48,9 +48,9 @@ public final class UncheckedButton extends Span {
                 : new Div(
                         DesignContent.section(
                                 "The result depends on these questions",
-                                new OpenItemList(state, design, StatusIcon.UNCHECKED, design.questions())),
+                                OpenItemList.ofChecks(state, design, design.questions())),
                         DesignContent.section(
                                 "The result does not include these checks",
-                                new OpenItemList(state, design, StatusIcon.UNCHECKED, design.unchecked())));
+                                OpenItemList.ofChecks(state, design, design.unchecked())));
     }
 }

@@ -83,6 +83,18 @@ class RecommendationPanelTest extends FlowFixture {
                 .contains("needs an Azure storage account");
     }
 
+    @Test
+    void aConditionOffersTheValueThatSettlesIt() {
+        SimulatedBrowser browser = advisor(scenario("""
+                needs: { siteDisaster: { rpo: 24h, rto: 3d } }
+                have: { hosts: 1, vmCount: 3, vmStorage: 1TB, writes: 1MB/s, backupInterval: 12h, secondSite: no, azure: no }"""), FlowStep.DECISION).press("Full text");
+        String condition = browser.texts(".decision-lines .flow-line").stream().filter(text -> text.contains("backup link")).findFirst().orElseThrow();
+
+        awaitDesigns(browser.press("Answer: " + condition).fill("Link to the off-site backup", "1 Gbit/s"));
+
+        assertThat(browser.texts(".open-items li")).isNotEmpty().noneMatch(text -> text.contains("backup link"));
+    }
+
     private SimulatedBrowser open(String yaml) {
         return advisor(scenario(yaml), FlowStep.REQUIREMENTS);
     }
