@@ -15,10 +15,10 @@ import io.faultline.result.verdict.DesignCondition;
 import io.faultline.result.verdict.DesignCondition.Kind;
 import io.faultline.result.verdict.Phrases;
 import io.faultline.result.verdict.TopicVerdict;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,7 +27,8 @@ final class DesignConditions {
 
     private DesignConditions() {}
 
-    /// Returns what must be confirmed, then the work in the order of the setup, then the checks of owned equipment.
+    /// Returns the conditions with those that can still overturn a verdict first, because a card shows only one. The
+    /// notes on the hosts, the work in the order of the setup and the checks of owned equipment follow.
     static List<DesignCondition> of(
             InfrastructureDesign design,
             List<Change> changes,
@@ -36,7 +37,6 @@ final class DesignConditions {
             List<DesignFact> facts,
             List<Check> limits) {
         return Stream.of(
-                        bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
                         limits.stream()
                                 .map(limit -> new DesignCondition(
                                         Kind.LIMIT,
@@ -44,10 +44,9 @@ final class DesignConditions {
                                         limit.text(),
                                         limit.rule(),
                                         limit.fields())),
-                        changes.stream()
-                                .sorted(Comparator.comparing((Change change) -> !change.isUncertain())
-                                        .thenComparing(Change.IN_SETUP_ORDER))
-                                .flatMap(change -> DesignCondition.of(change).stream()),
+                        ofChanges(changes, Change::isUncertain),
+                        bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
+                        ofChanges(changes, change -> !change.isUncertain()),
                         facts.stream().flatMap(DesignConditions::assumedBackupLink),
                         longerFrequencies(design),
                         design.activeTransfers().map(DesignConditions::activeTransfers).stream(),
@@ -67,6 +66,13 @@ final class DesignConditions {
                 .values()
                 .stream()
                 .toList();
+    }
+
+    private static Stream<DesignCondition> ofChanges(List<Change> changes, Predicate<Change> selected) {
+        return changes.stream()
+                .filter(selected)
+                .sorted(Change.IN_SETUP_ORDER)
+                .flatMap(change -> DesignCondition.of(change).stream());
     }
 
     private static DesignCondition ofNote(PurchaseNote note) {

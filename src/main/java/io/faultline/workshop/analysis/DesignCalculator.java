@@ -105,8 +105,7 @@ public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
 
     private static void addVerdicts(Map<String, String> verdicts, String subject, DesignResult design) {
         design.requirements()
-                .forEach(verdict -> verdicts.put(
-                        subject + ": " + VerdictText.requirement(verdict),
-                        verdict.finalVerdict()));
+                .forEach(verdict ->
+                        verdicts.put(subject + ": " + VerdictText.requirement(verdict), verdict.finalVerdict()));
     }
 }

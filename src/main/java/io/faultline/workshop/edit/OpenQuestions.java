@@ -1,5 +1,4 @@
 package io.faultline.workshop.edit;
-import io.faultline.result.verdict.DesignCondition;
 
 import static io.faultline.advisor.ScenarioField.AZURE;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
@@ -51,6 +50,7 @@ import io.faultline.assessment.architecture.HostReplacement;
 import io.faultline.design.ReplicaTarget;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignCondition;
 import io.faultline.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.List;
@@ -131,9 +131,13 @@ public final class OpenQuestions {
     /// Returns the missing values that would settle a condition. The list may be empty.
     public static List<ScenarioField<?>> fieldsOf(DesignCondition condition, DesignResult design, Scenario assessed) {
         Stream<ScenarioField<?>> fields = condition.fields().isEmpty() && condition.kind() == DesignCondition.Kind.LIMIT
-                ? design.limits().stream().filter(limit -> limit.rule().equals(condition.rule())).flatMap(OpenQuestions::named)
+                ? design.limits().stream()
+                        .filter(limit -> limit.rule().equals(condition.rule()))
+                        .flatMap(OpenQuestions::named)
                 : condition.fields().stream();
-        return unknown(relevant(fields, design, assessed), design, assessed).distinct().toList();
+        return unknown(relevant(fields, design, assessed), design, assessed)
+                .distinct()
+                .toList();
     }
 
     /// Returns whether a field is asked about the new hosts, because the existing ones are replaced.
@@ -150,17 +154,20 @@ public final class OpenQuestions {
     }
 
     private static Stream<ScenarioField<?>> missing(List<Check> checks, DesignResult design, Scenario assessed) {
-        Stream<ScenarioField<?>> fields = checks.stream().sorted(Comparator.comparing(Check::topic)).flatMap(OpenQuestions::named);
+        Stream<ScenarioField<?>> fields =
+                checks.stream().sorted(Comparator.comparing(Check::topic)).flatMap(OpenQuestions::named);
         return unknown(relevant(fields, design, assessed), design, assessed);
     }
 
-    private static Stream<ScenarioField<?>> unknown(Stream<ScenarioField<?>> fields, DesignResult design, Scenario assessed) {
+    private static Stream<ScenarioField<?>> unknown(
+            Stream<ScenarioField<?>> fields, DesignResult design, Scenario assessed) {
         Holdings known = assessed.together().have();
         return fields.filter(field -> !design.design().values().isStated(field))
                 .filter(field -> !known.has(field) || isForNewHosts(field, assessed));
     }
 
-    private static Stream<ScenarioField<?>> relevant(Stream<ScenarioField<?>> fields, DesignResult design, Scenario assessed) {
+    private static Stream<ScenarioField<?>> relevant(
+            Stream<ScenarioField<?>> fields, DesignResult design, Scenario assessed) {
         return fields.filter(field -> !isRuledOut(field, assessed))
                 .filter(field -> !field.equals(TO_AZURE) || design.design().replicatesTo(ReplicaTarget.AZURE_REGION));
     }

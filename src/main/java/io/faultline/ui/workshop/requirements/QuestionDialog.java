@@ -1,5 +1,4 @@
 package io.faultline.ui.workshop.requirements;
-import java.util.List;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -17,6 +16,7 @@ import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.workshop.edit.DemandProperties;
 import io.faultline.workshop.edit.OpenQuestions;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 

@@ -1,14 +1,14 @@
 package io.faultline.ui.workshop.summary;
-import io.faultline.advisor.ScenarioField;
-import io.faultline.result.verdict.DesignCondition;
 
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.result.DesignResult;
 import io.faultline.result.verdict.Check;
+import io.faultline.result.verdict.DesignCondition;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
@@ -45,9 +45,12 @@ final class OpenItemList extends UnorderedList {
         boolean hasSubject = !check.shortText().isEmpty() && check.result() == CheckOutcome.NOT_CHECKED;
         var item = new ListItem(
                 hasSubject
-                        ? StatusIcon.UNCHECKED.line(Pieces.span("subject", check.shortText() + ": "), new Span(check.message()))
+                        ? StatusIcon.UNCHECKED.line(
+                                Pieces.span("subject", check.shortText() + ": "), new Span(check.message()))
                         : StatusIcon.UNCHECKED.line(check.text()));
-        if (check.result() == CheckOutcome.OPEN || !OpenQuestions.fieldsOf(check, design, state.inputs().scenario()).isEmpty()) {
+        if (check.result() == CheckOutcome.OPEN
+                || !OpenQuestions.fieldsOf(check, design, state.inputs().scenario())
+                        .isEmpty()) {
             offerAnswer(item, check.summary(), () -> QuestionDialog.open(state, check));
         }
         add(item);
@@ -55,7 +58,8 @@ final class OpenItemList extends UnorderedList {
 
     private void addCondition(DesignCondition condition) {
         var item = new ListItem(StatusIcon.CONDITION.line(condition.detail()));
-        List<ScenarioField<?>> fields = OpenQuestions.fieldsOf(condition, design, state.inputs().scenario());
+        List<ScenarioField<?>> fields =
+                OpenQuestions.fieldsOf(condition, design, state.inputs().scenario());
         if (!fields.isEmpty()) {
             offerAnswer(item, condition.text(), () -> QuestionDialog.open(state, condition.detail(), fields));
         }

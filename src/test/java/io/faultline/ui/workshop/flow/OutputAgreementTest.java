@@ -69,8 +69,10 @@ class OutputAgreementTest extends FlowFixture {
                 esx1,Prod,AMD EPYC 7543 32-Core Processor,1,32,131072
                 esx2,Prod,AMD EPYC 7543 32-Core Processor,1,32,131072
                 """);
-        PrintedAdvice printed = PrintedAdvice.of(write("scenario.yaml", text), "--inventory", vms, "--inventory", hosts, "--prove");
-        SimulatedBrowser browser = workshop(InventoryReader.read(List.of(read(vms), read(hosts))), FlowStep.REQUIREMENTS);
+        PrintedAdvice printed =
+                PrintedAdvice.of(write("scenario.yaml", text), "--inventory", vms, "--inventory", hosts, "--prove");
+        SimulatedBrowser browser =
+                workshop(InventoryReader.read(List.of(read(vms), read(hosts))), FlowStep.REQUIREMENTS);
         act(browser, state -> state.edit(_ -> Scenario.of("scenario.yaml", text)));
 
         assertThat(printed.jsonConditions(0, "kind")).contains("conversion");
@@ -84,21 +86,30 @@ class OutputAgreementTest extends FlowFixture {
         assertThat(printed.recordVerdicts()).as("record").hasSameElementsAs(printed.jsonVerdicts(0));
 
         List<String> details = printed.jsonConditions(0, "detail");
-        assertThat(printed.recordConditions()).as("record").zipSatisfy(details, (shown, detail) -> assertThat(shown).startsWith(detail));
+        assertThat(printed.recordConditions())
+                .as("record")
+                .zipSatisfy(details, (shown, detail) -> assertThat(shown).startsWith(detail));
 
         // The summary lists work under Changes, in full, and adds the assumptions to the conditions.
         List<String> texts = printed.jsonConditions(0, "text");
         String changes = String.join(" ", printed.summaryList("Changes"));
-        List<String> listed = printed.summaryList("Conditions").stream().filter(text -> !text.startsWith("Assumes ")).toList();
-        assertThat(listed).as("summary").containsExactlyElementsOf(IntStream.range(0, texts.size())
-                .filter(index -> listed.contains(texts.get(index)) || !changes.contains(details.get(index)))
-                .mapToObj(texts::get)
-                .toList());
+        List<String> listed = printed.summaryList("Conditions").stream()
+                .filter(text -> !text.startsWith("Assumes "))
+                .toList();
+        assertThat(listed)
+                .as("summary")
+                .containsExactlyElementsOf(IntStream.range(0, texts.size())
+                        .filter(index -> listed.contains(texts.get(index)) || !changes.contains(details.get(index)))
+                        .mapToObj(texts::get)
+                        .toList());
     }
 
     private static void assertScreensAgree(SimulatedBrowser browser, PrintedAdvice printed) {
         assertThat(panelVerdicts(browser)).as("panel").isEqualTo(worstByRequirement(printed.jsonVerdicts(0)));
-        printed.jsonConditions(0, "text").stream().limit(1).forEach(first -> assertThat(browser.texts(".recommendation").getFirst()).contains(first));
+        printed.jsonConditions(0, "text").stream()
+                .limit(1)
+                .forEach(first ->
+                        assertThat(browser.texts(".recommendation").getFirst()).contains(first));
         for (int design = 0; design < printed.json().path("designs").size(); design++) {
             int index = design;
             act(browser, state -> state.select(index));
@@ -108,20 +119,26 @@ class OutputAgreementTest extends FlowFixture {
     }
 
     private static void assertCardAgrees(SimulatedBrowser browser, PrintedAdvice printed, int design) {
-        assertThat(iconVerdicts(browser, ".selected .option-result").getFirst()).as("card %d", design).isEqualTo(designVerdict(printed, design));
+        assertThat(iconVerdicts(browser, ".selected .option-result").getFirst())
+                .as("card %d", design)
+                .isEqualTo(designVerdict(printed, design));
         List<String> texts = printed.jsonConditions(design, "text");
         String more = texts.size() > 1 ? " +" + (texts.size() - 1) + "\u00a0more" : "";
-        assertThat(browser.texts(".selected .option-row")).contains("Conditions " + (texts.isEmpty() ? "None" : texts.getFirst() + more));
+        assertThat(browser.texts(".selected .option-row"))
+                .contains("Conditions " + (texts.isEmpty() ? "None" : texts.getFirst() + more));
     }
 
     private static void assertDecisionAgrees(SimulatedBrowser browser, PrintedAdvice printed, int design) {
-        assertThat(iconVerdicts(browser, ".decision-overview .flow-badge")).as("decision %d", design).containsExactly(designVerdict(printed, design));
+        assertThat(iconVerdicts(browser, ".decision-overview .flow-badge"))
+                .as("decision %d", design)
+                .containsExactly(designVerdict(printed, design));
         List<String> details = printed.jsonConditions(design, "detail");
         if (details.isEmpty()) {
             assertThat(browser.texts(".decision-side button")).doesNotContain("Full text");
             return;
         }
-        assertThat(browser.texts(".decision-lines .flow-line")).endsWith(printed.jsonConditions(design, "text").toArray(String[]::new));
+        assertThat(browser.texts(".decision-lines .flow-line"))
+                .endsWith(printed.jsonConditions(design, "text").toArray(String[]::new));
         assertThat(browser.press("Full text").texts(".open-items .flow-line")).isEqualTo(details);
     }
 
@@ -134,13 +151,16 @@ class OutputAgreementTest extends FlowFixture {
         List<String> verdicts = iconVerdicts(browser, ".recommendation-results");
         Map<String, String> byRequirement = new HashMap<>();
         for (int row = 0; row < rows.size(); row++) {
-            byRequirement.put(PrintedAdvice.requirement(rows.get(row)).findFirst().orElseThrow(), verdicts.get(row));
+            byRequirement.put(
+                    PrintedAdvice.requirement(rows.get(row)).findFirst().orElseThrow(), verdicts.get(row));
         }
         return byRequirement;
     }
 
     private static List<String> iconVerdicts(SimulatedBrowser browser, String within) {
-        return browser.attributes(within + " .flow-icon", "aria-label").stream().map(icon -> VERDICTS.get(ICONS.indexOf(icon))).toList();
+        return browser.attributes(within + " .flow-icon", "aria-label").stream()
+                .map(icon -> VERDICTS.get(ICONS.indexOf(icon)))
+                .toList();
     }
 
     private static Map<String, String> worstByRequirement(List<String> verdicts) {

@@ -19,7 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param record as Markdown, without the escapes
 record PrintedAdvice(JsonNode json, String summary, String record) {
 
-    private static final Pattern VERDICT = Pattern.compile("(Not met|Unknown|Met)( for [\\d,]+ of [\\d,]+ VMs?)?( if)?");
+    private static final Pattern VERDICT =
+            Pattern.compile("(Not met|Unknown|Met)( for [\\d,]+ of [\\d,]+ VMs?)?( if)?");
 
     static PrintedAdvice of(String... arguments) {
         return new PrintedAdvice(
@@ -29,7 +30,8 @@ record PrintedAdvice(JsonNode json, String summary, String record) {
     }
 
     private static String advise(String format, String... arguments) {
-        Ran ran = Ran.by(Stream.concat(Stream.of("advise", "--format", format), Stream.of(arguments)).toArray(String[]::new));
+        Ran ran = Ran.by(Stream.concat(Stream.of("advise", "--format", format), Stream.of(arguments))
+                .toArray(String[]::new));
         assertThat(ran.code()).as(ran.err()).isZero();
         return ran.out();
     }
@@ -51,17 +53,20 @@ record PrintedAdvice(JsonNode json, String summary, String record) {
     }
 
     List<String> jsonVerdicts(int design) {
-        return json.at("/designs/" + design + "/requirements").valueStream()
+        return json.at("/designs/" + design + "/requirements")
+                .valueStream()
                 .flatMap(one -> Stream.of(Need.values())
                         .filter(need -> need.key().equals(one.path("need").asString()))
-                        .map(need -> ScenarioTerms.title(need) + ": " + one.path("displayedVerdict").asString()))
+                        .map(need -> ScenarioTerms.title(need) + ": "
+                                + one.path("displayedVerdict").asString()))
                 .distinct()
                 .toList();
     }
 
     /// Returns one key of each condition of a design.
     List<String> jsonConditions(int design, String key) {
-        return json.at("/designs/" + design + "/conditions").valueStream()
+        return json.at("/designs/" + design + "/conditions")
+                .valueStream()
                 .map(condition -> condition.path(key).asString())
                 .toList();
     }
@@ -74,16 +79,25 @@ record PrintedAdvice(JsonNode json, String summary, String record) {
 
     /// Returns the entries under a heading; a single one shares its line.
     List<String> summaryList(String heading) {
-        List<String> lines = summary.lines().dropWhile(line -> !line.startsWith(heading + ":")).toList();
+        List<String> lines = summary.lines()
+                .dropWhile(line -> !line.startsWith(heading + ":"))
+                .toList();
         if (!lines.isEmpty() && lines.getFirst().startsWith(heading + ": ")) {
             return List.of(lines.getFirst().substring(heading.length() + 2));
         }
-        return lines.stream().skip(1).takeWhile(line -> line.startsWith("  - ")).map(line -> line.substring(4)).toList();
+        return lines.stream()
+                .skip(1)
+                .takeWhile(line -> line.startsWith("  - "))
+                .map(line -> line.substring(4))
+                .toList();
     }
 
     List<String> recordVerdicts() {
         List<String> verdicts = new ArrayList<>();
-        for (String row : recordSection("Results").filter(line -> line.startsWith("| ")).skip(1).toList()) {
+        for (String row : recordSection("Results")
+                .filter(line -> line.startsWith("| "))
+                .skip(1)
+                .toList()) {
             List<String> cells = List.of(row.substring(2).split(" \\| ", -1));
             verdicts.add(requirement(cells.getFirst()).findFirst().orElseThrow() + ": " + verdict(cells.getLast()));
         }
@@ -91,10 +105,16 @@ record PrintedAdvice(JsonNode json, String summary, String record) {
     }
 
     List<String> recordConditions() {
-        return recordSection("Conditions").filter(line -> line.startsWith("- ")).map(line -> line.substring(2)).toList();
+        return recordSection("Conditions")
+                .filter(line -> line.startsWith("- "))
+                .map(line -> line.substring(2))
+                .toList();
     }
 
     private Stream<String> recordSection(String title) {
-        return record.lines().dropWhile(line -> !line.equals("## " + title)).skip(1).takeWhile(line -> !line.startsWith("## "));
+        return record.lines()
+                .dropWhile(line -> !line.equals("## " + title))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("## "));
     }
 }

@@ -88,7 +88,10 @@ class RecommendationPanelTest extends FlowFixture {
         SimulatedBrowser browser = advisor(scenario("""
                 needs: { siteDisaster: { rpo: 24h, rto: 3d } }
                 have: { hosts: 1, vmCount: 3, vmStorage: 1TB, writes: 1MB/s, backupInterval: 12h, secondSite: no, azure: no }"""), FlowStep.DECISION).press("Full text");
-        String condition = browser.texts(".decision-lines .flow-line").stream().filter(text -> text.contains("backup link")).findFirst().orElseThrow();
+        String condition = browser.texts(".decision-lines .flow-line").stream()
+                .filter(text -> text.contains("backup link"))
+                .findFirst()
+                .orElseThrow();
 
         awaitDesigns(browser.press("Answer: " + condition).fill("Link to the off-site backup", "1 Gbit/s"));
 
