@@ -134,6 +134,9 @@ class ProcessorVerdictTest {
         assertThat(design.cpuCompatibility().text()).contains("only while it is shut down", "separate clusters");
         assertThat(design.cpuSummary().text()).isEqualTo("Other CPU vendor: move VMs while off");
         assertThat(changes(design)).noneMatch(text -> text.contains("Skylake"));
+        assertThat(design.conditions())
+                .filteredOn(condition -> condition.rule().equals("DCP-001"))
+                .hasSize(target.isEmpty() ? 1 : 0);
     }
 
     @Test

@@ -194,11 +194,13 @@ public final class Remedies {
                 .toList();
         if (kept.isEmpty()) {
             return List.of(Change.of(
-                    Piece.PROCESSORS,
-                    "Order the replacement hosts with " + named.orElseThrow().display()
-                            + " processors, and move each VM to them while it is shut down",
-                    PROCESSORS,
-                    List.of(named.orElseThrow())));
+                            Piece.PROCESSORS,
+                            "Order the replacement hosts with "
+                                    + named.orElseThrow().display()
+                                    + " processors, and move each VM to them while it is shut down",
+                            PROCESSORS,
+                            List.of(named.orElseThrow()))
+                    .and(NEW_HOSTS, named.orElseThrow()));
         }
         long others = listedHosts(context, maker -> maker != vendor);
         Processor first = kept.getFirst().processor();

@@ -38,7 +38,7 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
         String rule = change.causes().stream().map(Check::rule).findFirst().orElse("");
         if (!change.isOnBill()
                 || change.values().has(ScenarioField.ROUND_TRIP)
-                || (change.piece() == Piece.PROCESSORS && change.values().has(ScenarioField.PROCESSORS))) {
+                || (change.piece() == Piece.PROCESSORS && change.values().has(ScenarioField.NEW_HOSTS))) {
             return Optional.of(
                     new DesignCondition(Kind.CHANGE, summarize(change) + ".", change.text() + ".", rule, List.of()));
         }
