@@ -5,6 +5,7 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
+            "kernel",
             "source",
             "result",
             "result :: *",

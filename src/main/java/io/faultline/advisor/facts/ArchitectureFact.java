@@ -2,6 +2,7 @@ package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
 import io.faultline.advisor.architecture.StandardArchitecture;
+import io.faultline.advisor.figure.Figure;
 
 /// The facts with which an architecture is chosen and sized.
 public final class ArchitectureFact {

@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The write rate of the busiest VM of a workload, or the average without an inventory.
 ///
 /// Present for each workload that replicates to Azure.

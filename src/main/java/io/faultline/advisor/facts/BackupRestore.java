@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The restore of all backed-up VMs.
 ///
 /// Present with backup.

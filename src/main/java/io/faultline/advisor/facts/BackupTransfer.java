@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The link that carries backups to another location, and the load on it.
 ///
 /// Present with backup.

@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The physical cores that remain in one situation, and the demand on them including growth.
 ///
 /// Present with the spare hosts down, and at the site that remains.

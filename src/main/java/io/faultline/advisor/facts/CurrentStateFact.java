@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+import io.faultline.advisor.figure.Figure;
 import io.faultline.units.Plural;
 
 /// The facts about what protects an environment today, whatever its requirements are. Proposed designs lack them.

@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.drools.DescribedFact;
+import io.faultline.advisor.figure.FigureText;
 import java.util.List;
 import java.util.stream.Stream;
 

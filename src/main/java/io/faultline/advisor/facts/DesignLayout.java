@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+import io.faultline.advisor.figure.Figure;
 
 /// How the hosts and the storage of a design are arranged.
 ///

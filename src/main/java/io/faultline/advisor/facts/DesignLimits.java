@@ -2,6 +2,7 @@ package io.faultline.advisor.facts;
 
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.figure.Figure;
 
 /// The values of `limits.yaml` that design rules compare with. Every design has exactly one.
 public record DesignLimits(

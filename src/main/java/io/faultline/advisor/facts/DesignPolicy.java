@@ -1,5 +1,6 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
 import java.util.List;
 
 /// The organization's policy, with defaults for what it leaves out.

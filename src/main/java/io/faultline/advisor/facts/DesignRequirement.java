@@ -3,6 +3,7 @@ package io.faultline.advisor.facts;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
+import io.faultline.advisor.figure.Figure;
 
 /// One need of one workload, and the technology that the design uses for it.
 ///

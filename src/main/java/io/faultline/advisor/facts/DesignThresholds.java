@@ -2,6 +2,7 @@ package io.faultline.advisor.facts;
 
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.figure.Figure;
 
 /// Further values of `limits.yaml`, beside the released [DesignLimits]. Every design has exactly one.
 public record DesignThresholds(

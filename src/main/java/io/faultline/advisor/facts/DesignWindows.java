@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+import io.faultline.advisor.figure.Figure;
 
 /// The operating system of the hosts. Without a stated version, the newest is assumed.
 ///

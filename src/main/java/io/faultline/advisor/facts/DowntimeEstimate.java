@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.figure.Figure;
 
 /// The worst downtime of a requirement, and its RTO.
 ///

@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The least time to move all VMs off the fullest host.
 ///
 /// Present with live migration for host maintenance.

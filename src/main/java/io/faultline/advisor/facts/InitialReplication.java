@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The first full copy over a link, with the bandwidth that ongoing writes leave.
 ///
 /// Present for each link that VM or new volume replication crosses.

@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// A link that replication crosses, and the load on it.
 ///
 /// Present for each such link.

@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+import io.faultline.advisor.figure.Figure;
 import io.faultline.units.Units;
 
 /// The memory that remains for VMs in one situation, and the demand on it including growth.

@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The bandwidth that live migration has and needs.
 ///
 /// Present with live migration.

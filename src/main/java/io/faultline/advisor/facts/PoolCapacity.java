@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The usable capacity of a pool, and the demand on it including growth.
 ///
 /// Present if the pool can be built.

@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The servers, drives and resiliency of a Storage Spaces Direct pool.
 ///
 /// Present with a pool.

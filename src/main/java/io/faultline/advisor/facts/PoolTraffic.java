@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The least traffic that writes cause between the servers of a pool.
 ///
 /// Present if the pool can be built.

@@ -4,6 +4,7 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import io.faultline.advisor.coverage.VmLimitation;
+import io.faultline.advisor.figure.Figure;
 
 /// The facts about what the technologies of a design require of its environment.
 public sealed interface PrerequisiteFact extends DesignFact {

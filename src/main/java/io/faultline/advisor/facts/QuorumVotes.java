@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.Told;
+import io.faultline.advisor.figure.Figure;
 
 /// The votes of the cluster, and those that remain after a failure.
 ///

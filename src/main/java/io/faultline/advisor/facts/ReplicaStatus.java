@@ -1,5 +1,6 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
 import io.faultline.units.Plural;
 
 /// The VMs of one requirement whose existing Hyper-V Replica protection is missing or in doubt.

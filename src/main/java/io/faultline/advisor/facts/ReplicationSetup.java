@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The settings of Hyper-V Replica or Azure Site Recovery.
 ///
 /// Present with either.

@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The hosts to which backups would be restored.
 ///
 /// Present with backup.

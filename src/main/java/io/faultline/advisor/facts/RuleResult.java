@@ -3,6 +3,7 @@ package io.faultline.advisor.facts;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Sentence;
+import io.faultline.advisor.figure.FigureText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The storage at the second site, and the demand on it including growth and recovery points.
 ///
 /// Present if VMs are recovered there, except in a campus cluster.

@@ -1,5 +1,6 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
 import io.faultline.units.Plural;
 
 /// VMs of an inventory that a cluster cannot run on every node.

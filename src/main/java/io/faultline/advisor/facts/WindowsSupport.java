@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.figure.Figure;
+
 /// The support status of the Windows Server version at one site.
 ///
 /// Present for each site that the design uses.

@@ -6,6 +6,7 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
+import io.faultline.advisor.figure.FigureText;
 import io.faultline.advisor.library.RuleLibrary;
 import java.io.IOException;
 import java.nio.file.Files;

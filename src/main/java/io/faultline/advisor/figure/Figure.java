@@ -1,14 +1,14 @@
-package io.faultline.advisor.facts;
+package io.faultline.advisor.figure;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Labels a component of a [DesignFact] for traces. The end of the component's name gives its unit.
+/// Labels a component of a design fact for traces. The end of the component's name gives its unit.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
-@interface Figure {
+public @interface Figure {
 
     String value();
 

@@ -1,4 +1,4 @@
-package io.faultline.advisor.facts;
+package io.faultline.advisor.figure;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Sizes;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Formats the figures of facts with their units, for messages and traces.
-final class FigureText {
+public final class FigureText {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final ClassValue<Map<String, RecordComponent>> COMPONENTS = new ClassValue<>() {
@@ -37,9 +37,9 @@ final class FigureText {
     private FigureText() {}
 
     /// Replaces each `{name}` with that figure of the first fact that has it. Other text in braces stays.
-    static String fill(String template, List<DesignFact> facts) {
+    public static String fill(String template, List<?> facts) {
         return PLACEHOLDER.matcher(template).replaceAll(match -> {
-            for (DesignFact fact : facts) {
+            for (Object fact : facts) {
                 RecordComponent component = COMPONENTS.get(fact.getClass()).get(match.group(1));
                 if (component != null) {
                     Object value = read(component, fact);
@@ -56,7 +56,7 @@ final class FigureText {
     }
 
     /// Returns whether a percentage is near a limit in the facts, or a multiple of 5 that a rule's text may name.
-    private static boolean isNearLimit(double percent, List<DesignFact> facts) {
+    private static boolean isNearLimit(double percent, List<?> facts) {
         long whole = Math.round(percent);
         return whole % 5 == 0
                 || facts.stream()
@@ -67,7 +67,7 @@ final class FigureText {
     }
 
     /// Returns `Label: value` for each figure with a selected name.
-    static List<String> describe(DesignFact fact, Predicate<String> selected) {
+    public static List<String> describe(Object fact, Predicate<String> selected) {
         List<String> lines = new ArrayList<>();
         COMPONENTS.get(fact.getClass()).forEach((name, component) -> {
             if (selected.test(name) && component.getAnnotation(Figure.class).traced()) {
@@ -85,7 +85,7 @@ final class FigureText {
         return lines;
     }
 
-    private static Object read(RecordComponent component, DesignFact fact) {
+    private static Object read(RecordComponent component, Object fact) {
         try {
             return component.getAccessor().invoke(fact);
         } catch (ReflectiveOperationException impossible) {
