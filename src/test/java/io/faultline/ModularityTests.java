@@ -24,7 +24,13 @@ class ModularityTests {
                 .importPackages("io.faultline");
         assertThat(ModuleBoundaries.violations(classes)).isEmpty();
         slices().matching("io.faultline.(*)..").should().beFreeOfCycles().check(classes);
+        slices().matching("io.faultline.planning.(*)..")
+                .should()
+                .beFreeOfCycles()
+                .check(classes);
+
         if (Sweep.EXHAUSTIVE) {
+            System.setProperty("spring.modulith.detection-strategy", PlanningBoundaries.class.getName());
             ApplicationModules.of(Application.class).verify();
         }
     }
@@ -49,7 +55,26 @@ class ModularityTests {
         "oidc, course.exams, false",
         "ui.lab, workbench.model, true",
         "ui.lab, workbench.store, false",
-        "workbench.live, workbench.store, true"
+        "workbench.live, workbench.store, true",
+        "privacy, planning.workshop, true",
+        "course, planning.workshop, false",
+        "lab, planning.search, false",
+        "rehearsal, planning.result, false",
+        "planning.search, planning.assessment.check, true",
+        "planning.assessment.check, planning.search, false",
+        "planning.search, planning.inventory, false",
+        "planning.design, planning.result, false",
+        "planning.result, planning.assessment.check, false",
+        "planning.environment, planning.simulation, false",
+        "planning.report, planning.search, false",
+        "planning.workshop, planning.search.remedy, false",
+        "ui.inventory, planning.inventory.reader.merge, false",
+        "planning.assessment.current, planning.environment, true",
+        "planning.assessment.figures, planning.environment, false",
+        "planning.simulation.sweep, planning.environment, true",
+        "planning.simulation, planning.environment, false",
+        "planning.simulation, rehearsal, true",
+        "planning.simulation.sweep, rehearsal, false"
     })
     void aPackageIsAllowedOnlyIfItIsDeclaredAndExposed(String from, String to, boolean allowed) {
         assertThat(ModuleBoundaries.allows("io.faultline." + from, "io.faultline." + to))

@@ -37,6 +37,9 @@ final class ModuleBoundaries {
 
     /// Returns whether one package may use another. Without a declaration, it may use whatever is exposed.
     static boolean allows(String from, String to) {
+        if (PlanningBoundaries.forbids(from, to)) {
+            return false;
+        }
         if (!to.startsWith(ROOT) || (from.startsWith(ROOT) && moduleOf(from).equals(moduleOf(to)))) {
             return true;
         }
@@ -56,8 +59,9 @@ final class ModuleBoundaries {
                 .anyMatch(name -> names.contains(name.replace(" ", "")));
     }
 
+    /// Each sub-package of `planning` is a module of its own.
     private static String moduleOf(String packageName) {
-        return packageName.substring(ROOT.length()).replaceFirst("\\..*", "");
+        return packageName.substring(ROOT.length()).replaceFirst("^((planning\\.)?\\w+).*", "$1");
     }
 
     private static <A extends Annotation> Optional<A> annotationOf(String packageName, Class<A> type) {

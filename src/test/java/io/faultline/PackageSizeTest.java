@@ -25,7 +25,7 @@ class PackageSizeTest {
             Map.entry("advisor.facts", 43),
             Map.entry("console", 41),
             Map.entry("console.interpreter", 45),
-            Map.entry("inventory.reader", 50),
+            Map.entry("planning.inventory.reader", 50),
             Map.entry("lab", 44),
             Map.entry("lti", 45),
             Map.entry("rehearsal", 45),

@@ -14,10 +14,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.faultline.advisor.Scenario;
-import io.faultline.assessment.Assessor;
-import io.faultline.result.DesignResult;
-import io.faultline.result.verdict.RequirementVerdict;
-import io.faultline.result.verdict.TopicVerdict;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.TopicVerdict;
+import io.faultline.planning.search.Assessor;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
 @Tag("essential")
 class RenderersArchitectureTest {
 
-    private static final String[] DECIDING = {"io.faultline.assessment.."};
-    private static final String DESIGN = "io.faultline.design..";
-    private static final String REPORT = "io.faultline.report";
-    private static final String RUNBOOK = "io.faultline.proof.runbook";
+    private static final String[] DECIDING = {"io.faultline.planning.assessment..", "io.faultline.planning.search.."};
+    private static final String DESIGN = "io.faultline.planning.design..";
+    private static final String REPORT = "io.faultline.planning.report";
+    private static final String RUNBOOK = "io.faultline.planning.runbook";
     private static final String UI = "io.faultline.ui";
 
     private static final Set<String> HOLDERS =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class WorkGateArchitectureTest {
 
     private static final List<String> MODULES =
-            List.of("ui", "workbench", "workshop", "authoring", "course", "account", "privacy", "lti", "oidc");
+            List.of("ui", "workbench", "planning/workshop", "authoring", "course", "account", "privacy", "lti", "oidc");
 
     private static final Pattern CONCURRENCY = Pattern.compile(
             "Thread\\s*(\\.|::)(ofVirtual|ofPlatform|startVirtualThread)|new (Thread|Semaphore|\\w*PoolExecutor)\\("

@@ -1,8 +1,8 @@
 package io.faultline.cli;
 
-import io.faultline.report.BillOfMaterials;
-import io.faultline.report.BillOfMaterialsWorkbook;
-import io.faultline.result.DesignResult;
+import io.faultline.planning.report.BillOfMaterials;
+import io.faultline.planning.report.BillOfMaterialsWorkbook;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.IOException;

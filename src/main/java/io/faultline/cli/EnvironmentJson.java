@@ -1,12 +1,12 @@
 package io.faultline.cli;
 
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.environment.Environment;
-import io.faultline.result.current.MigrationMatrix;
-import io.faultline.result.current.MigrationMatrix.ProcessorGroup;
-import io.faultline.result.current.SizingFigure;
-import io.faultline.result.failure.FailureResult;
-import io.faultline.result.failure.VmOutcome;
+import io.faultline.planning.environment.Environment;
+import io.faultline.planning.result.current.MigrationMatrix;
+import io.faultline.planning.result.current.MigrationMatrix.ProcessorGroup;
+import io.faultline.planning.result.current.SizingFigure;
+import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import java.util.List;

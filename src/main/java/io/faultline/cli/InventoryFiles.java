@@ -1,16 +1,16 @@
 package io.faultline.cli;
 
-import io.faultline.inventory.Inventory;
-import io.faultline.inventory.InventorySource;
-import io.faultline.inventory.reader.ColumnMapping;
-import io.faultline.inventory.reader.ImportResult;
-import io.faultline.inventory.reader.InventoryFile;
-import io.faultline.inventory.reader.InventoryLimits;
-import io.faultline.inventory.reader.InventoryReader;
-import io.faultline.inventory.reader.RoutineNotes;
-import io.faultline.inventory.reader.SizeUnit;
-import io.faultline.inventory.reader.TablePreview;
-import io.faultline.inventory.reader.VmField;
+import io.faultline.planning.inventory.Inventory;
+import io.faultline.planning.inventory.InventorySource;
+import io.faultline.planning.inventory.reader.ColumnMapping;
+import io.faultline.planning.inventory.reader.ImportResult;
+import io.faultline.planning.inventory.reader.InventoryFile;
+import io.faultline.planning.inventory.reader.InventoryLimits;
+import io.faultline.planning.inventory.reader.InventoryReader;
+import io.faultline.planning.inventory.reader.RoutineNotes;
+import io.faultline.planning.inventory.reader.SizeUnit;
+import io.faultline.planning.inventory.reader.TablePreview;
+import io.faultline.planning.inventory.reader.VmField;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.Yaml;

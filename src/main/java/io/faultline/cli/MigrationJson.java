@@ -1,11 +1,11 @@
 package io.faultline.cli;
 
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.environment.Environment;
-import io.faultline.environment.migration.MigrationPlan;
-import io.faultline.environment.migration.MigrationTask;
-import io.faultline.environment.migration.VmReadiness;
-import io.faultline.environment.migration.VmScope;
+import io.faultline.planning.environment.Environment;
+import io.faultline.planning.environment.migration.MigrationPlan;
+import io.faultline.planning.environment.migration.MigrationTask;
+import io.faultline.planning.environment.migration.VmReadiness;
+import io.faultline.planning.environment.migration.VmScope;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 

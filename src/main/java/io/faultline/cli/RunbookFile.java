@@ -1,11 +1,11 @@
 package io.faultline.cli;
 
 import io.faultline.advisor.ProductLimits;
-import io.faultline.proof.runbook.Runbook;
-import io.faultline.proof.runbook.RunbookMarkdown;
-import io.faultline.proof.runbook.RunbookRun;
-import io.faultline.proof.runbook.RunbookStep;
-import io.faultline.result.Assessment;
+import io.faultline.planning.result.Assessment;
+import io.faultline.planning.runbook.Runbook;
+import io.faultline.planning.runbook.RunbookMarkdown;
+import io.faultline.planning.runbook.RunbookRun;
+import io.faultline.planning.runbook.RunbookStep;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.io.IOException;

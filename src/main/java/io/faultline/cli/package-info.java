@@ -3,9 +3,6 @@
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {
-            "result",
-            "result :: *",
-            "report :: json",
             "coordination",
             "launcher",
             "upkeep",
@@ -15,23 +12,11 @@
             "rehearsal",
             "rehearsal :: incident",
             "rehearsal :: json",
-            "proof",
-            "proof :: runbook",
             "grading",
             "lab",
             "lab :: *",
             "advisor",
             "advisor :: *",
-            "assessment",
-            "assessment :: check",
-            "design",
-            "environment",
-            "environment :: analysis",
-            "environment :: current",
-            "environment :: migration",
-            "inventory",
-            "inventory :: *",
-            "report",
             "console",
             "blueprint",
             "ledger",
@@ -39,7 +24,22 @@
             "units",
             "simulation",
             "fabric",
-            "kernel"
+            "kernel",
+            "planning.design",
+            "planning.design :: *",
+            "planning.result",
+            "planning.result :: *",
+            "planning.inventory",
+            "planning.inventory :: reader",
+            "planning.environment",
+            "planning.environment :: migration",
+            "planning.assessment :: current",
+            "planning.search",
+            "planning.simulation",
+            "planning.simulation :: sweep",
+            "planning.runbook",
+            "planning.report",
+            "planning.report :: json"
         })
 package io.faultline.cli;
 

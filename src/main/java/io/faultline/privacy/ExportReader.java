@@ -1,7 +1,7 @@
 package io.faultline.privacy;
 
 import io.faultline.course.classes.ClassId;
-import io.faultline.workshop.WorkshopData;
+import io.faultline.planning.workshop.WorkshopData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;

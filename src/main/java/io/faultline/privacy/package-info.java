@@ -18,7 +18,7 @@
             "lab",
             "workbench",
             "workbench :: *",
-            "workshop"
+            "planning.workshop"
         })
 package io.faultline.privacy;
 

@@ -10,7 +10,7 @@ import static io.faultline.advisor.Technology.STRETCHED_CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.assessment.Assessor;
+import io.faultline.planning.search.Assessor;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

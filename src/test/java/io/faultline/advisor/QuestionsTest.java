@@ -3,7 +3,7 @@ package io.faultline.advisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.format.ScenarioReader;
-import io.faultline.assessment.Assessor;
+import io.faultline.planning.search.Assessor;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import java.io.IOException;

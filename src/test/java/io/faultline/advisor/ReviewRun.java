@@ -1,7 +1,7 @@
 package io.faultline.advisor;
 
 import io.faultline.advisor.format.ScenarioReader;
-import io.faultline.assessment.Assessor;
+import io.faultline.planning.search.Assessor;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

@@ -7,7 +7,7 @@ import static io.faultline.advisor.Technology.LIVE_MIGRATION;
 import static io.faultline.advisor.Technology.STORAGE_SPACES_DIRECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.assessment.Assessor;
+import io.faultline.planning.search.Assessor;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.faultline.bench;
 
-import io.faultline.assessment.VerdictProperties;
-import io.faultline.proof.DesignProperties;
-import io.faultline.proof.RandomScenarios;
+import io.faultline.planning.search.VerdictProperties;
+import io.faultline.planning.simulation.DesignProperties;
+import io.faultline.planning.simulation.RandomScenarios;
 import java.util.function.LongFunction;
 
 /// Checks the properties of the advisor's designs on more and larger scenarios than the test does.

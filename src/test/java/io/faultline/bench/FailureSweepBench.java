@@ -1,14 +1,14 @@
 package io.faultline.bench;
 
 import io.faultline.cli.Main;
-import io.faultline.environment.Environment;
-import io.faultline.environment.TestInventories;
-import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.environment.analysis.FailureSweep;
-import io.faultline.inventory.InventoryHost;
-import io.faultline.inventory.InventoryVm;
-import io.faultline.result.failure.SingleFailure;
-import io.faultline.result.failure.VmOutcome;
+import io.faultline.planning.environment.Environment;
+import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.inventory.InventoryHost;
+import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.result.failure.VmOutcome;
+import io.faultline.planning.simulation.sweep.AnalysisSubject;
+import io.faultline.planning.simulation.sweep.FailureSweep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.faultline.bench;
 
-import io.faultline.inventory.reader.InventoryFile;
-import io.faultline.inventory.reader.InventoryReader;
+import io.faultline.planning.inventory.reader.InventoryFile;
+import io.faultline.planning.inventory.reader.InventoryReader;
 import io.faultline.units.Units;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.faultline.cli;
 
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.inventory.reader.SampleFiles;
-import io.faultline.workshop.link.Founding;
+import io.faultline.planning.inventory.reader.SampleFiles;
+import io.faultline.planning.workshop.link.Founding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.bench.learners.Learner;
 import io.faultline.cli.Ran;
 import io.faultline.database.DataFolder;
-import io.faultline.inventory.reader.SampleFiles;
+import io.faultline.planning.inventory.reader.SampleFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

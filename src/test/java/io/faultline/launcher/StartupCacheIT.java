@@ -52,7 +52,7 @@ class StartupCacheIT {
     @ParameterizedTest
     @CsvSource({
         "simulate, io.faultline.simulation.FabricSimulation",
-        "advise, io.faultline.assessment.Assessor",
+        "advise, io.faultline.planning.search.Assessor",
         "advise, faultline.rules.quorum.Rules"
     })
     void aCommandLoadsItsClassesFromItsCache(String command, String className) throws IOException {

@@ -13,6 +13,7 @@ import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.advisor.Scenario;
+import io.faultline.planning.workshop.link.Asking;
 import io.faultline.source.Problem;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.exam.ScenarioExamBanners;
@@ -22,7 +23,6 @@ import io.faultline.ui.workshop.flow.CreateWorkshopDialog;
 import io.faultline.ui.workshop.flow.FlowFrame;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.LinkFlowState;
-import io.faultline.workshop.link.Asking;
 import java.util.List;
 import java.util.Optional;
 

@@ -10,11 +10,11 @@ import io.faultline.advisor.Finding.Weight;
 import io.faultline.advisor.Scenario;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
+import io.faultline.planning.workshop.link.Asking;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.answer.FindingList;
 import io.faultline.ui.advisor.simulation.Breaking;
 import io.faultline.units.Plural;
-import io.faultline.workshop.link.Asking;
 import java.util.List;
 import java.util.Optional;
 

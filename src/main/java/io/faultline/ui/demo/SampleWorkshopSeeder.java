@@ -1,16 +1,16 @@
 package io.faultline.ui.demo;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.inventory.Inventory;
-import io.faultline.inventory.InventoryHost;
-import io.faultline.inventory.InventorySource;
-import io.faultline.inventory.InventoryVm;
-import io.faultline.inventory.InventoryVolume;
-import io.faultline.workshop.BrowserToken;
-import io.faultline.workshop.Facilitation;
-import io.faultline.workshop.Participation;
-import io.faultline.workshop.WorkshopId;
-import io.faultline.workshop.Workshops;
+import io.faultline.planning.inventory.Inventory;
+import io.faultline.planning.inventory.InventoryHost;
+import io.faultline.planning.inventory.InventorySource;
+import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.inventory.InventoryVolume;
+import io.faultline.planning.workshop.BrowserToken;
+import io.faultline.planning.workshop.Facilitation;
+import io.faultline.planning.workshop.Participation;
+import io.faultline.planning.workshop.WorkshopId;
+import io.faultline.planning.workshop.Workshops;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

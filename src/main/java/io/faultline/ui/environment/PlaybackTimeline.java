@@ -1,6 +1,6 @@
 package io.faultline.ui.environment;
 
-import io.faultline.result.failure.FailureResult;
+import io.faultline.planning.result.failure.FailureResult;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.faultline.ui.environment;
 
 import com.vaadin.flow.component.html.Span;
-import io.faultline.result.failure.FailureResult;
-import io.faultline.result.failure.FailureSummary;
-import io.faultline.result.failure.VmOutcome;
+import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.failure.FailureSummary;
+import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.ui.advisor.element.StatusIcon;
 import java.time.Duration;
 import java.util.Comparator;

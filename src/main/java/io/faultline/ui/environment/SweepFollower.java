@@ -2,13 +2,13 @@ package io.faultline.ui.environment;
 
 import com.vaadin.flow.component.UI;
 import io.faultline.coordination.gate.WorkKind;
-import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.result.failure.SingleFailure;
+import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.simulation.sweep.AnalysisSubject;
+import io.faultline.planning.workshop.analysis.FailureSweeps;
+import io.faultline.planning.workshop.analysis.FailureSweeps.Subscription;
+import io.faultline.planning.workshop.analysis.SweepProgress;
 import io.faultline.ui.work.BusyRetry;
 import io.faultline.ui.work.PageWork;
-import io.faultline.workshop.analysis.FailureSweeps;
-import io.faultline.workshop.analysis.FailureSweeps.Subscription;
-import io.faultline.workshop.analysis.SweepProgress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.faultline.ui.inventory;
 
-import io.faultline.inventory.reader.InventoryFile;
-import io.faultline.inventory.reader.InventoryLimits;
+import io.faultline.planning.inventory.reader.InventoryFile;
+import io.faultline.planning.inventory.reader.InventoryLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.faultline.ui.lab;
 
 import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.proof.Breaker;
-import io.faultline.proof.Limits;
+import io.faultline.planning.simulation.Breaker;
+import io.faultline.planning.simulation.Limits;
 import io.faultline.ui.advisor.FabricReview;
 import io.faultline.ui.advisor.simulation.Breaking;
 import io.faultline.ui.lab.pane.Glance;

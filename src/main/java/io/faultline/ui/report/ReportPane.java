@@ -1,8 +1,8 @@
 package io.faultline.ui.report;
 
 import com.vaadin.flow.component.html.Div;
-import io.faultline.report.Report;
-import io.faultline.report.VmWorkbook;
+import io.faultline.planning.report.Report;
+import io.faultline.planning.report.VmWorkbook;
 import io.faultline.ui.advisor.element.Pieces;
 
 /// A report with the buttons that print and save it. It contains the page's H1, and a page that shows it prints

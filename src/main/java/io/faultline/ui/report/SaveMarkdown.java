@@ -3,8 +3,8 @@ package io.faultline.ui.report;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.server.streams.DownloadHandler;
 import com.vaadin.flow.server.streams.DownloadResponse;
-import io.faultline.report.Report;
-import io.faultline.report.ReportMarkdown;
+import io.faultline.planning.report.Report;
+import io.faultline.planning.report.ReportMarkdown;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 

@@ -3,8 +3,8 @@ package io.faultline.ui.report;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.server.streams.DownloadHandler;
 import com.vaadin.flow.server.streams.DownloadResponse;
-import io.faultline.report.BillOfMaterials;
-import io.faultline.report.BillOfMaterialsWorkbook;
+import io.faultline.planning.report.BillOfMaterials;
+import io.faultline.planning.report.BillOfMaterialsWorkbook;
 import java.io.ByteArrayInputStream;
 import java.util.function.Supplier;
 

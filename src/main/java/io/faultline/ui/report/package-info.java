@@ -1,4 +1,4 @@
-/// Shows, prints and saves a [io.faultline.report.Report]. Start at [ReportPane].
+/// Shows, prints and saves a [io.faultline.planning.report.Report]. Start at [ReportPane].
 @NullMarked
 package io.faultline.ui.report;
 

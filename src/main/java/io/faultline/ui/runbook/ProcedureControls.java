@@ -5,8 +5,8 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.proof.runbook.RunbookProcedure;
-import io.faultline.proof.runbook.RunbookStep;
+import io.faultline.planning.runbook.RunbookProcedure;
+import io.faultline.planning.runbook.RunbookStep;
 import java.util.Map;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
-import io.faultline.proof.runbook.RunbookProcedure;
+import io.faultline.planning.runbook.RunbookProcedure;
 
 /// The purpose and the preconditions of a procedure.
 public final class ProcedureIntroduction extends Div {

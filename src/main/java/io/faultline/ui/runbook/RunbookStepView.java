@@ -8,7 +8,7 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Pre;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.proof.runbook.RunbookStep;
+import io.faultline.planning.runbook.RunbookStep;
 import java.util.List;
 
 /// One step of a runbook, with its script, its expected result and what the simulation showed.

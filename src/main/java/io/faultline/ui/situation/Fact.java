@@ -6,7 +6,7 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.result.verdict.ScenarioTerms;
+import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.faultline.ui.workshop;
 
 import com.vaadin.flow.component.html.Span;
-import io.faultline.workshop.WorkshopRefusedException;
+import io.faultline.planning.workshop.WorkshopRefusedException;
 
 /// Says beside a button whether its change was made, or why not.
 public final class ActionStatus extends Span {

@@ -1,12 +1,12 @@
 package io.faultline.ui.workshop;
 
 import com.vaadin.flow.component.html.Div;
-import io.faultline.environment.analysis.AnalysisSubject;
+import io.faultline.planning.simulation.sweep.AnalysisSubject;
+import io.faultline.planning.workshop.Workshop;
+import io.faultline.planning.workshop.Workshop.InjectedFailure;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.environment.FailurePlayback;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.workshop.Workshop;
-import io.faultline.workshop.Workshop.InjectedFailure;
 import java.util.List;
 import java.util.Optional;
 

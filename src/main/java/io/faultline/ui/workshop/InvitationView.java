@@ -12,12 +12,12 @@ import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
+import io.faultline.planning.workshop.Participation;
+import io.faultline.planning.workshop.Workshop;
+import io.faultline.planning.workshop.WorkshopId;
+import io.faultline.planning.workshop.Workshops;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.MainLayout;
-import io.faultline.workshop.Participation;
-import io.faultline.workshop.Workshop;
-import io.faultline.workshop.WorkshopId;
-import io.faultline.workshop.Workshops;
 import java.util.Optional;
 
 /// Lets someone with an invitation link join by name.

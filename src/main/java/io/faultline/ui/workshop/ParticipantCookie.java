@@ -2,7 +2,7 @@ package io.faultline.ui.workshop;
 
 import com.vaadin.flow.server.VaadinRequest;
 import com.vaadin.flow.server.VaadinServletResponse;
-import io.faultline.workshop.BrowserToken;
+import io.faultline.planning.workshop.BrowserToken;
 import jakarta.servlet.http.Cookie;
 import java.time.Duration;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package io.faultline.ui.workshop;
 
 import com.vaadin.flow.component.UI;
-import io.faultline.environment.analysis.AnalysisSubject;
 import io.faultline.kernel.SimTime;
-import io.faultline.result.failure.FailureResult;
+import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.simulation.sweep.AnalysisSubject;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.ui.work.PageTask;

@@ -1,9 +1,9 @@
 package io.faultline.ui.workshop;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.workshop.BrowserToken;
-import io.faultline.workshop.Facilitation;
-import io.faultline.workshop.WorkshopId;
+import io.faultline.planning.workshop.BrowserToken;
+import io.faultline.planning.workshop.Facilitation;
+import io.faultline.planning.workshop.WorkshopId;
 import java.util.function.UnaryOperator;
 
 /// One viewer's access to one workshop.

@@ -10,13 +10,13 @@ import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
-import io.faultline.report.Report;
+import io.faultline.planning.report.Report;
+import io.faultline.planning.workshop.BrowserToken;
+import io.faultline.planning.workshop.WorkshopId;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.report.ReportPane;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.workshop.flow.FlowStep;
-import io.faultline.workshop.BrowserToken;
-import io.faultline.workshop.WorkshopId;
 import java.util.Optional;
 
 /// The record of a decision, as it was frozen.

@@ -1,20 +1,20 @@
 package io.faultline.ui.workshop;
 
 import com.vaadin.flow.spring.annotation.SpringComponent;
+import io.faultline.planning.workshop.Facilitation;
+import io.faultline.planning.workshop.Participation;
+import io.faultline.planning.workshop.RunbookRehearsals;
+import io.faultline.planning.workshop.WorkshopChanges;
+import io.faultline.planning.workshop.Workshops;
+import io.faultline.planning.workshop.analysis.AnalysisQueue;
+import io.faultline.planning.workshop.analysis.DesignCalculator;
+import io.faultline.planning.workshop.analysis.FailureSweeps;
+import io.faultline.planning.workshop.analysis.RunbookSimulations;
 import io.faultline.ui.advisor.simulation.RunPlayer;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.ui.shell.signin.GuestEntry;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
-import io.faultline.workshop.Facilitation;
-import io.faultline.workshop.Participation;
-import io.faultline.workshop.RunbookRehearsals;
-import io.faultline.workshop.WorkshopChanges;
-import io.faultline.workshop.Workshops;
-import io.faultline.workshop.analysis.AnalysisQueue;
-import io.faultline.workshop.analysis.DesignCalculator;
-import io.faultline.workshop.analysis.FailureSweeps;
-import io.faultline.workshop.analysis.RunbookSimulations;
 import java.time.InstantSource;
 
 /// The application services that workshop pages use.

@@ -3,7 +3,7 @@ package io.faultline.bench.learners;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.journeys.FaultlineServer;
-import io.faultline.workshop.link.ScenarioLink;
+import io.faultline.planning.workshop.link.ScenarioLink;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.faultline.ui.environment;
 
-import static io.faultline.environment.TestInventories.cluster;
-import static io.faultline.environment.analysis.TestEnvironments.environment;
+import static io.faultline.planning.environment.TestInventories.cluster;
+import static io.faultline.planning.simulation.sweep.TestEnvironments.environment;
 import static io.faultline.ui.advisor.AnswerFixture.press;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,12 +15,12 @@ import io.faultline.coordination.gate.TestGates;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkKind;
 import io.faultline.coordination.gate.WorkSteps;
-import io.faultline.environment.Environment;
-import io.faultline.environment.analysis.AnalysisSubject;
-import io.faultline.result.failure.FailureResult;
-import io.faultline.result.failure.SingleFailure;
+import io.faultline.planning.environment.Environment;
+import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.simulation.sweep.AnalysisSubject;
+import io.faultline.planning.workshop.analysis.FailureSweeps;
 import io.faultline.testing.Screens;
-import io.faultline.workshop.analysis.FailureSweeps;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Advice;
-import io.faultline.workshop.link.Seal;
+import io.faultline.planning.workshop.link.Seal;
 import java.util.List;
 
 /// What has changed since a link was shared: it is judged anew by the rules of today. Nothing is said where both the

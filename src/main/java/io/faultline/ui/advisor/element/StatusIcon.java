@@ -4,7 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Finding.Weight;
-import io.faultline.result.verdict.VerdictState;
+import io.faultline.planning.result.verdict.VerdictState;
 import java.util.Locale;
 
 /// The status of a result, shown by shape and color and named for screen readers.

@@ -1,7 +1,7 @@
 package io.faultline.ui.advisor.element;
 
 import com.vaadin.flow.component.html.Span;
-import io.faultline.result.verdict.VerdictState;
+import io.faultline.planning.result.verdict.VerdictState;
 import java.util.Locale;
 
 /// A verdict as a shape and a word.

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
-import io.faultline.report.DecisionNotes;
+import io.faultline.planning.report.DecisionNotes;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.field.DateField;
 import io.faultline.ui.field.FormField;

@@ -9,7 +9,7 @@ import io.faultline.course.Assignments;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.MyAttempt;
 import io.faultline.lab.reader.DecisionLab;
-import io.faultline.report.text.RecordShortener;
+import io.faultline.planning.report.text.RecordShortener;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.Later;
 import io.faultline.workbench.Workbench;

@@ -5,11 +5,11 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
-import io.faultline.report.DecisionReport;
-import io.faultline.result.DesignResult;
+import io.faultline.planning.report.DecisionReport;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.workshop.link.Decision;
+import io.faultline.planning.workshop.link.DecisionChanges;
 import io.faultline.ui.workshop.Controls;
-import io.faultline.workshop.link.Decision;
-import io.faultline.workshop.link.DecisionChanges;
 import java.util.List;
 import java.util.Optional;
 

@@ -13,14 +13,14 @@ import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.coordination.gate.SteppedWork;
 import io.faultline.coordination.gate.WorkKind;
 import io.faultline.coordination.gate.WorkSteps;
-import io.faultline.proof.Breaker;
-import io.faultline.proof.Breaker.Found;
+import io.faultline.planning.simulation.Breaker;
+import io.faultline.planning.simulation.Breaker.Found;
+import io.faultline.planning.workshop.analysis.SimulationFailures;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.work.BusyRetry;
 import io.faultline.ui.work.PageWork;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.units.Plural;
-import io.faultline.workshop.analysis.SimulationFailures;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.faultline.ui.advisor.simulation;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.function.SerializableRunnable;
-import io.faultline.workshop.analysis.CalculationProgress;
+import io.faultline.planning.workshop.analysis.CalculationProgress;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A progress bar that another thread advances.

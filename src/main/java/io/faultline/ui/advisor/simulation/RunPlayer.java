@@ -1,9 +1,9 @@
 package io.faultline.ui.advisor.simulation;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.proof.Breaker.Struck;
-import io.faultline.proof.Fabric;
-import io.faultline.proof.Outcome;
+import io.faultline.planning.simulation.Breaker.Struck;
+import io.faultline.planning.simulation.Fabric;
+import io.faultline.planning.simulation.Outcome;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.workbench.Prepared;
 import io.faultline.workbench.Workbench;

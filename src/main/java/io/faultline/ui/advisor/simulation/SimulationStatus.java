@@ -8,10 +8,10 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.coordination.gate.WorkKind;
+import io.faultline.planning.workshop.analysis.AnalysisQueue;
+import io.faultline.planning.workshop.analysis.ScenarioAnalysis;
 import io.faultline.ui.work.BusyRetry;
 import io.faultline.ui.work.PageWork;
-import io.faultline.workshop.analysis.AnalysisQueue;
-import io.faultline.workshop.analysis.ScenarioAnalysis;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.kernel.SimTime;
-import io.faultline.proof.Outcome;
+import io.faultline.planning.simulation.Outcome;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.text.BrokenWords;
 import io.faultline.ui.fabric.text.EventWords;

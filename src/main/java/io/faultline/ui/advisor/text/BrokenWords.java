@@ -1,9 +1,9 @@
 package io.faultline.ui.advisor.text;
 
-import io.faultline.proof.Breaker.Found;
-import io.faultline.proof.Breaker.Struck;
-import io.faultline.proof.Limits;
-import io.faultline.proof.Outcome;
+import io.faultline.planning.simulation.Breaker.Found;
+import io.faultline.planning.simulation.Breaker.Struck;
+import io.faultline.planning.simulation.Limits;
+import io.faultline.planning.simulation.Outcome;
 import io.faultline.units.Units;
 import java.time.Duration;
 

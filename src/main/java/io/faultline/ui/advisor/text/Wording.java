@@ -4,7 +4,7 @@ import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Told;
-import io.faultline.result.verdict.ScenarioTerms;
+import io.faultline.planning.result.verdict.ScenarioTerms;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

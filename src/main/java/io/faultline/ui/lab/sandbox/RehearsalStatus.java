@@ -2,9 +2,9 @@ package io.faultline.ui.lab.sandbox;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.proof.rehearse.ProcedureRecording.ScriptId;
-import io.faultline.proof.rehearse.RehearsalVerdict;
-import io.faultline.proof.runbook.RunbookStep;
+import io.faultline.planning.runbook.RunbookStep;
+import io.faultline.planning.runbook.rehearse.ProcedureRecording.ScriptId;
+import io.faultline.planning.runbook.rehearse.RehearsalVerdict;
 import java.util.List;
 import java.util.stream.Stream;
 

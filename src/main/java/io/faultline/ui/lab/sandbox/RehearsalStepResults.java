@@ -1,9 +1,9 @@
 package io.faultline.ui.lab.sandbox;
 
-import io.faultline.proof.rehearse.ProcedureRecording.ScriptId;
-import io.faultline.proof.rehearse.RehearsalProgress;
-import io.faultline.proof.runbook.RunbookProcedure;
-import io.faultline.proof.runbook.RunbookStep;
+import io.faultline.planning.runbook.RunbookProcedure;
+import io.faultline.planning.runbook.RunbookStep;
+import io.faultline.planning.runbook.rehearse.ProcedureRecording.ScriptId;
+import io.faultline.planning.runbook.rehearse.RehearsalProgress;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.Outcome;

@@ -9,6 +9,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Situation;
 import io.faultline.lab.Step;
 import io.faultline.lab.reader.DecisionLab;
+import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.situation.Heading;
@@ -16,7 +17,6 @@ import io.faultline.ui.situation.RulesSay;
 import io.faultline.ui.situation.SituationCard;
 import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
-import io.faultline.workshop.link.ScenarioLink;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,9 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.planning.workshop.Facilitation;
+import io.faultline.planning.workshop.Participation;
+import io.faultline.planning.workshop.Workshop;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.field.DateField;
 import io.faultline.ui.field.FormField;
@@ -11,9 +14,6 @@ import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.workshop.Facilitation;
-import io.faultline.workshop.Participation;
-import io.faultline.workshop.Workshop;
 import java.util.List;
 
 /// Counts and opens the agreed actions, each with an owner.

@@ -2,15 +2,15 @@ package io.faultline.ui.workshop.decision;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.result.DesignResult;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.workshop.Workshop;
+import io.faultline.planning.workshop.analysis.StatedPosition;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.workshop.Workshop;
-import io.faultline.workshop.analysis.StatedPosition;
 import java.util.List;
 
 /// Shows how many have taken a position, and after the reveal who agrees with the selected design.

@@ -4,13 +4,13 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
+import io.faultline.planning.workshop.Workshop;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.WorkshopRecordView;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.workshop.Workshop;
 
 /// Counts and lists the frozen records of a workshop.
 final class RecordsButton extends NativeButton {

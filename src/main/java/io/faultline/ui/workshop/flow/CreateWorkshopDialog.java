@@ -6,12 +6,12 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
+import io.faultline.planning.workshop.Facilitation;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.signin.GuestEntry;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.WorkshopServices;
-import io.faultline.workshop.Facilitation;
 import java.util.function.UnaryOperator;
 
 /// Continues the Advisor's scenario in a workshop. A visitor without an account returns here after signing in.

@@ -1,7 +1,7 @@
 package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.Svg;
-import io.faultline.workshop.link.Founding;
+import io.faultline.planning.workshop.link.Founding;
 
 /// The picture of an example. Its classes are `f` frame, `b` filled, `l` line, `m` moving, `c` cut and `x` failed.
 final class ExamplePicture extends Svg {

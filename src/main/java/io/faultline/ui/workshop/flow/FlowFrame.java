@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
+import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.HasHead;
 import io.faultline.ui.workshop.Controls;
@@ -15,7 +16,6 @@ import io.faultline.ui.workshop.decision.DecisionStep;
 import io.faultline.ui.workshop.options.OptionsStep;
 import io.faultline.ui.workshop.requirements.RequirementsStep;
 import io.faultline.ui.workshop.today.TodayStep;
-import io.faultline.workshop.link.ScenarioLink;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,11 +7,11 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
+import io.faultline.planning.workshop.Workshop;
 import io.faultline.ui.advisor.answer.ShareButton;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.manual.link.ManualLink;
 import io.faultline.ui.workshop.Controls;
-import io.faultline.workshop.Workshop;
 import java.util.stream.Stream;
 
 /// The name, the stepper and the actions in the top bar. Menu shows the application's navigation below them.

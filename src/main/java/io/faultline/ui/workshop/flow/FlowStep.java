@@ -1,6 +1,6 @@
 package io.faultline.ui.workshop.flow;
 
-import io.faultline.workshop.WorkshopId;
+import io.faultline.planning.workshop.WorkshopId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.UI;
-import io.faultline.result.AssessmentSummary;
-import io.faultline.result.failure.FailureResult;
+import io.faultline.planning.result.AssessmentSummary;
+import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.workshop.analysis.AnalysisQueue;
+import io.faultline.planning.workshop.analysis.FailureSweeps;
+import io.faultline.planning.workshop.analysis.ScenarioAnalysis;
+import io.faultline.planning.workshop.analysis.SweepProgress;
+import io.faultline.planning.workshop.analysis.WorkshopDesigns;
 import io.faultline.ui.environment.SweepFollower;
-import io.faultline.workshop.analysis.AnalysisQueue;
-import io.faultline.workshop.analysis.FailureSweeps;
-import io.faultline.workshop.analysis.ScenarioAnalysis;
-import io.faultline.workshop.analysis.SweepProgress;
-import io.faultline.workshop.analysis.WorkshopDesigns;
 import java.util.List;
 import java.util.Optional;
 

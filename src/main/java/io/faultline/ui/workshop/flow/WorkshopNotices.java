@@ -2,9 +2,9 @@ package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.planning.workshop.WorkshopSelection;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
-import io.faultline.workshop.WorkshopSelection;
 import java.util.Optional;
 
 /// Tells an editor about replaced entries, and a participant about a selection that they have not seen on Options.

@@ -2,9 +2,9 @@ package io.faultline.ui.workshop.options;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.result.DesignResult;
-import io.faultline.result.RequirementSummary;
-import io.faultline.result.verdict.VerdictState;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.RequirementSummary;
+import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;

@@ -2,9 +2,9 @@ package io.faultline.ui.workshop.options;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.result.RequirementSummary;
-import io.faultline.result.verdict.RecoveryFigure;
-import io.faultline.result.verdict.VerdictState;
+import io.faultline.planning.result.RequirementSummary;
+import io.faultline.planning.result.verdict.RecoveryFigure;
+import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.ui.advisor.element.Pieces;
 import java.util.EnumSet;
 import java.util.Set;

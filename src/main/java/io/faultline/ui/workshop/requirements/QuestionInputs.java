@@ -10,11 +10,11 @@ import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.planning.workshop.WorkshopInputs;
+import io.faultline.planning.workshop.edit.ScenarioProperty;
+import io.faultline.planning.workshop.edit.TargetProperties;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.workshop.WorkshopInputs;
-import io.faultline.workshop.edit.ScenarioProperty;
-import io.faultline.workshop.edit.TargetProperties;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.Component;
-import io.faultline.result.DesignResult;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;

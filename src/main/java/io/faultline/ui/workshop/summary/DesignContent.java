@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
-import io.faultline.result.DesignResult;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.util.List;
 import java.util.Optional;

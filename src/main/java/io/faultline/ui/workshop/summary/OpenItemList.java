@@ -6,15 +6,15 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
-import io.faultline.result.DesignResult;
-import io.faultline.result.verdict.Check;
-import io.faultline.result.verdict.DesignCondition;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.DesignCondition;
+import io.faultline.planning.workshop.edit.OpenQuestions;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.requirements.QuestionDialog;
-import io.faultline.workshop.edit.OpenQuestions;
 import java.util.List;
 
 /// Questions, conditions or unchecked items, with a button for each one that the viewer can answer.

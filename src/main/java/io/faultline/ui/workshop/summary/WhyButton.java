@@ -2,7 +2,7 @@ package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.result.DesignResult;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.units.Plural;

@@ -3,11 +3,11 @@ package io.faultline.ui.advisor.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
+import io.faultline.planning.workshop.link.Decision;
+import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.BrowserlessFlow;
 import io.faultline.ui.flows.SimulatedBrowser;
-import io.faultline.workshop.link.Decision;
-import io.faultline.workshop.link.ScenarioLink;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.html.NativeButton;
 import io.faultline.advisor.Scenario;
-import io.faultline.proof.Breaker;
+import io.faultline.planning.simulation.Breaker;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
 import org.junit.jupiter.api.Test;

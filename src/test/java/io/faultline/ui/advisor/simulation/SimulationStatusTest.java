@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
+import io.faultline.planning.workshop.link.Founding;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
-import io.faultline.workshop.link.Founding;
 import org.junit.jupiter.api.Test;
 
 @ViewPackages(classes = SimulationStatusTest.class)

@@ -3,7 +3,7 @@ package io.faultline.ui.lab.inspector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.blueprint.Blueprint;
-import io.faultline.environment.LargeEnvironments;
+import io.faultline.planning.environment.LargeEnvironments;
 import io.faultline.testing.Screens;
 import io.faultline.testing.Story;
 import io.faultline.ui.lab.pane.Glances;

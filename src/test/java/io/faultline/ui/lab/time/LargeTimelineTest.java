@@ -3,7 +3,7 @@ package io.faultline.ui.lab.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.blueprint.Blueprint;
-import io.faultline.environment.LargeEnvironments;
+import io.faultline.planning.environment.LargeEnvironments;
 import io.faultline.testing.Story;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.pane.Glances;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.UI;
 import io.faultline.advisor.Scenario;
+import io.faultline.planning.workshop.analysis.DesignKey;
+import io.faultline.planning.workshop.analysis.RecordDraft;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowFixture;
 import io.faultline.ui.workshop.flow.FlowStep;
-import io.faultline.workshop.analysis.DesignKey;
-import io.faultline.workshop.analysis.RecordDraft;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.UI;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.planning.workshop.link.Founding;
+import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.flows.SimulatedBrowser;
-import io.faultline.workshop.link.Founding;
-import io.faultline.workshop.link.ScenarioLink;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;

@@ -3,11 +3,11 @@ package io.faultline.ui.workshop.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.inventory.Inventory;
+import io.faultline.planning.inventory.Inventory;
+import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.ui.flows.BrowserlessFlow;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.WorkshopContext;
-import io.faultline.workshop.link.ScenarioLink;
 import java.util.function.Consumer;
 import org.springframework.context.ApplicationContext;
 

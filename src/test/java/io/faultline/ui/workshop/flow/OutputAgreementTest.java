@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
 import io.faultline.advisor.Scenario;
-import io.faultline.inventory.reader.InventoryFile;
-import io.faultline.inventory.reader.InventoryReader;
-import io.faultline.proof.RandomScenarios;
+import io.faultline.planning.inventory.reader.InventoryFile;
+import io.faultline.planning.inventory.reader.InventoryReader;
+import io.faultline.planning.simulation.RandomScenarios;
 import io.faultline.ui.flows.SimulatedBrowser;
 import java.io.IOException;
 import java.nio.file.Files;

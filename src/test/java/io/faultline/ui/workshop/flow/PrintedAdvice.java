@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Need;
 import io.faultline.cli.Ran;
-import io.faultline.result.verdict.ScenarioTerms;
+import io.faultline.planning.result.verdict.ScenarioTerms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

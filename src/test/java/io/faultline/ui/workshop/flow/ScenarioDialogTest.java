@@ -4,8 +4,8 @@ import static io.faultline.ui.advisor.AnswerFixture.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
+import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.flows.SimulatedBrowser;
-import io.faultline.workshop.link.Founding;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,10 +3,10 @@ package io.faultline.ui.workshop.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.report.DecisionNotes;
+import io.faultline.planning.report.DecisionNotes;
+import io.faultline.planning.workshop.analysis.DesignKey;
+import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.flows.SimulatedBrowser;
-import io.faultline.workshop.analysis.DesignKey;
-import io.faultline.workshop.link.Founding;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;

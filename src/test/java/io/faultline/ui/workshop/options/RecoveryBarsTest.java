@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.coordination.gate.WorkGate;
-import io.faultline.result.AssessmentSummary;
-import io.faultline.workshop.analysis.ScenarioAnalysis;
-import io.faultline.workshop.link.Founding;
+import io.faultline.planning.result.AssessmentSummary;
+import io.faultline.planning.workshop.analysis.ScenarioAnalysis;
+import io.faultline.planning.workshop.link.Founding;
 import org.junit.jupiter.api.Test;
 
 class RecoveryBarsTest {

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.UI;
 import io.faultline.advisor.Scenario;
-import io.faultline.report.text.AdviceText;
-import io.faultline.result.verdict.Threshold;
+import io.faultline.planning.report.text.AdviceText;
+import io.faultline.planning.result.verdict.Threshold;
+import io.faultline.planning.workshop.link.Founding;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowFixture;
 import io.faultline.ui.workshop.flow.FlowStep;
-import io.faultline.workshop.link.Founding;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

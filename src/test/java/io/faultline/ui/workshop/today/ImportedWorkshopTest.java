@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.select.Select;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.environment.TestInventories;
+import io.faultline.planning.environment.TestInventories;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FileTransfers;
 import io.faultline.ui.workshop.flow.FlowStep;

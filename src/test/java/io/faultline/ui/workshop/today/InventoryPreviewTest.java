@@ -2,10 +2,10 @@ package io.faultline.ui.workshop.today;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.environment.ListedVm;
-import io.faultline.environment.TestInventories;
-import io.faultline.inventory.InventoryVm;
-import io.faultline.workshop.ScopedVm;
+import io.faultline.planning.environment.ListedVm;
+import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.workshop.ScopedVm;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Workload;
+import io.faultline.planning.workshop.TierRule;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
-import io.faultline.workshop.TierRule;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

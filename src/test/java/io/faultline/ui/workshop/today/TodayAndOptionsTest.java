@@ -3,8 +3,8 @@ package io.faultline.ui.workshop.today;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.environment.TestInventories;
-import io.faultline.inventory.InventoryHost;
+import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.inventory.InventoryHost;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;

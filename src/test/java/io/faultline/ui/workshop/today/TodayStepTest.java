@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.select.Select;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.environment.TestInventories;
-import io.faultline.inventory.Inventory;
+import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.inventory.Inventory;
 import io.faultline.testing.Screens;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.flows.SimulatedBrowser;

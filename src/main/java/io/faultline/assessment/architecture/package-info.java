@@ -1,7 +1,0 @@
-/// Describes candidates to the architecture rules, and orders them as those rules prefer.
-@NullMarked
-@NamedInterface("architecture")
-package io.faultline.assessment.architecture;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

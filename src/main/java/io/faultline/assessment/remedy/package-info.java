@@ -1,5 +1,0 @@
-/// Sizes the remedy that a design rule names, as alternative changes with the preferred one first.
-@NullMarked
-package io.faultline.assessment.remedy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/// Searches the orderable sizes for hardware that passes the design rules, and describes the result.
-@NullMarked
-@NamedInterface("sizing")
-package io.faultline.assessment.sizing;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

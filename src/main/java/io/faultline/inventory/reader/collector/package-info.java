@@ -1,7 +1,0 @@
-/// Reads the file that `Get-FaultlineInventory.ps1` writes. Start at [CollectorReader].
-///
-/// The script records what Windows reports, and this package interprets it.
-@NullMarked
-package io.faultline.inventory.reader.collector;
-
-import org.jspecify.annotations.NullMarked;

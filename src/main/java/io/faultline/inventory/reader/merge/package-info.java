@@ -1,5 +1,0 @@
-/// Merges the rows of an inventory that describe the same VM.
-@NullMarked
-package io.faultline.inventory.reader.merge;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,140 @@
+package io.faultline.planning.assessment.check;
+
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
+
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.OrganizationPolicy;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.planning.design.DesignValues;
+import io.faultline.planning.design.GroupFigure;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.PlanningValues;
+import io.faultline.planning.design.StorageDemand;
+import io.faultline.planning.design.StorageLayout;
+import io.faultline.planning.design.Topology;
+import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.result.verdict.Change;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// The design under review, with its requirements and the limits that it is calculated with.
+public final class CheckContext {
+
+    public final InfrastructureDesign design;
+    public final DesignValues values;
+    public final Topology topology;
+    public final ProductLimits limits;
+    public final PlanningValues planning;
+    public final List<Requirement> requirements = new ArrayList<>();
+
+    public CheckContext(InfrastructureDesign design, ProductLimits limits) {
+        this.design = design;
+        this.values = design.values();
+        this.topology = design.topology();
+        this.limits = limits;
+        planning = new PlanningValues(design, limits);
+        for (VmGroup group : design.groups()) {
+            for (Demand demand : group.demands()) {
+                Technology technology = group.technologies().get(demand.need());
+                if (technology != null) {
+                    requirements.add(new Requirement(group, demand, technology));
+                }
+            }
+        }
+    }
+
+    public boolean any(Predicate<Requirement> scope) {
+        return requirements.stream().anyMatch(scope);
+    }
+
+    public <T> T limit(ProductLimit<T> limit) {
+        return limits.get(limit);
+    }
+
+    /// Returns whether the second site is itself a required change, so that its size is proposed and not asked for.
+    public boolean isSecondSiteProposed() {
+        return values.isProposed(SECOND_SITE);
+    }
+
+    /// Returns the same architecture built with one other value.
+    public <T> InfrastructureDesign rebuild(ScenarioField<T> field, T value) {
+        return rebuild(design.scenario().withChanges(Holdings.UNKNOWN.with(field, value)));
+    }
+
+    /// Returns the same architecture after one more change.
+    public CheckContext after(Change change) {
+        return new CheckContext(rebuild(Change.applyAll(design.scenario(), List.of(change))), limits);
+    }
+
+    private InfrastructureDesign rebuild(Scenario changed) {
+        return InfrastructureDesign.build(values.given(), changed, design.architecture(), limits);
+    }
+
+    public OrganizationPolicy policy() {
+        return design.scenario().policy();
+    }
+
+    /// Returns the most vCPUs per core: as the policy says, or else the planning ratio.
+    public double vcpusPerCore() {
+        return policy().vcpusPerCore().orElse(limit(ProductLimit.VCPUS_PER_CORE).doubleValue());
+    }
+
+    public boolean isPooled() {
+        return topology.storage() == StorageLayout.Kind.POOL;
+    }
+
+    /// Returns the most nodes that the cluster can have.
+    public int mostNodes() {
+        return limit(isPooled() ? ProductLimit.S2D_MAXIMUM_NODES : ProductLimit.CLUSTER_NODES);
+    }
+
+    /// Returns a stated size or rate; 0 if it is not stated.
+    public long stated(ScenarioField<Long> field) {
+        return values.bounds(field).figure();
+    }
+
+    /// Returns how many hosts may be down at once: as the policy says, or one if a requirement needs a spare host.
+    public int spareHosts() {
+        return policy().spareHosts().orElse(any(Requirement::needsSpareHost) ? 1 : 0);
+    }
+
+    /// Returns an amount after the stated growth, rounded up.
+    public long grown(long amount) {
+        return values.stated().grown(amount);
+    }
+
+    /// Returns the size of the disks of some groups; 0 if it is not known.
+    public long diskBytes(Predicate<VmGroup> selected) {
+        return new StorageDemand(design).diskBytes(selected);
+    }
+
+    /// Returns the sustained write rate of some groups.
+    public GroupFigure.Total sustainedWrites(Predicate<VmGroup> selected) {
+        return new StorageDemand(design).sustainedWrites(selected);
+    }
+
+    /// Returns the number of VMs in some groups as far as it is stated.
+    public int statedVms(Predicate<VmGroup> selected) {
+        return values.isStated(VM_COUNT) && design.groups().stream().allMatch(selected)
+                ? design.vms().size()
+                : design.groups().stream()
+                        .filter(selected)
+                        .filter(VmGroup::countStated)
+                        .mapToInt(VmGroup::vmCount)
+                        .sum();
+    }
+
+    /// Returns the part of a total, after growth, that some groups have if all VMs are alike; 0 if the counts are not
+    /// known.
+    public double shareOf(long total, Predicate<VmGroup> selected) {
+        int all = statedVms(_ -> true);
+        return all == design.vms().size() && all > 0 ? (double) grown(total) * statedVms(selected) / all : 0;
+    }
+}

@@ -1,0 +1,15 @@
+package io.faultline.planning.assessment.check;
+
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.RuleResult;
+import java.util.List;
+
+/// Judges figures with the design rules of one library.
+public interface DesignRuleRunner {
+
+    ProductLimits limits();
+
+    /// Returns what the rules report, in the order of their IDs, also where no requirement depends on it.
+    List<RuleResult> check(List<DesignFact> facts, List<String> disabledRules);
+}

@@ -1,0 +1,124 @@
+package io.faultline.planning.assessment.check;
+
+import static io.faultline.advisor.ScenarioField.HOST_CORES;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.PEAK_CPU_CORES;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.VCPUS;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.planning.design.DesignVm;
+import io.faultline.planning.design.HostMemoryReserve;
+import io.faultline.planning.design.InputBounds;
+import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.units.Plural;
+
+/// The hosts that a design provides for a second site that has none. One change states their number and size.
+public record NewSiteHosts(CheckContext context) {
+
+    private static final long USUAL_LARGEST_HOST = 512L << 30;
+
+    /// Returns whether such a change has been made, so that a remedy must restate it instead of adding to it.
+    public boolean areProvided() {
+        return context.values.isProposed(SECOND_SITE_CAPACITY)
+                && context.values.isProposed(SECOND_SITE_HOST_MEMORY)
+                && (context.isSecondSiteProposed() || !context.values.given().has(SECOND_SITE_HOSTS));
+    }
+
+    /// Returns the fewest and then the smallest hosts that hold the totals with headroom. The rules may ask for more.
+    public Change smallest() {
+        long required = (long) Math.ceil(
+                (double) context.grown(context.design.memory(this::isRecovered).amount())
+                        * 100
+                        / (100 - context.policy().newHardwareHeadroomPercent()));
+        int hosts = context.topology.stretched() || context.values.isStated(SECOND_SITE_HOSTS)
+                ? context.topology.secondaryHosts()
+                : Math.clamp(
+                        Math.max(Math.ceilDiv(required, Math.max(1, mostMemory() - reserve())), hostsForLoad()),
+                        fewest(),
+                        context.limit(ProductLimit.CLUSTER_NODES));
+        long each = Math.max(largestVm(), Math.ceilDiv(required, hosts)) + reserve();
+        return provide(hosts, Math.min(mostMemory(), OrderableSizes.hostMemoryFor(each)));
+    }
+
+    /// Returns the fewest hosts. Storage Replica copies from a cluster only to another cluster.
+    public int fewest() {
+        return context.topology.clustered() && context.design.technologies().contains(Technology.STORAGE_REPLICA)
+                ? 2
+                : 1;
+    }
+
+    /// Returns the most bytes of memory per host. CPU figures are often missing, so a recovery host is not made
+    /// much denser than those that run the VMs today.
+    public long mostMemory() {
+        long usual = context.topology.stretched() ? OrderableSizes.HOST_MEMORY.getLast() : USUAL_LARGEST_HOST;
+        long today = today(HOST_MEMORY);
+        return OrderableSizes.hostMemoryFor(Math.max(Math.max(usual, today), largestVm() + reserve()));
+    }
+
+    public Change provide(int hosts, long memoryBytes) {
+        boolean withCores = cores() > 0 && !context.topology.stretched();
+        Change change = Change.of(
+                        context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS,
+                        "Provide " + Plural.of(hosts, "host") + " of " + Phrases.size(memoryBytes)
+                                + (withCores ? " and " + cores() + " cores" : "") + " at the second site",
+                        SECOND_SITE_HOSTS,
+                        hosts)
+                .and(SECOND_SITE_HOST_MEMORY, memoryBytes)
+                .and(SECOND_SITE_CAPACITY, true);
+        return withCores ? change.and(SECOND_SITE_HOST_CORES, cores()) : change;
+    }
+
+    private long hostsForLoad() {
+        long forVms = Math.ceilDiv(context.statedVms(this::isRecovered), context.limit(ProductLimit.HOST_VMS));
+        double ratio = context.vcpusPerCore();
+        double needed = Math.max(
+                share(VCPUS) / ratio, share(PEAK_CPU_CORES) * 100 / context.limit(ProductLimit.CPU_LOAD_PERCENT));
+        int each = cores() == 0 ? context.planning.hostCores(false) : cores();
+        return Math.max(forVms, (long) Math.ceil(needed / each));
+    }
+
+    private double share(ScenarioField<Integer> total) {
+        return context.shareOf(context.values.count(total), this::isRecovered);
+    }
+
+    /// Returns the cores per host, by default as at the primary site; 0 if they are not known.
+    private int cores() {
+        return context.values.isStated(SECOND_SITE_HOST_CORES)
+                ? context.values.get(SECOND_SITE_HOST_CORES)
+                : (int) today(HOST_CORES);
+    }
+
+    /// Returns a size of the primary hosts before any upgrade; 0 if it is not known.
+    private long today(ScenarioField<? extends Number> field) {
+        Holdings given = context.values.given();
+        return InputBounds.of(given.has(field) ? given : context.values.stated(), field)
+                .figure();
+    }
+
+    private boolean isRecovered(VmGroup group) {
+        return context.topology.stretched() || group.usesSecondSite();
+    }
+
+    private long largestVm() {
+        return context.design.vms().stream()
+                .filter(vm -> isRecovered(context.design.group(vm)))
+                .mapToLong(DesignVm::memoryBytes)
+                .max()
+                .orElse(0);
+    }
+
+    private long reserve() {
+        return HostMemoryReserve.bytes(
+                context.values.stated(), context.isPooled() && context.topology.stretched(), context.limits);
+    }
+}

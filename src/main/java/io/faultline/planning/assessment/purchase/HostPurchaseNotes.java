@@ -1,0 +1,90 @@
+package io.faultline.planning.assessment.purchase;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Processor;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.planning.assessment.check.CheckContext;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.result.bill.PurchaseNote;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.ChangeKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Says what to reconsider before the hosts of a design are ordered.
+public final class HostPurchaseNotes {
+
+    private static final String VCPU_RATIO_RULE = "DCU-001";
+
+    private HostPurchaseNotes() {}
+
+    public static List<PurchaseNote> of(InfrastructureDesign design, List<Change> changes) {
+        return Stream.of(mixedGenerations(design, changes), planningRatio(design, changes).stream())
+                .flatMap(notes -> notes)
+                .toList();
+    }
+
+    /// Follows a change that orders current processors for hosts that join older ones.
+    private static Stream<PurchaseNote> mixedGenerations(InfrastructureDesign design, List<Change> changes) {
+        boolean mixed = changes.stream().anyMatch(change -> change.kind() == ChangeKind.HOST_MODEL)
+                && design.hosts().stream().anyMatch(host -> host.runsProduction() && !host.isNew());
+        return design.hosts().stream()
+                .filter(host -> mixed && host.runsProduction())
+                .flatMap(host -> host.sizedLike().filter(old -> !old.equals(host.processor())).stream())
+                .map(Processor::generation)
+                .limit(1)
+                .map(
+                        generation -> new PurchaseNote(
+                                PurchaseNote.Kind.HOSTS,
+                                generation + " is no longer sold: consider Hardware > Replace.",
+                                generation
+                                        + " is no longer sold, so the added hosts have current processors. Live migration between the generations needs compatibility mode. Before ordering, compare with replacing all hosts."));
+    }
+
+    private static Optional<PurchaseNote> planningRatio(InfrastructureDesign design, List<Change> changes) {
+        boolean decisive = changes.stream()
+                .filter(change -> change.piece() == Piece.HOSTS)
+                .flatMap(change -> change.causes().stream())
+                .anyMatch(cause -> cause.rule().equals(VCPU_RATIO_RULE));
+        if (!decisive
+                || Stream.of(true, false).noneMatch(primary -> needsLastHost(SiteHosts.of(design, changes, primary)))
+                || design.scenario().policy().vcpusPerCore().isPresent()) {
+            return Optional.empty();
+        }
+        String assumption =
+                "Hosts sized at " + ProductLimits.shipped().get(ProductLimit.VCPUS_PER_CORE) + " vCPUs per core";
+        int load = design.layout().readings().cpuLoadPercent();
+        return Optional.of(
+                new PurchaseNote(
+                        PurchaseNote.Kind.HOSTS,
+                        assumption + (load == 0 ? "." : "; measured load is " + load + "%."),
+                        assumption + ", a planning value and not a Hyper-V limit. "
+                                + (load == 0
+                                        ? ""
+                                        : "The inventory shows " + load
+                                                + "% CPU load with all hosts up, which may not be the peak. ")
+                                + "If the peak load allows it, set a higher ratio in the policy; fewer hosts may then suffice."));
+    }
+
+    /// Returns whether a site could do with one host fewer, but would then exceed the ratio.
+    private static boolean needsLastHost(SiteHosts site) {
+        InfrastructureDesign design = site.design();
+        var context = new CheckContext(design, ProductLimits.shipped());
+        int spare = site.primary() && !design.topology().stretched() ? context.spareHosts() : 0;
+        int cores = site.all().stream()
+                .mapToInt(site::cores)
+                .sorted()
+                .limit(Math.max(0, site.all().size() - spare - 1))
+                .sum();
+        Holdings stated = design.values().stated();
+        return !site.bought().isEmpty()
+                && cores > 0
+                && stated.get(ScenarioField.VCPUS)
+                        .filter(vcpus -> (double) stated.grown(vcpus) > cores * context.vcpusPerCore())
+                        .isPresent();
+    }
+}

@@ -1,0 +1,77 @@
+package io.faultline.planning.assessment.purchase;
+
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.planning.design.DesignValues;
+import io.faultline.planning.design.HostStorage;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.InputBounds;
+import io.faultline.planning.result.bill.PurchaseNote;
+import io.faultline.units.Units;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Asks for room on each owned host of a site. A scenario does not state the usable capacity of a host.
+record LocalStorageNote(StoragePurchases storage) {
+
+    Optional<PurchaseNote> create() {
+        InfrastructureDesign design = storage.site().design();
+        boolean primary = storage.site().primary();
+        List<HostStorage> hosts = storage.hosts()
+                .filter(host -> host.known() && (host.statedBytes() > 0 || !storage.isOrdered(host)))
+                .toList();
+        if (hosts.isEmpty()
+                || (!primary
+                        && (design.technologies().contains(Technology.STORAGE_REPLICA)
+                                || !design.layout().second().cluster().isEmpty()
+                                || hasAmpleRoom(hosts)))) {
+            return Optional.empty();
+        }
+        List<String> amounts = new ArrayList<>();
+        hosts.stream()
+                .collect(Collectors.groupingBy(
+                        host -> HostStorage.formatRequired(host.requiredBytes()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .forEach((size, alike) -> amounts.add(size + " on " + storage.names(alike)));
+        String detail = "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."
+                + (primary ? "" : equalShares());
+        String total =
+                Units.size(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
+        if (!primary && design.layout().stoppedDiskBytes() > 0) {
+            return Optional.of(new PurchaseNote(
+                    PurchaseNote.Kind.EQUIPMENT,
+                    "Confirm " + total + " of second-site storage for the running VMs.",
+                    detail + " This is for the running VMs; those that are off are not replicated."));
+        }
+        return Optional.of(new PurchaseNote(
+                PurchaseNote.Kind.EQUIPMENT,
+                "Confirm " + total + " of local storage at the " + (primary ? "primary" : "second") + " site.",
+                detail));
+    }
+
+    /// The scenario states only the total of the site, so an order assumes that its hosts are alike.
+    private String equalShares() {
+        DesignValues values = storage.site().design().values();
+        long owners =
+                InputBounds.of(values.given(), ScenarioField.SECOND_SITE_HOSTS).figure();
+        long total = InputBounds.of(values.given(), ScenarioField.SECOND_SITE_STORAGE)
+                .figure();
+        return owners > 1 && total > 0 && values.isProposed(ScenarioField.SECOND_SITE_STORAGE)
+                ? " The purchases assume that each existing host has " + Units.size(total / owners) + " today."
+                : "";
+    }
+
+    /// Returns whether an equal share of the stated storage holds twice what any host needs.
+    private boolean hasAmpleRoom(List<HostStorage> hosts) {
+        long share = hosts.stream().mapToLong(HostStorage::statedBytes).sum()
+                / (storage.site().owned().isEmpty()
+                                ? storage.site().all()
+                                : storage.site().owned())
+                        .size();
+        return hosts.stream().allMatch(host -> host.requiredBytes() <= share / 2);
+    }
+}

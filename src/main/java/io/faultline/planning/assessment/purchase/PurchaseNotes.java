@@ -1,0 +1,155 @@
+package io.faultline.planning.assessment.purchase;
+
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.InitialReplication;
+import io.faultline.advisor.facts.PrerequisiteFact.LinkGrowth;
+import io.faultline.planning.design.HostStorage;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.StorageDemand;
+import io.faultline.planning.design.StorageLayout;
+import io.faultline.planning.design.VendorUnits;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
+import io.faultline.planning.result.bill.PurchaseNote;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.units.Plural;
+import io.faultline.units.Units;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Says what a purchase list expects of the owned equipment, and what a quote adds.
+final class PurchaseNotes {
+
+    /// A link that needs more than this share after growth has no room for other traffic.
+    private static final double NEARLY_FULL = 0.9;
+
+    private final InfrastructureDesign design;
+    private final List<PurchaseNote> notes = new ArrayList<>();
+
+    private PurchaseNotes(InfrastructureDesign design) {
+        this.design = design;
+    }
+
+    /// Returns the notes on a bill. The one on a quote is last, and only there if hosts or an array are bought.
+    static List<PurchaseNote> of(
+            InfrastructureDesign design, List<Change> changes, List<DesignFact> facts, List<BillLine> lines) {
+        var result = new PurchaseNotes(design);
+        List<HostStorage> storage = design.hostStorage();
+        List<SiteHosts> sites = SiteHosts.both(design, changes);
+        result.notes.addAll(HostPurchaseNotes.of(design, changes));
+        result.addSeedingMedia(facts);
+
+        result.addVolumes();
+        sites.forEach(site -> new LocalStorageNote(new StoragePurchases(site, storage))
+                .create()
+                .ifPresent(result.notes::add));
+        result.addLicenses(sites.getFirst());
+        result.addUnlicensedSite(sites.getFirst(), sites.getLast());
+        result.addLinks(facts);
+        result.addSwitchPorts(sites.getLast(), lines);
+        if (new StorageDemand(design).hasNewArray()
+                || sites.stream().anyMatch(site -> !site.bought().isEmpty())) {
+            result.notes.add(new PurchaseNote(
+                    PurchaseNote.Kind.QUOTE,
+                    "A quote adds further items.",
+                    "A quote adds " + (design.storage().kind() == StorageLayout.Kind.SAN ? "SAN adapters, " : "")
+                            + "storage controllers, " + (design.topology().clustered() ? "" : "switch ports, ")
+                            + "cables, optics, racks, UPS, "
+                            + (design.values().isProposed(ScenarioField.SECOND_SITE) ? "a firewall, " : "")
+                            + "backup, client access licenses, support, installation and tax."));
+        }
+        return List.copyOf(result.notes);
+    }
+
+    private void addSeedingMedia(List<DesignFact> facts) {
+        facts.stream()
+                .filter(InitialReplication.class::isInstance)
+                .map(InitialReplication.class::cast)
+                .filter(copy -> !copy.azure() && copy.copySeconds() > copy.windowSeconds())
+                .map(copy -> "Provide encrypted external media to seed " + Units.size(copy.dataBytes())
+                        + " of replicas: at least " + VendorUnits.terabytes(copy.dataBytes())
+                        + " TB as drives are sold (decimal). They are not on the bill.")
+                .distinct()
+                .forEach(text -> add("Provide encrypted media for seeding.", text));
+    }
+
+    private void addVolumes() {
+        var demand = new StorageDemand(design);
+        long total = demand.sharedBytes();
+        if (total == 0) {
+            return;
+        }
+        if (!design.volumes().getFirst().existing()
+                && design.storage().kind() != StorageLayout.Kind.POOL
+                && !demand.hasNewArray()
+                && (design.topology().stretched()
+                        || total > design.layout().readings().sharedBytes())) {
+            add(
+                    "Confirm " + Units.size(total) + " of shared storage at "
+                            + (design.topology().stretched() ? "each site." : "the primary site."),
+                    "Check that the existing shared storage provides " + Units.size(total)
+                            + " for the volumes, including their free space.");
+        }
+    }
+
+    private void addLicenses(SiteHosts site) {
+        if (!design.values().isNo(ScenarioField.DATACENTER_EDITION)
+                || site.owned().isEmpty()
+                || !CoreLicenses.areKept(site)) {
+            return;
+        }
+        int vms = site.vmsAfterFailure().applyAsInt(site.owned().getFirst());
+        int sets = CoreLicenses.standardSets(vms);
+        if (sets > 1) {
+            long packs = site.owned().stream()
+                    .mapToLong(host -> sets * CoreLicenses.packs(site, host))
+                    .sum();
+            add(
+                    "Check the Windows Server Standard licenses.",
+                    "Check that each existing host is licensed for " + vms + " VMs: at least " + packs
+                            + " Standard 2-core packs in total, if all run Windows Server.");
+        }
+    }
+
+    private void addUnlicensedSite(SiteHosts primary, SiteHosts second) {
+        if (!second.owned().isEmpty() && CoreLicenses.areKept(second) && !CoreLicenses.areKept(primary)) {
+            long count = second.ifCounted(second.owned().size());
+            String hosts = count == 0 ? "the secondary hosts" : Plural.of(count, "secondary host");
+            add(
+                    "Licenses for " + hosts + " are not included.",
+                    "The bill has no Windows Server licenses for " + hosts
+                            + " that you own. Check that they are licensed.");
+        }
+    }
+
+    /// A link that becomes too slow limits the verdict, so a rule reports it.
+    private void addLinks(List<DesignFact> facts) {
+        for (DesignFact fact : facts) {
+            if (fact instanceof LinkGrowth(String name, long owned, long grown)
+                    && grown <= owned
+                    && (double) grown > NEARLY_FULL * (double) owned) {
+                add(
+                        "Plan more bandwidth for growth.",
+                        "The existing " + name + " carries today's writes. After growth, it needs "
+                                + LinkSizing.format(grown) + ". It has " + LinkSizing.format(owned)
+                                + ", so reserve it for replication or upgrade it.");
+            }
+        }
+    }
+
+    private void addSwitchPorts(SiteHosts second, List<BillLine> lines) {
+        if (!second.bought().isEmpty()
+                && lines.stream().noneMatch(line -> line.kind() == PurchaseKind.SWITCH && !line.primarySite())) {
+            add(
+                    "Check for free switch ports at the second site.",
+                    "Check that the second site has " + HostPurchases.ADAPTERS + " free switch ports of "
+                            + LinkSizing.format(design.get(ScenarioField.STORAGE_NETWORK)) + " for each new host.");
+        }
+    }
+
+    private void add(String summary, String text) {
+        notes.add(new PurchaseNote(PurchaseNote.Kind.EQUIPMENT, summary, text));
+    }
+}

@@ -1,0 +1,132 @@
+package io.faultline.planning.design;
+
+import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
+import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
+
+import io.faultline.advisor.ActualEnvironment;
+import io.faultline.advisor.ActualEnvironment.ActualHost;
+import io.faultline.advisor.ActualLayout.HostRole;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.advisor.VmSettings.ExistingReplica;
+import io.faultline.planning.design.VmFigures.SizedVm;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the design that an inventory describes: the technologies that are in place, and no others.
+public final class CurrentDesign {
+
+    private CurrentDesign() {}
+
+    /// Builds the current state of a scenario whose layout is [ActualLayout#current()].
+    public static InfrastructureDesign of(Scenario scenario, ProductLimits limits) {
+        Topology topology = topology(scenario);
+        Map<Need, Technology> usual = new EnumMap<>(Need.class);
+        Map<Architecture.WorkloadNeed, Technology> exceptions = new LinkedHashMap<>();
+        Set<Architecture.WorkloadNeed> uncovered = new LinkedHashSet<>();
+        for (GroupOutline group : GroupOutline.of(scenario)) {
+            for (Demand demand : group.demands()) {
+                var key = new Architecture.WorkloadNeed(group.index(), demand.need());
+                Technology technology = inPlace(demand.need(), group, scenario, topology);
+                if (technology == null) {
+                    uncovered.add(key);
+                } else if (usual.computeIfAbsent(demand.need(), _ -> technology) != technology) {
+                    exceptions.put(key, technology);
+                }
+            }
+        }
+        var architecture =
+                new Architecture(usual, topology.storage() == StorageLayout.Kind.POOL, exceptions, uncovered);
+        return InfrastructureDesign.build(scenario.have(), scenario, architecture, limits);
+    }
+
+    private static @Nullable Technology inPlace(Need need, GroupOutline group, Scenario scenario, Topology topology) {
+        boolean application = group.workload().applicationReplication() == Told.YES;
+        boolean failsOver = topology.clustered() && topology.storage() != StorageLayout.Kind.LOCAL_DISKS;
+        boolean spansSites = failsOver && topology.stretched();
+        ReplicaTarget replicas = replicaTarget(scenario.actual(), group.index());
+        Technology betweenSites = null;
+        if (replicas == ReplicaTarget.SECONDARY_SITE) {
+            betweenSites = Technology.HYPER_V_REPLICA;
+        } else if (scenario.have().told(COPIED_DISKS) == Told.YES && topology.secondaryHosts() > 0) {
+            betweenSites = Technology.STORAGE_REPLICA;
+        }
+        return switch (need) {
+            case PLANNED_HOST_MAINTENANCE -> Technology.LIVE_MIGRATION;
+            case STORAGE_MOVE_WITHOUT_DOWNTIME -> Technology.STORAGE_LIVE_MIGRATION;
+            case NO_EXTERNAL_SAN ->
+                topology.storage() == StorageLayout.Kind.POOL ? Technology.STORAGE_SPACES_DIRECT : null;
+            case PLANNED_SITE_MOVE -> {
+                if (spansSites) {
+                    yield Technology.LIVE_MIGRATION;
+                }
+                yield application && topology.secondaryHosts() > 0 ? Technology.APPLICATION_AVAILABILITY : betweenSites;
+            }
+            case UNPLANNED_HOST_FAILURE -> {
+                if (application || failsOver) {
+                    yield application ? Technology.APPLICATION_AVAILABILITY : Technology.FAILOVER_CLUSTERING;
+                }
+                yield replicas == ReplicaTarget.NONE ? null : Technology.HYPER_V_REPLICA;
+            }
+            case SITE_DISASTER -> {
+                if (application && topology.secondaryHosts() > 0) {
+                    yield Technology.APPLICATION_AVAILABILITY;
+                }
+                if (spansSites) {
+                    yield Technology.STRETCHED_CLUSTER;
+                }
+                yield betweenSites == null && scenario.have().has(BACKUP_INTERVAL) ? Technology.BACKUP : betweenSites;
+            }
+        };
+    }
+
+    static Topology topology(Scenario scenario) {
+        ActualEnvironment actual = scenario.actual();
+        boolean clustered = !actual.site(true).cluster().isEmpty();
+        int primary =
+                (int) actual.hosts().stream().filter(ActualHost::primarySite).count();
+        int members = (int) actual.hosts().stream()
+                .filter(host -> actual.layout().host(host.name()).role() == HostRole.MEMBER)
+                .count();
+        boolean stretched = clustered && members > primary;
+        StorageLayout.Kind storage = switch (actual.clusterStorage()) {
+            case POOL -> StorageLayout.Kind.POOL;
+            case SHARED -> StorageLayout.Kind.SAN;
+            case NONE ->
+                actual.layout().volumes().isEmpty() ? StorageLayout.Kind.LOCAL_DISKS : StorageLayout.Kind.FILE_SHARE;
+        };
+        int secondary = (stretched ? members : actual.hosts().size()) - primary;
+        return new Topology(primary, secondary, clustered, stretched, false, storage);
+    }
+
+    static ReplicaTarget replicaTarget(ActualEnvironment actual, int group) {
+        Set<String> hosts = actual.vms().stream()
+                .filter(vm -> vm.workload() == group)
+                .flatMap(vm -> vm.settings().replica().stream())
+                .map(ExistingReplica::host)
+                .collect(Collectors.toSet());
+        if (hosts.isEmpty()) {
+            return ReplicaTarget.NONE;
+        }
+        return actual.hosts().stream().anyMatch(host -> !host.primarySite() && hosts.contains(host.name()))
+                ? ReplicaTarget.SECONDARY_SITE
+                : ReplicaTarget.LOCAL_HOST;
+    }
+
+    static Comparator<SizedVm> listedOrder(ActualEnvironment actual) {
+        Map<String, Integer> positions = new HashMap<>();
+        actual.vms().forEach(vm -> positions.put(vm.name(), positions.size()));
+        return Comparator.comparingInt(vm -> positions.getOrDefault(vm.name(), 0));
+    }
+}

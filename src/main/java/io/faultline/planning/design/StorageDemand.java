@@ -1,0 +1,155 @@
+package io.faultline.planning.design;
+
+import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
+import static io.faultline.advisor.ScenarioField.LOCAL_DRIVES;
+import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
+
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.TargetHardware;
+import io.faultline.advisor.Technology;
+import java.util.Collection;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+
+/// The figures from which the storage of a design is both judged and sized.
+public record StorageDemand(InfrastructureDesign design) {
+
+    /// Keeps sums over all hosts or volumes from overflowing.
+    private static final long MOST_BYTES = 1L << 55;
+
+    /// Returns the size of the disks of some groups; 0 if it is not known.
+    public long diskBytes(Predicate<VmGroup> selected) {
+        if (design.groups().stream().allMatch(selected)) {
+            return design.values().bounds(VM_STORAGE).figure();
+        }
+        return design.hasActualVms() && design.values().isStated(VM_STORAGE)
+                ? design.vms().stream()
+                        .filter(vm -> selected.test(design.group(vm)))
+                        .mapToLong(DesignVm::diskBytes)
+                        .sum()
+                : 0;
+    }
+
+    /// Returns the part of [#diskBytes] that is replicated. VMs that are off are copied only with a whole volume.
+    public long replicatedBytes(Predicate<VmGroup> selected) {
+        long disks = diskBytes(selected);
+        long stopped = design.layout().stoppedDiskBytes();
+        boolean wholeVolumes =
+                design.topology().stretched() || design.technologies().contains(Technology.STORAGE_REPLICA);
+        return !wholeVolumes && disks > stopped && design.groups().stream().allMatch(selected)
+                ? disks - stopped
+                : disks;
+    }
+
+    /// Returns the sustained write rate of some groups: the stated average of all VMs, or their own peak if that is
+    /// lower or no average is stated.
+    public GroupFigure.Total sustainedWrites(Predicate<VmGroup> selected) {
+        GroupFigure.Total peak = design.writes(selected);
+        long average = design.values().bounds(AVERAGE_WRITES).figure();
+        return !design.values().isStated(AVERAGE_WRITES)
+                        || (peak.complete()
+                                && peak.amount() < average
+                                && !design.groups().stream().allMatch(selected))
+                ? peak
+                : new GroupFigure.Total(average, true);
+    }
+
+    /// Returns the space of the hourly recovery points at a target, as far as the write rate is known.
+    public long recoveryPointBytes(ReplicaTarget target) {
+        if (!design.replicatesTo(target)) {
+            return 0;
+        }
+        double rate = (double)
+                sustainedWrites(group -> group.replicaTarget() == target).amount();
+        return Math.min(MOST_BYTES, Math.round(rate * 3_600 * design.values().count(RECOVERY_POINTS)));
+    }
+
+    /// Divides the recovery points at a target among some VMs, by their write rates.
+    ToLongFunction<DesignVm> recoveryPointShares(Collection<DesignVm> vms, ReplicaTarget target) {
+        double history = (double) recoveryPointBytes(target);
+        ToDoubleFunction<DesignVm> weight =
+                vm -> design.group(vm).replicaTarget() == target ? (double) Math.max(1, vm.writeBytesPerSecond()) : 0;
+        double total = Math.max(1, vms.stream().mapToDouble(weight).sum());
+        return vm -> (long) (history * weight.applyAsDouble(vm) / total);
+    }
+
+    /// Returns the capacity that a second site without stated storage needs; 0 if the disk sizes are not known.
+    public long secondSiteBytes() {
+        if (design.topology().stretched()
+                || (design.technologies().contains(Technology.STORAGE_REPLICA)
+                        && design.storage().totalBytes() > 0
+                        && design.groups().stream().allMatch(VmGroup::usesSecondSite))) {
+            return sharedBytes(); // Replicated volumes have the same size at both sites.
+        }
+        long disks = replicatedBytes(VmGroup::usesSecondSite);
+        return disks == 0 ? 0 : withHeadroom(grown(disks) + recoveryPointBytes(ReplicaTarget.SECONDARY_SITE));
+    }
+
+    /// Returns the size of all shared volumes; 0 if it rests on assumed disks.
+    public long sharedBytes() {
+        return design.values().isStated(VM_STORAGE) || design.values().isStated(USABLE_CAPACITY)
+                ? design.volumes().stream().mapToLong(DesignVolume::sizeBytes).sum()
+                : 0;
+    }
+
+    /// Returns whether the volumes differ in size although the disks of the individual VMs are not known.
+    public boolean hasUnevenAssumedVolumes() {
+        return !design.hasActualVms()
+                && design.volumes().stream()
+                                .map(DesignVolume::sizeBytes)
+                                .distinct()
+                                .count()
+                        > 1;
+    }
+
+    /// Returns whether the design orders a SAN or a file server.
+    public boolean hasNewArray() {
+        return design.values().isProposed(SHARED_STORAGE) && design.values().isYes(SHARED_STORAGE);
+    }
+
+    /// ESXi datastores must be emptied before Windows can use their drives.
+    long conversionBytes() {
+        boolean onNewStorage = switch (design.storage().kind()) {
+            case SAN, FILE_SHARE -> hasNewArray();
+            case POOL, LOCAL_DISKS ->
+                design.scenario().target().is(TargetHardware.Strategy.REPLACE)
+                        || design.values().isProposed(LOCAL_DRIVES);
+        };
+        return design.layout().esxi() && !design.isCurrent() && !onNewStorage ? design.get(VM_STORAGE) : 0;
+    }
+
+    /// Returns the largest log of a replicated VM: one cycle is written while the previous one is sent, or a backlog.
+    long logBytes(DesignVm vm) {
+        if (design.group(vm).replicaTarget() == ReplicaTarget.NONE
+                && vm.settings().replica().isEmpty()) {
+            return 0;
+        }
+        long cycle = ExistingReplicas.frequency(design, vm)
+                .orElseGet(() -> ProductLimits.shipped().get(ProductLimit.REPLICA_DEFAULT_FREQUENCY))
+                .toSeconds();
+        long backlog = design.replication()
+                .load(design, vm)
+                .map(load -> load.unsent().toSeconds())
+                .orElse(0L);
+        return (long) Math.min(
+                (double) vm.diskBytes() / 2, (double) Math.max(2 * cycle, backlog) * (double) vm.writeBytesPerSecond());
+    }
+
+    long grown(long bytes) {
+        return Math.min(MOST_BYTES, design.values().stated().grown(bytes));
+    }
+
+    long withHeadroom(long bytes) {
+        return withHeadroom(bytes, design.scenario().policy().newHardwareHeadroomPercent());
+    }
+
+    /// Returns the capacity of which `percent` stays free when it holds `bytes`.
+    static long withHeadroom(long bytes, int percent) {
+        return Math.min(MOST_BYTES, Math.ceilDiv(Math.min(MOST_BYTES, bytes) * 100, 100 - percent));
+    }
+}

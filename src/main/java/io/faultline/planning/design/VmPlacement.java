@@ -1,0 +1,369 @@
+package io.faultline.planning.design;
+
+import io.faultline.advisor.ActualEnvironment;
+import io.faultline.advisor.ActualLayout;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Technology;
+import io.faultline.fabric.vm.VmSpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Places VMs on hosts, and calculates whether they still fit after hosts are lost.
+public final class VmPlacement {
+
+    /// Up to this many hosts, the loss of each is calculated; above it, of the fullest and the largest ones.
+    private static final int MOST_LOSSES = 64;
+
+    private VmPlacement() {}
+
+    /// Returns the VM memory on the fullest of that many equal hosts, when the VMs are balanced over them.
+    public static long fullestHost(long[] vmMemory, int hosts) {
+        long[] free = new long[hosts];
+        InitialPlacement.balance(
+                vmMemory, free, IntStream.range(0, hosts).boxed().toList());
+        return -Arrays.stream(free).min().orElse(0);
+    }
+
+    /// Returns the memory of each host, less that of the VMs which it runs for another cluster.
+    static long[] memoryOf(List<DesignHost> hosts, ActualLayout layout) {
+        return hosts.stream()
+                .mapToLong(host -> host.memoryBytes() - layout.host(host.name()).residentBytes())
+                .toArray();
+    }
+
+    private static long[] freeMemory(InfrastructureDesign design) {
+        long[] free = memoryOf(design.hosts(), design.layout());
+        design.vms().forEach(vm -> free[vm.host()] -= vm.memoryBytes());
+        return free;
+    }
+
+    /// Returns how many VMs of an inventory the design runs on another host than the inventory does.
+    public static long movedVms(InfrastructureDesign design) {
+        ActualEnvironment actual = design.scenario().actual();
+        Map<String, String> present = new HashMap<>();
+        actual.vms().stream()
+                .filter(vm -> vm.host() >= 0)
+                .forEach(vm ->
+                        present.put(vm.name(), actual.hosts().get(vm.host()).name()));
+        return present.isEmpty()
+                ? 0
+                : design.vms().stream()
+                        .filter(vm -> !design.hosts().get(vm.host()).name().equals(present.get(vm.name())))
+                        .count();
+    }
+
+    /// Returns how many VMs exceed the memory that their hosts have beyond the reserve.
+    public static long unplacedAsBuilt(InfrastructureDesign design, long reserveBytes) {
+        long[] free = memoryOf(design.hosts(), design.layout());
+        long unplaced = 0;
+        for (DesignVm vm : design.vms()) {
+            free[vm.host()] -= vm.memoryBytes();
+            unplaced += free[vm.host()] < reserveBytes ? 1 : 0;
+        }
+        return unplaced;
+    }
+
+    /// Returns the most selected VMs that fit on no other production host when some hosts are down. Each host is
+    /// failed together with the fullest others, and with the largest others.
+    public static long unplacedAfterHostLoss(
+            InfrastructureDesign design, int hostsDown, Predicate<DesignVm> moved, long reserveBytes) {
+        Occupancy occupancy = new Occupancy(design);
+        List<Integer> fullestFirst = design.hostIndexes(DesignHost::runsProduction).stream()
+                .sorted(Comparator.comparingLong(
+                        host -> occupancy.free[host] - design.hosts().get(host).memoryBytes()))
+                .toList();
+        List<Integer> largestFirst = fullestFirst.stream()
+                .sorted(Comparator.comparingLong(
+                        host -> -design.hosts().get(host).memoryBytes()))
+                .toList();
+        return Stream.of(fullestFirst, largestFirst)
+                .flatMap(order -> order.stream()
+                        .limit(MOST_LOSSES)
+                        .map(host -> Stream.concat(Stream.of(host), order.stream())
+                                .distinct()
+                                .limit(hostsDown)
+                                .toList()))
+                .distinct()
+                .mapToLong(lost -> occupancy.unplaced(lost, moved, reserveBytes))
+                .max()
+                .orElse(0);
+    }
+
+    /// Returns how many VMs of a stretch cluster fit on no node of the site that remains.
+    public static long unplacedAfterSiteLoss(InfrastructureDesign design, boolean primaryLost, long reserveBytes) {
+        return new Occupancy(design)
+                .unplaced(design.hostIndexes(host -> host.primarySite() == primaryLost), _ -> true, reserveBytes);
+    }
+
+    /// Returns how many of the VMs that are recovered at the second site do not fit on its hosts.
+    public static long unplacedAtSecondSite(InfrastructureDesign design, long reserveBytes) {
+        long[] free = freeMemory(design);
+        long[] unplaced = {0};
+        placeAtSecondSite(design, (vm, host) -> {
+            free[host] -= vm.restartBytes();
+            unplaced[0] += free[host] < reserveBytes ? 1 : 0;
+        });
+        return unplaced[0];
+    }
+
+    /// Returns the second-site host of each VM that is recovered there. A proposal moves an existing replica only
+    /// if it could not start where it is.
+    public static Map<DesignVm, Integer> secondSiteHosts(InfrastructureDesign design) {
+        Map<DesignVm, Integer> placed = new LinkedHashMap<>();
+        placeAtSecondSite(design, placed::put);
+        return placed;
+    }
+
+    /// Returns the most VMs on one second-site host if they were placed by storage, which is uneven; otherwise 0.
+    public static int mostPlacedByStorage(InfrastructureDesign design) {
+        int[] counts = new int[design.hosts().size()];
+        boolean byStorage =
+                ReplicaStorage.of(design).isPresent() && placeAtSecondSite(design, (_, host) -> counts[host]++);
+        return byStorage ? Arrays.stream(counts).max().orElse(0) : 0;
+    }
+
+    /// Places the VMs by memory, unless a host then lacks storage that another has. Returns whether storage decided.
+    private static boolean placeAtSecondSite(InfrastructureDesign design, BiConsumer<DesignVm, Integer> placed) {
+        Map<DesignVm, Integer> existing = design.hasActualVms() ? ExistingReplicas.hosts(design, false) : Map.of();
+        if (design.isCurrent()) {
+            existing.forEach(placed);
+            return false;
+        }
+        List<DesignVm> vms = design.vms().stream()
+                .filter(vm -> design.group(vm).usesSecondSite() || ExistingReplicas.isKept(design, vm))
+                .toList();
+        int[] byMemory = InitialPlacement.keepOrBalance(
+                vms.stream()
+                        .mapToInt(vm -> existing.isEmpty() ? -1 : existing.getOrDefault(vm, -1))
+                        .toArray(),
+                vms.stream().mapToLong(DesignVm::restartBytes).toArray(),
+                memoryOf(design.hosts(), design.layout()),
+                design.hostIndexes(host -> !host.primarySite()),
+                existing.isEmpty() ? 0 : design.values().stated().hostReserveBytes(ProductLimits.shipped()));
+        Optional<int[]> byStorage =
+                ReplicaStorage.of(design).flatMap(storage -> storage.rebalance(vms, byMemory, existing.keySet()));
+        int[] hosts = byStorage.orElse(byMemory);
+        for (int i = 0; i < hosts.length; i++) {
+            placed.accept(vms.get(i), hosts[i]);
+        }
+        return byStorage.isPresent();
+    }
+
+    /// Returns the host of each replica that is kept at the primary site. One that fits nowhere is left out.
+    public static Map<DesignVm, Integer> localReplicaHosts(InfrastructureDesign design) {
+        if (design.isCurrent()) {
+            return ExistingReplicas.hosts(design, true);
+        }
+        return design.replicatesTo(ReplicaTarget.LOCAL_HOST)
+                ? alternateHosts(
+                        design,
+                        vm -> design.group(vm).replicaTarget() == ReplicaTarget.LOCAL_HOST && isReplicable(vm),
+                        Map.of())
+                : Map.of();
+    }
+
+    private static boolean isReplicable(DesignVm vm) {
+        return vm.limitationFor(Technology.HYPER_V_REPLICA).isEmpty();
+    }
+
+    static Map<DesignVm, Integer> replicaHosts(InfrastructureDesign design) {
+        Map<DesignVm, Integer> hosts = secondSiteHosts(design);
+        hosts.keySet()
+                .removeIf(vm -> design.group(vm).replicaTarget() != ReplicaTarget.SECONDARY_SITE
+                        && !ExistingReplicas.isKept(design, vm));
+        // The second site keeps capacity for VMs that need another kind of protection.
+        hosts.keySet().removeIf(vm -> !design.isCurrent() && !isReplicable(vm) && !ExistingReplicas.isKept(design, vm));
+        hosts.putAll(localReplicaHosts(design));
+        // An overcommitted host may have passed a VM on to the host of its own replica.
+        hosts.entrySet().removeIf(entry -> design.isCurrent() && entry.getKey().host() == entry.getValue());
+        return hosts;
+    }
+
+    /// VMs move freely between production hosts, so each gets the count of the fullest. A replica has one host.
+    static List<Integer> vmsAfterFailure(InfrastructureDesign design, int hostsDown) {
+        Occupancy occupancy = new Occupancy(design);
+        List<Integer> fullestFirst = occupancy.production.stream()
+                .sorted(Comparator.comparingInt(
+                        host -> -occupancy.residents.get(host).size()))
+                .toList();
+        Stream<List<Integer>> losses = design.topology().stretched()
+                ? Stream.of(true, false).map(primary -> design.hostIndexes(host -> host.primarySite() == primary))
+                : fullestFirst.stream()
+                        .limit(MOST_LOSSES)
+                        .map(host -> Stream.concat(Stream.of(host), fullestFirst.stream())
+                                .distinct()
+                                .limit(hostsDown)
+                                .toList());
+        int production = losses.mapToInt(lost -> {
+                    int[] running =
+                            occupancy.residents.stream().mapToInt(List::size).toArray();
+                    occupancy.evacuate(lost, _ -> true, 0, Map.of(), (_, host) -> running[host]++);
+                    int evenShare = Math.ceilDiv(design.vms().size(), Math.max(1, fullestFirst.size() - lost.size()));
+                    return Arrays.stream(running).reduce(evenShare, Math::max);
+                })
+                .max()
+                .orElse(0);
+        int[] recovered = design.hosts().stream()
+                .mapToInt(host -> design.layout().host(host.name()).residents().size())
+                .toArray();
+        placeAtSecondSite(design, (_, host) -> recovered[host]++);
+        return IntStream.range(0, recovered.length)
+                .mapToObj(host -> design.hosts().get(host).runsProduction() ? production : recovered[host])
+                .toList();
+    }
+
+    /// Returns where each VM of a standalone host is moved for maintenance: never to the host of its own replica. One
+    /// that fits nowhere is left out.
+    public static Map<DesignVm, Integer> maintenanceHosts(InfrastructureDesign design) {
+        return alternateHosts(design, _ -> true, localReplicaHosts(design));
+    }
+
+    private static Map<DesignVm, Integer> alternateHosts(
+            InfrastructureDesign design, Predicate<DesignVm> moved, Map<DesignVm, Integer> excluded) {
+        Occupancy occupancy = new Occupancy(design);
+        Map<DesignVm, Integer> placed = new LinkedHashMap<>();
+        for (int host : design.hostIndexes(DesignHost::runsProduction)) {
+            occupancy.evacuate(List.of(host), moved, 0, excluded, placed::put);
+        }
+        return placed;
+    }
+
+    /// The VMs and the free memory of each host.
+    private static final class Occupancy {
+
+        private final long[] free;
+        private final List<DesignVm> separated = new ArrayList<>();
+        private final List<List<DesignVm>> residents = new ArrayList<>();
+        private final List<Integer> production;
+
+        /// The only host on which each VM can restart, where that is the host of its replica.
+        private final Map<DesignVm, Integer> pinned;
+
+        Occupancy(InfrastructureDesign design) {
+            free = memoryOf(design.hosts(), design.layout());
+            production = design.hostIndexes(DesignHost::runsProduction);
+            pinned = design.isCurrent() ? ExistingReplicas.hosts(design, true) : Map.of();
+            design.hosts().forEach(_ -> residents.add(new ArrayList<>()));
+            for (DesignVm vm : design.vms()) {
+                free[vm.host()] -= vm.memoryBytes();
+                residents.get(vm.host()).add(vm);
+                if (!vm.settings().antiAffinityClasses().isEmpty()) {
+                    separated.add(vm);
+                }
+            }
+        }
+
+        private static void mark(Map<String, BitSet> classHosts, DesignVm vm, int host) {
+            vm.settings()
+                    .antiAffinityClasses()
+                    .forEach(name ->
+                            classHosts.computeIfAbsent(name, _ -> new BitSet()).set(host));
+        }
+
+        /// The cluster itself does not keep the reserve, and so may place the VMs differently: both ways must work.
+        long unplaced(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) {
+            OptionalLong counted = pinned.isEmpty() ? unplacedAsGroup(lost, moved, reserveBytes) : OptionalLong.empty();
+            if (counted.isPresent()) {
+                return counted.getAsLong();
+            }
+            return Math.max(
+                    evacuate(lost, moved, reserveBytes, Map.of(), (_, _) -> {}),
+                    evacuate(lost, moved, 0, Map.of(), (_, _) -> {}));
+        }
+
+        /// Counts without placing each VM. The order does not matter if the VMs are equal, or if they fit even when
+        /// each
+        /// host wastes as much memory as the largest one has.
+        private OptionalLong unplacedAsGroup(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) {
+            var sizes = new LongSummaryStatistics();
+            for (int host : lost) {
+                for (DesignVm vm : residents.get(host)) {
+                    if (moved.test(vm)) {
+                        sizes.accept(vm.restartBytes());
+                    }
+                }
+            }
+            if (sizes.getCount() == 0 || sizes.getMin() == 0) {
+                return OptionalLong.empty();
+            }
+            long slots = 0;
+            long certainBytes = 0;
+            for (int host : production) {
+                long usable = lost.contains(host) ? 0 : Math.max(0, free[host] - reserveBytes);
+                slots += usable / sizes.getMax();
+                certainBytes += Math.max(0, usable - sizes.getMax());
+            }
+            if (slots >= sizes.getCount() || certainBytes >= sizes.getSum()) {
+                return OptionalLong.of(0);
+            }
+            return sizes.getMin() == sizes.getMax() ? OptionalLong.of(sizes.getCount() - slots) : OptionalLong.empty();
+        }
+
+        /// Places VMs as a failover cluster does: by priority, on the node with the fewest roles that has enough
+        /// memory, and away from their anti-affinity classes if possible.
+        ///
+        /// @return how many fit nowhere
+        long evacuate(
+                List<Integer> lost,
+                Predicate<DesignVm> moved,
+                long reserveBytes,
+                Map<DesignVm, Integer> excluded,
+                BiConsumer<DesignVm, Integer> placed) {
+            int[] survivors = production.stream()
+                    .filter(host -> !lost.contains(host))
+                    .mapToInt(Integer::intValue)
+                    .toArray();
+            long[] left = free.clone();
+            int[] roles = residents.stream().mapToInt(List::size).toArray();
+            Map<String, BitSet> classHosts = new HashMap<>();
+            separated.forEach(vm -> mark(classHosts, vm, vm.host()));
+            long unplaced = 0;
+            for (DesignVm vm : lost.stream()
+                    .flatMap(host -> residents.get(host).stream())
+                    .filter(moved)
+                    .sorted(Comparator.comparingInt(
+                            one -> -one.settings().priority().orElse(VmSpec.MEDIUM)))
+                    .toList()) {
+                int best = -1;
+                int barred = excluded.isEmpty() ? -1 : excluded.getOrDefault(vm, -1);
+                int only = pinned.isEmpty() ? -1 : pinned.getOrDefault(vm, -1);
+                BitSet avoided = new BitSet(0);
+                vm.settings().antiAffinityClasses().forEach(name -> avoided.or(classHosts.getOrDefault(name, avoided)));
+                for (int host : survivors) {
+                    boolean better = best < 0
+                            || roles[host] < roles[best]
+                            || (roles[host] == roles[best] && left[host] > left[best]);
+                    if (best >= 0 && avoided.get(host) != avoided.get(best)) {
+                        better = avoided.get(best);
+                    }
+                    boolean allowed = host != barred && (only < 0 || host == only);
+                    if (better && allowed && left[host] - reserveBytes >= vm.restartBytes()) {
+                        best = host;
+                    }
+                }
+                if (best < 0) {
+                    unplaced++;
+                } else {
+                    left[best] -= vm.restartBytes();
+                    mark(classHosts, vm, best);
+                    roles[best]++;
+                    placed.accept(vm, best);
+                }
+            }
+            return unplaced;
+        }
+    }
+}

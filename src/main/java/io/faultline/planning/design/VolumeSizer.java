@@ -1,0 +1,161 @@
+package io.faultline.planning.design;
+
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.RESILIENCY;
+import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.ActualLayout.ActualVolume;
+import io.faultline.advisor.PoolSize;
+import io.faultline.pool.VolumeLimits;
+import io.faultline.spaces.Resiliency;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+
+/// Sizes the shared volumes for growth and headroom, in round sizes, as far as the pool has room.
+final class VolumeSizer {
+
+    private static final long GB = 1L << 30;
+    private static final long TB = 1L << 40;
+
+    /// A full volume pauses its VMs, so even a policy without headroom leaves this much free.
+    private static final int LEAST_FREE_PERCENT = 5;
+
+    private final InfrastructureDesign design;
+    private final StorageLayout layout;
+    private final StorageDemand demand;
+    private final long[] used;
+    private final long[] logs;
+    private final long largestVolume;
+
+    VolumeSizer(InfrastructureDesign design) {
+        this.design = design;
+        layout = design.storage();
+        demand = new StorageDemand(design);
+        used = new long[layout.volumeBytes().size()];
+        logs = new long[used.length];
+        for (DesignVm vm : design.vms()) {
+            if (vm.volume() >= 0 && vm.volume() < used.length) {
+                used[vm.volume()] += vm.diskBytes();
+                logs[vm.volume()] += demand.logBytes(vm);
+            }
+        }
+        largestVolume = isPooled() ? VolumeLimits.of(design.get(WINDOWS)).sizeBytes() : Long.MAX_VALUE;
+    }
+
+    List<DesignVolume> volumes() {
+        List<ActualVolume> listed = layout.listed();
+        long[] sizes = used.length == 0 ? used : equalized(sizes());
+        return IntStream.range(0, sizes.length)
+                .mapToObj(index -> new DesignVolume(
+                        listed.isEmpty()
+                                ? "Volume" + (index + 1)
+                                : listed.get(index).name(),
+                        sizes[index],
+                        used[index],
+                        demand.grown(used[index]),
+                        resiliency(index),
+                        !listed.isEmpty()))
+                .toList();
+    }
+
+    /// Divides the same total equally if the VMs are assumed and still fit with growth and the stated headroom.
+    private long[] equalized(long[] sizes) {
+        if (design.hasActualVms() || !layout.listed().isEmpty()) {
+            return sizes;
+        }
+        long each = sum(sizes) / sizes.length / GB * GB;
+        int free = Math.max(
+                LEAST_FREE_PERCENT, design.scenario().policy().headroomPercent().orElse(0));
+        boolean fits = IntStream.range(0, sizes.length)
+                .allMatch(index -> StorageDemand.withHeadroom(demand.grown(used[index] + logs[index]), free) <= each);
+        return fits && each * sizes.length >= layout.totalBytes() ? eachVolume(_ -> each) : sizes;
+    }
+
+    private boolean isPooled() {
+        return layout.kind() == StorageLayout.Kind.POOL;
+    }
+
+    private Optional<Resiliency> resiliency(int index) {
+        Optional<Resiliency> listed =
+                design.isCurrent() ? layout.listed().get(index).resiliency() : Optional.empty();
+        return listed.or(() -> design.values().find(RESILIENCY)).filter(_ -> isPooled());
+    }
+
+    private long[] sizes() {
+        List<ActualVolume> listed = layout.listed();
+        if (design.isCurrent()) {
+            return listed.stream().mapToLong(ActualVolume::sizeBytes).toArray();
+        }
+        if (!listed.isEmpty()) {
+            long[] kept = eachVolume(index -> Math.max(listed.get(index).sizeBytes(), used[index]));
+            if (sum(kept) <= layout.pool().map(PoolSize::usableBytes).orElse(Long.MAX_VALUE)
+                    && Arrays.stream(kept).allMatch(size -> size <= largestVolume)) {
+                return kept;
+            }
+        }
+        long capacity = layout.pool().map(this::capacity).orElse(Long.MAX_VALUE);
+        long[] wanted = eachVolume(this::wanted);
+        for (long largestStep : new long[] {TB, 10 * GB, GB}) {
+            long[] round = eachVolume(index ->
+                    limited(index, VendorUnits.roundUp(wanted[index], Math.min(largestStep, step(wanted[index])))));
+            if (sum(round) <= capacity) {
+                return round;
+            }
+        }
+        double share = Math.clamp(
+                (double) (capacity - layout.totalBytes()) / (double) Math.max(1, sum(wanted) - layout.totalBytes()),
+                0,
+                1);
+        return eachVolume(index ->
+                limited(index, (today(index) + (long) (share * (double) (wanted[index] - today(index)))) / GB * GB));
+    }
+
+    /// Drive sizes that may be from a data sheet count as decimal, unless the rules relied on more.
+    private long capacity(PoolSize pool) {
+        long judged = StorageDemand.withHeadroom(
+                demand.grown(layout.totalBytes()),
+                design.scenario().policy().headroomPercent().orElse(LEAST_FREE_PERCENT));
+        long certain = design.values().isStated(CAPACITY_DRIVE_SIZE)
+                ? StorageLayout.decimalBytes(pool, design.values().resolved())
+                : pool.usableBytes();
+        return certain > judged ? certain : pool.usableBytes();
+    }
+
+    /// A stated usable capacity already includes the free space of owned storage.
+    private long wanted(int index) {
+        int percent = Math.max(LEAST_FREE_PERCENT, design.scenario().policy().newHardwareHeadroomPercent());
+        long content = design.values().isStated(USABLE_CAPACITY) && !demand.hasNewArray() ? used[index] : today(index);
+        long bytes = Math.max(
+                StorageDemand.withHeadroom(demand.grown(content), percent),
+                demand.grown(Math.max(today(index), used[index] + logs[index])));
+        // The megabytes that remain from dividing a total among the VMs must not cost another step.
+        return Math.max(used[index], Math.round((double) bytes / GB) * GB);
+    }
+
+    private static long step(long bytes) {
+        if (bytes > 1_000 * GB) {
+            return TB / 4;
+        }
+        return bytes > 100 * GB ? 50 * GB : 10 * GB;
+    }
+
+    private long limited(int index, long bytes) {
+        return Math.max(Math.max(GB, used[index]), Math.min(bytes, largestVolume));
+    }
+
+    private long today(int index) {
+        return layout.volumeBytes().get(index);
+    }
+
+    private long[] eachVolume(IntToLongFunction size) {
+        return IntStream.range(0, used.length).mapToLong(size).toArray();
+    }
+
+    private static long sum(long[] sizes) {
+        return Arrays.stream(sizes).sum();
+    }
+}

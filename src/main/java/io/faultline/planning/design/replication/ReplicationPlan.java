@@ -1,0 +1,120 @@
+package io.faultline.planning.design.replication;
+
+import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.TO_AZURE;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+
+import io.faultline.advisor.ProductLimits;
+import io.faultline.fabric.replica.ReplicaGround;
+import io.faultline.planning.design.DesignValues;
+import io.faultline.planning.design.DesignVm;
+import io.faultline.planning.design.ExistingReplicas;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.ReplicaTarget;
+import io.faultline.planning.design.VmGroup;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The replication frequencies of a design's groups, and the load on each link. Calculation and simulation both read
+/// it.
+///
+/// @param longerFrequencies by the index of each group that does not have the frequency of the design
+/// @param loads             for each target whose write rate is known
+public record ReplicationPlan(Map<Integer, Duration> longerFrequencies, Map<ReplicaTarget, ReplicationLoad> loads) {
+
+    public static final ReplicationPlan NONE = new ReplicationPlan(Map.of(), Map.of());
+
+    /// Plans the replication of a design that has no plan yet.
+    public static ReplicationPlan of(InfrastructureDesign design, ProductLimits limits) {
+        return design.replicatesVms() ? of(design, GroupFrequencies.longer(design, limits), limits) : NONE;
+    }
+
+    /// Plans it with frequencies that are already set.
+    public static ReplicationPlan of(InfrastructureDesign design, Map<Integer, Duration> longer, ProductLimits limits) {
+        InfrastructureDesign scheduled = design.withReplication(new ReplicationPlan(longer, Map.of()));
+        Map<ReplicaTarget, ReplicationLoad> loads = new EnumMap<>(ReplicaTarget.class);
+        for (ReplicaTarget target : targets(design)) {
+            ReplicationLoad.to(target, design, group -> ExistingReplicas.frequency(scheduled, group), limits)
+                    .ifPresent(load -> loads.put(target, load));
+        }
+        return new ReplicationPlan(longer, Map.copyOf(loads));
+    }
+
+    static List<ReplicaTarget> targets(InfrastructureDesign design) {
+        return Stream.of(ReplicaTarget.values())
+                .filter(target -> target != ReplicaTarget.NONE && design.replicatesTo(target))
+                .toList();
+    }
+
+    /// Returns the stated bits per second of the link to a target, or 0. The WAN link stands in for the link to Azure.
+    static long statedSpeed(ReplicaTarget target, InfrastructureDesign design) {
+        DesignValues values = design.values();
+        if (target == ReplicaTarget.LOCAL_HOST) {
+            return values.bounds(STORAGE_NETWORK).figure();
+        }
+        return values.bounds(
+                        target == ReplicaTarget.AZURE_REGION && values.isStated(TO_AZURE) ? TO_AZURE : BETWEEN_SITES)
+                .figure();
+    }
+
+    public Optional<ReplicationLoad> load(ReplicaTarget target) {
+        return Optional.ofNullable(loads.get(target));
+    }
+
+    /// Returns the load of the link that the logs of a VM cross.
+    public Optional<ReplicationLoad> load(InfrastructureDesign design, DesignVm vm) {
+        return load(targetOf(design, vm));
+    }
+
+    /// Returns what a VM writes outside a simulated peak, in bytes per second. That is its peak if the link carries it,
+    /// and its part of the average if the peak builds a backlog or is unknown.
+    public long steadyWrites(InfrastructureDesign design, DesignVm vm) {
+        ReplicaTarget target = targetOf(design, vm);
+        ReplicationLoad load = loads.get(target);
+        if (load == null) {
+            return vm.writeBytesPerSecond();
+        }
+        ReplicationTraffic traffic = load.traffic();
+        Predicate<VmGroup> averaged = load::isSentBy;
+        if (!load.hasBacklog()) {
+            if (traffic.peakKnown() || ReplicationTraffic.statesPeak(design.group(vm))) {
+                return vm.writeBytesPerSecond();
+            }
+            averaged = averaged.and(group -> !ReplicationTraffic.statesPeak(group));
+        }
+        double share = (double) (traffic.average() - traffic.reserved())
+                / (double) Math.max(1, ReplicationTraffic.writesOf(design, averaged));
+        return Math.min(vm.writeBytesPerSecond(), Math.max(1, (long) ((double) vm.writeBytesPerSecond() * share)));
+    }
+
+    /// Returns how many VMs a host must send at a time, if that is more than its default. On a link without headroom
+    /// for the peak, a VM that waits for its turn loses more than is calculated.
+    public Optional<Integer> activeTransfers(InfrastructureDesign design) {
+        if (design.isCurrent() || loads.values().stream().noneMatch(ReplicationLoad::lacksHeadroomForPeak)) {
+            return Optional.empty();
+        }
+        int[] perHost = new int[design.hosts().size()];
+        design.vms().stream()
+                .filter(vm -> targetOf(design, vm) != ReplicaTarget.NONE)
+                .forEach(vm -> perHost[vm.host()]++);
+        IntSummaryStatistics vms = Arrays.stream(perHost).summaryStatistics();
+        int afterFailure =
+                (int) Math.ceilDiv(vms.getSum(), Math.max(1, design.topology().primaryHosts() - 1));
+        return Optional.of(Math.min(ReplicaGround.MOST_ACTIVE_TRANSFERS, Math.max(vms.getMax(), afterFailure)))
+                .filter(needed -> needed > ReplicaGround.defaultTransfers(design.get(WINDOWS)));
+    }
+
+    private static ReplicaTarget targetOf(InfrastructureDesign design, DesignVm vm) {
+        return ExistingReplicas.isKept(design, vm)
+                ? ReplicaTarget.SECONDARY_SITE
+                : design.group(vm).replicaTarget();
+    }
+}

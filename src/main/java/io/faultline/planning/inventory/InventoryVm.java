@@ -1,0 +1,262 @@
+package io.faultline.planning.inventory;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// A VM, template or placeholder. Texts are empty and numbers are null if unknown.
+///
+/// @param memoryBytes         positive; for Dynamic Memory, what is assigned while the VM runs
+/// @param writeBytesPerSecond the peak, or a rate that the file does not call an average; may be zero
+/// @param id                  stays the same when the VM is renamed; a replica may have that of its primary VM
+/// @param dynamicMemory       null if memory is static, or if the file does not say
+/// @param replication         null if the VM is not replicated, or if the file does not say
+/// @param usedMemoryBytes     the memory reported in use; read only if `memoryBytes` is unknown
+public record InventoryVm(
+        String name,
+        String host,
+        String cluster,
+        Status status,
+        @Nullable Long memoryBytes,
+        @Nullable Integer processors,
+        Disks disks,
+        @Nullable Long writeBytesPerSecond,
+        String operatingSystem,
+        Settings settings,
+        String id,
+        @Nullable DynamicMemory dynamicMemory,
+        @Nullable Replication replication,
+        @Nullable Long averageWriteBytesPerSecond,
+        @Nullable Long usedMemoryBytes,
+        Devices devices) {
+
+    public InventoryVm {
+        // Inventories that earlier releases stored have no IDs or devices.
+        id = Objects.requireNonNullElse(id, "");
+        devices = Objects.requireNonNullElse(devices, Devices.UNKNOWN);
+    }
+
+    /// Creates a VM whose devices are unknown.
+    public InventoryVm(
+            String name,
+            String host,
+            String cluster,
+            Status status,
+            @Nullable Long memoryBytes,
+            @Nullable Integer processors,
+            Disks disks,
+            @Nullable Long writeBytesPerSecond,
+            String operatingSystem,
+            Settings settings,
+            String id,
+            @Nullable DynamicMemory dynamicMemory,
+            @Nullable Replication replication,
+            @Nullable Long averageWriteBytesPerSecond) {
+        this(
+                name,
+                host,
+                cluster,
+                status,
+                memoryBytes,
+                processors,
+                disks,
+                writeBytesPerSecond,
+                operatingSystem,
+                settings,
+                id,
+                dynamicMemory,
+                replication,
+                averageWriteBytesPerSecond,
+                null,
+                Devices.UNKNOWN);
+    }
+
+    /// Creates a VM without an ID, Dynamic Memory, replication status or an average write rate.
+    public InventoryVm(
+            String name,
+            String host,
+            String cluster,
+            Status status,
+            @Nullable Long memoryBytes,
+            @Nullable Integer processors,
+            Disks disks,
+            @Nullable Long writeBytesPerSecond,
+            String operatingSystem,
+            Settings settings) {
+        this(
+                name,
+                host,
+                cluster,
+                status,
+                memoryBytes,
+                processors,
+                disks,
+                writeBytesPerSecond,
+                operatingSystem,
+                settings,
+                "",
+                null,
+                null,
+                null);
+    }
+
+    public InventoryVm withId(String newId) {
+        return new InventoryVm(
+                name,
+                host,
+                cluster,
+                status,
+                memoryBytes,
+                processors,
+                disks,
+                writeBytesPerSecond,
+                operatingSystem,
+                settings,
+                newId,
+                dynamicMemory,
+                replication,
+                averageWriteBytesPerSecond,
+                usedMemoryBytes,
+                devices);
+    }
+
+    public InventoryVm withCluster(String newCluster) {
+        return new InventoryVm(
+                name,
+                host,
+                newCluster,
+                status,
+                memoryBytes,
+                processors,
+                disks,
+                writeBytesPerSecond,
+                operatingSystem,
+                settings,
+                id,
+                dynamicMemory,
+                replication,
+                averageWriteBytesPerSecond,
+                usedMemoryBytes,
+                devices);
+    }
+
+    public InventoryVm withDevices(Devices newDevices) {
+        return new InventoryVm(
+                name,
+                host,
+                cluster,
+                status,
+                memoryBytes,
+                processors,
+                disks,
+                writeBytesPerSecond,
+                operatingSystem,
+                settings,
+                id,
+                dynamicMemory,
+                replication,
+                averageWriteBytesPerSecond,
+                usedMemoryBytes,
+                newDevices);
+    }
+
+    public enum Firmware {
+        BIOS,
+        UEFI
+    }
+
+    /// The virtual hardware that matters when a VM is converted or replicated.
+    ///
+    /// @param rawDisks    whether it has a raw device mapping or a pass-through disk
+    /// @param sharedDisks whether it has a multi-writer disk or a shared SCSI bus
+    public record Devices(
+            @Nullable Firmware firmware,
+            @Nullable Boolean rawDisks,
+            @Nullable Boolean sharedDisks) {
+
+        public static final Devices UNKNOWN = new Devices(null, null, null);
+    }
+
+    /// The Dynamic Memory settings of a VM, with 0 < minimum ≤ startup ≤ maximum.
+    public record DynamicMemory(long startupBytes, long minimumBytes, long maximumBytes) {
+
+        /// Returns the settings, or null if one is unknown or they contradict each other.
+        public static @Nullable DynamicMemory of(
+                @Nullable Long startup, @Nullable Long minimum, @Nullable Long maximum) {
+            if (startup == null || minimum == null || maximum == null) {
+                return null;
+            }
+            return 0 < minimum && minimum <= startup && startup <= maximum
+                    ? new DynamicMemory(startup, minimum, maximum)
+                    : null;
+        }
+    }
+
+    /// The Hyper-V Replica status of a primary or replica VM.
+    ///
+    /// @param state    as `Get-VMReplication` names it, such as `Replicating` or `Suspended`
+    /// @param health   `Normal`, `Warning` or `Critical`
+    /// @param lastTime of the last completed replication
+    public record Replication(
+            String state, String health, @Nullable Instant lastTime, String primaryServer) {}
+
+    public enum Status {
+        /// Also used when the file has no power state.
+        RUNNING("Running"),
+        /// Off, saved or suspended.
+        POWERED_OFF("Powered off"),
+        TEMPLATE("Template"),
+        /// A placeholder of Site Recovery Manager.
+        PLACEHOLDER("Placeholder"),
+        /// A VM that the VMware platform runs for itself, such as vCLS.
+        SYSTEM("VMware system VM"),
+        REPLICA("Replica of another VM");
+
+        private final String title;
+
+        Status(String title) {
+            this.title = title;
+        }
+
+        public String title() {
+            return title;
+        }
+    }
+
+    /// The storage of a VM.
+    ///
+    /// @param provisionedBytes the sum of all disks
+    /// @param volume           the datastore or Cluster Shared Volume of the first disk
+    public record Disks(
+            @Nullable Long provisionedBytes,
+            @Nullable Long usedBytes,
+            @Nullable Long largestBytes,
+            String volume) {
+
+        public static final Disks UNKNOWN = new Disks(null, null, null, "");
+    }
+
+    /// The availability settings of a VM.
+    ///
+    /// @param clustered      whether it is a clustered role
+    /// @param priority       0, 1000, 2000 or 3000, as in `Get-ClusterGroup`
+    /// @param possibleOwners empty for all nodes
+    /// @param replicaServer  empty if it is not replicated
+    public record Settings(
+            @Nullable Boolean clustered,
+            @Nullable Integer priority,
+            @Nullable Boolean processorCompatibility,
+            List<String> possibleOwners,
+            List<String> antiAffinityClasses,
+            String replicaServer,
+            @Nullable Integer replicationSeconds) {
+
+        public static final Settings UNKNOWN = new Settings(null, null, null, List.of(), List.of(), "", null);
+
+        public Settings {
+            possibleOwners = List.copyOf(possibleOwners);
+            antiAffinityClasses = List.copyOf(antiAffinityClasses);
+        }
+    }
+}

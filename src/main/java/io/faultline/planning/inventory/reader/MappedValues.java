@@ -1,0 +1,140 @@
+package io.faultline.planning.inventory.reader;
+
+import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.inventory.InventoryVm.Status;
+import io.faultline.planning.inventory.reader.ColumnMapping.MappedColumn;
+import io.faultline.planning.inventory.reader.TableCursor.Measure;
+import io.faultline.planning.inventory.reader.TableCursor.SizeColumn;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the mapped columns of the current row into a VM.
+final class MappedValues {
+
+    private final TableCursor table;
+    private final Map<VmField, Integer> indexes = new EnumMap<>(VmField.class);
+    private final Map<VmField, List<SizeColumn>> sizes = new EnumMap<>(VmField.class);
+    private final List<MappedColumn> memoryInUse;
+    private int coresEach = TableHeader.ABSENT;
+
+    MappedValues(TableCursor table, TablePreview preview, ColumnMapping mapping) {
+        this.table = table;
+        memoryInUse = preview.memoryInUse();
+        if (!mapping.describe().isEmpty()) {
+            table.noteTable("Read " + mapping.describe() + ".");
+        }
+        mapping.columns().forEach((field, column) -> {
+            indexes.put(
+                    field,
+                    mapping.has(field)
+                            ? table.column(
+                                    preview.column(field, column.heading()).heading())
+                            : TableHeader.ABSENT);
+            if (field.hasUnit() && mapping.has(field)) {
+                addSize(field, column);
+            }
+        });
+        MappedColumn disk = mapping.columns().getOrDefault(VmField.DISK, MappedColumn.NONE);
+        List<String> further = ColumnProposal.furtherDisks(preview, disk.heading()).stream()
+                .filter(heading -> !mapping.headings().contains(heading))
+                .toList();
+        if (!further.isEmpty() && VmField.countIn(List.of(disk.heading())) > 0) {
+            further.forEach(heading -> addSize(
+                    VmField.DISK,
+                    new MappedColumn(heading, TablePreview.statedUnit(heading).orElse(disk.unit()), false)));
+            table.noteTable("The disks in " + ImportNotes.quoteAll(further, 10) + " are added to "
+                    + ImportNotes.quote(disk.heading()) + ".");
+        }
+        if (mapping.has(VmField.PROCESSORS)) {
+            ColumnProposal.coresEach(preview, mapping.heading(VmField.PROCESSORS))
+                    .ifPresent(heading -> {
+                        coresEach = table.column(heading);
+                        table.noteTable("The processors are multiplied by " + ImportNotes.quote(heading) + ".");
+                    });
+        }
+    }
+
+    private void addSize(VmField field, MappedColumn column) {
+        sizes.computeIfAbsent(field, _ -> new ArrayList<>()).add(sizeColumn(table, field, column));
+    }
+
+    static SizeColumn sizeColumn(TableCursor table, VmField field, MappedColumn column) {
+        if (column.unitGuessed()) {
+            table.noteTable("Column " + ImportNotes.quote(column.heading()) + " states no unit. "
+                    + (column.unit() == SizeUnit.BYTES
+                            ? "Bytes are"
+                            : column.unit().title() + " is") + " assumed from the size of its values.");
+        }
+        // Nobody writes a VM's memory or disk as a few MB with three decimals.
+        boolean whole = field != VmField.WRITES && column.unit().bytes() <= SizeUnit.MB.bytes();
+        Measure measure =
+                field == VmField.MEMORY ? Measure.MEMORY : field == VmField.WRITES ? Measure.WRITE_RATE : Measure.DISK;
+        return table.sizeColumn(measure, column.unit(), whole, column.heading());
+    }
+
+    boolean reads(String heading) {
+        int column = table.column(heading);
+        return indexes.containsValue(column) || column == coresEach || table.isReadAsSize(heading);
+    }
+
+    int column(VmField field, int otherwise) {
+        return indexes.getOrDefault(field, otherwise);
+    }
+
+    /// Replaces the mapped values. A template, placeholder or replica stays one, whatever its power state.
+    InventoryVm applyTo(InventoryVm vm) {
+        Integer state = indexes.get(VmField.STATE);
+        boolean ordinary = vm.status() == Status.RUNNING || vm.status() == Status.POWERED_OFF;
+        Long memory = bytes(VmField.MEMORY, vm.memoryBytes());
+        return new InventoryVm(
+                vm.name(),
+                text(VmField.HOST, vm.host()),
+                text(VmField.CLUSTER, vm.cluster()),
+                state != null && ordinary ? PowerStates.read(table, state) : vm.status(),
+                memory,
+                indexes.containsKey(VmField.PROCESSORS) ? processors() : vm.processors(),
+                new InventoryVm.Disks(
+                        bytes(VmField.DISK, vm.disks().provisionedBytes()),
+                        bytes(VmField.USED, vm.disks().usedBytes()),
+                        indexes.containsKey(VmField.DISK) ? null : vm.disks().largestBytes(),
+                        text(VmField.VOLUME, vm.disks().volume())),
+                bytes(VmField.WRITES, vm.writeBytesPerSecond()),
+                text(VmField.OS, vm.operatingSystem()),
+                vm.settings(),
+                vm.id(),
+                vm.dynamicMemory(),
+                vm.replication(),
+                vm.averageWriteBytesPerSecond(),
+                memory == null ? usedMemory() : null,
+                vm.devices());
+    }
+
+    private @Nullable Long usedMemory() {
+        var used = new SizeTotal();
+        memoryInUse.forEach(column -> used.add(table.bytes(sizeColumn(table, VmField.MEMORY, column))));
+        return used.largest();
+    }
+
+    private @Nullable Integer processors() {
+        Integer count = table.count(column(VmField.PROCESSORS, TableHeader.ABSENT));
+        Integer each = table.count(coresEach);
+        return count == null || each == null ? count : Integer.valueOf(count * each);
+    }
+
+    private String text(VmField field, String otherwise) {
+        Integer column = indexes.get(field);
+        return column == null ? otherwise : table.reference(column);
+    }
+
+    private @Nullable Long bytes(VmField field, @Nullable Long otherwise) {
+        if (!indexes.containsKey(field)) {
+            return otherwise;
+        }
+        var total = new SizeTotal();
+        sizes.getOrDefault(field, List.of()).forEach(column -> total.add(table.bytes(column)));
+        return total.sum();
+    }
+}

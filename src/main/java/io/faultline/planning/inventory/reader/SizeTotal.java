@@ -1,0 +1,36 @@
+package io.faultline.planning.inventory.reader;
+
+import java.util.LongSummaryStatistics;
+import org.jspecify.annotations.Nullable;
+
+/// The sum and the largest of the known sizes; both are unknown if none is known.
+final class SizeTotal {
+
+    private final LongSummaryStatistics sizes = new LongSummaryStatistics();
+
+    void add(@Nullable Long size) {
+        if (size != null) {
+            sizes.accept(size);
+        }
+    }
+
+    @Nullable
+    Long sum() {
+        return sizes.getCount() == 0 ? null : sizes.getSum();
+    }
+
+    @Nullable
+    Long largest() {
+        return sizes.getCount() == 0 ? null : sizes.getMax();
+    }
+
+    /// Returns the first of the sizes that is known.
+    static @Nullable Long firstKnown(@Nullable Long... sizes) {
+        for (Long size : sizes) {
+            if (size != null) {
+                return size;
+            }
+        }
+        return null;
+    }
+}

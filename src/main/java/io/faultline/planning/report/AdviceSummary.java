@@ -1,0 +1,208 @@
+package io.faultline.planning.report;
+
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Times;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.planning.report.summary.PurchaseSummary;
+import io.faultline.planning.report.text.ArchitectureText;
+import io.faultline.planning.report.text.ArchitectureText.Alternative;
+import io.faultline.planning.report.text.EvidenceText;
+import io.faultline.planning.result.ArchitectureChoice;
+import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.DesignAssumptions;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.TopicSummary;
+import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.DesignCondition;
+import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.ScenarioTerms;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.result.verdict.VerdictText;
+import io.faultline.planning.result.verdict.VmCoverage;
+import io.faultline.units.Plural;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Writes the recommendation for a terminal, in 30 lines for an ordinary scenario. It leaves out no change, condition,
+/// question or failure; warnings and alternatives are summarized if they do not fit.
+public final class AdviceSummary {
+    private static final int MOST_LINES = 30;
+    private static final int NAMED_ALTERNATIVES = 2;
+
+    private final DesignResult design;
+    private final boolean named;
+    private final List<String> lines = new ArrayList<>();
+
+    private AdviceSummary(Assessment assessment) {
+        design = assessment.recommended();
+        named = assessment
+                .scenario()
+                .target()
+                .architecture()
+                .filter(type -> type == design.architecture().type()
+                        || design.choice().filter(ArchitectureChoice::isNamed).isPresent())
+                .isPresent();
+    }
+
+    public static String write(Assessment assessment) {
+        // The reasons for Not met already say why each architecture fails.
+        List<Alternative> alternatives =
+                assessment.designs().size() == 1 && assessment.recommended().finalState() == VerdictState.NOT_MET
+                        ? List.of()
+                        : ArchitectureText.alternatives(assessment.designs());
+        int warnings = assessment.recommended().checks(CheckOutcome.WARNING).size();
+        int explained = alternatives.size();
+        List<String> text = new AdviceSummary(assessment).write(alternatives, explained, warnings);
+        while (text.size() > MOST_LINES && (explained > 0 || warnings > 1)) {
+            if (explained > 1 || warnings <= 1) {
+                explained--;
+            } else {
+                warnings--;
+            }
+            text = new AdviceSummary(assessment).write(alternatives, explained, warnings);
+        }
+        return String.join("\n", text) + "\n";
+    }
+
+    private List<String> write(List<Alternative> alternatives, int explained, int shownWarnings) {
+        boolean built = design.isBuilt();
+        paragraph(
+                built
+                        ? (named ? "Named architecture: " : "Recommendation: ") + ArchitectureText.label(design)
+                                + (ArchitectureText.label(design)
+                                                .equals(design.architecture().text())
+                                        ? ". "
+                                        : ". Without it: ")
+                                + design.title() + "."
+                        : design.recommendation());
+        design.choice()
+                .filter(_ -> !design.requirements().isEmpty())
+                .ifPresent(choice -> paragraph("Why: " + choice.reason().text()));
+        design.requirements().stream()
+                .collect(Collectors.groupingBy(
+                        verdict -> List.of(verdict.need(), result(verdict)), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(this::requirement);
+        list(
+                "Not protected",
+                design.coverage().unprotected().stream().map(vms -> vms.check().text()));
+        list("Questions from VM names", design.coverage().questions().stream().map(VmCoverage.WorkloadQuestion::text));
+        if (built) {
+            paragraph("CPU compatibility: " + TopicSummary.describeCpu(design));
+            paragraph("Quorum: " + VerdictText.topic(design.quorum()) + ". " + TopicSummary.describeQuorum(design));
+        }
+        list(
+                "Not met because",
+                design.requirements().stream()
+                        .flatMap(verdict -> verdict.reasons().stream())
+                        .map(Check::text));
+        list(
+                "Changes",
+                design.changes().stream()
+                        .sorted(Comparator.comparing(change -> !change.values().has(SECOND_SITE)))
+                        .map(change -> change.text() + "."));
+        String further = PurchaseSummary.implied(design);
+        if (!further.isEmpty()) {
+            paragraph("Also buy: " + further + ".");
+        }
+        list("Questions", design.questions().stream().map(Check::text));
+        list(
+                "Conditions",
+                Stream.concat(
+                        design.conditions().stream()
+                                // These are listed under Changes.
+                                .filter(condition -> condition.kind() != DesignCondition.Kind.CHANGE)
+                                .map(DesignCondition::text),
+                        new DesignAssumptions(design).sentence().stream()));
+        list("Exceptions", EvidenceText.exceptions(design).stream());
+        List<Check> warnings = design.checks(CheckOutcome.WARNING);
+        list("Warnings", warnings.stream().limit(shownWarnings).map(Check::text));
+        int unnamed = Math.max(0, alternatives.size() - Math.max(explained, NAMED_ALTERNATIVES));
+        String rest = Stream.concat(
+                        alternatives.stream()
+                                .limit(NAMED_ALTERNATIVES)
+                                .skip(explained)
+                                .map(Alternative::name),
+                        Stream.of(unnamed + " more").filter(_ -> unnamed > 0))
+                .collect(Collectors.joining("; "));
+        list(
+                "Alternatives",
+                Stream.concat(
+                        alternatives.stream()
+                                .limit(explained)
+                                .map(other ->
+                                        other.name() + ": " + other.reason().text()),
+                        rest.isEmpty()
+                                ? Stream.empty()
+                                : Stream.of((explained > 0 ? "Also considered: " : "") + rest + ".")));
+        int unchecked = design.checks(CheckOutcome.NOT_CHECKED).size();
+        paragraph((warnings.size() > shownWarnings
+                        ? Plural.of(warnings.size() - shownWarnings, "more warning") + ". "
+                        : "")
+                + (unchecked > 0 ? Plural.of(unchecked, "item") + " not checked. " : "")
+                + "For details, use --format text.");
+        return lines;
+    }
+
+    /// Workloads with the same result share a line.
+    private void requirement(List<RequirementVerdict> alike) {
+        RequirementVerdict first = alike.getFirst();
+        String workloads = alike.size() == design.groupCount()
+                ? ""
+                : " ("
+                        + Phrases.shortList(
+                                alike.stream().map(RequirementVerdict::workload).toList()) + ")";
+        paragraph(ScenarioTerms.title(first.need()) + workloads + ": " + result(first));
+    }
+
+    private String result(RequirementVerdict verdict) {
+        Demand demand = verdict.demand();
+        VerdictState state = verdict.finalState();
+        return verdict.finalVerdict() + (state == VerdictState.MET_IF ? " " + VerdictText.proviso(verdict) : "") + ". "
+                + verdict.expected()
+                        .map(expected -> expected.phases().isEmpty()
+                                ? "No interruption."
+                                : against("RPO " + Times.words(expected.rpo()), demand.rpo()) + ", "
+                                        + against(
+                                                expected.knownRto()
+                                                        .map(rto -> "RTO " + Times.words(rto))
+                                                        .orElse(VerdictText.RTO_NOT_MEASURED),
+                                                demand.rto())
+                                        + (expected.isManual() ? ", manual." : "."))
+                        .orElse(
+                                demand.rpo().isKnown() || demand.rto().isKnown()
+                                        ? "Target: " + VerdictText.target(verdict) + "."
+                                        : "")
+                + (verdict.isSimulated() ? " Simulated: " + VerdictText.simulated(verdict) + "." : "");
+    }
+
+    private static String against(String figure, Answer<Duration> target) {
+        return figure
+                + target.optional()
+                        .map(time -> " (target " + Times.words(time) + ")")
+                        .orElse("");
+    }
+
+    private void list(String heading, Stream<String> entries) {
+        List<String> items = entries.distinct().toList();
+        if (items.size() == 1) {
+            paragraph(heading + ": " + items.getFirst());
+        } else if (!items.isEmpty()) {
+            paragraph(heading + ":");
+            items.forEach(item -> lines.addAll(ReportText.wrap("  - ", "    ", item, ReportText.WIDTH)));
+        }
+    }
+
+    private void paragraph(String text) {
+        lines.addAll(ReportText.wrap("", "    ", text, ReportText.WIDTH));
+    }
+}

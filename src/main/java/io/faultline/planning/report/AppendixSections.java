@@ -1,0 +1,95 @@
+package io.faultline.planning.report;
+
+import io.faultline.advisor.Sentence;
+import io.faultline.planning.environment.migration.MigrationPlan;
+import io.faultline.planning.environment.migration.VmReadiness;
+import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.result.verdict.VmCoverage;
+import io.faultline.units.Units;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Writes the title of the appendix, and its sections about people and single VMs.
+record AppendixSections(SectionWriter out) {
+
+    /// Returns the sections below the title and a list of contents.
+    List<ReportSection> finish() {
+        List<ReportSection> sections = out.finish();
+        // The terminal format leaves out the scenario file.
+        String contents = sections.stream()
+                .filter(section -> section.level() == 2
+                        && section.blocks().stream().noneMatch(ReportBlock.ScenarioFile.class::isInstance))
+                .map(ReportSection::title)
+                .collect(Collectors.joining("; ", "Contents: ", "."));
+        return Stream.concat(
+                        Stream.of(new ReportSection(2, "Appendix", List.of(new ReportBlock.Prose(contents)))),
+                        sections.stream())
+                .toList();
+    }
+
+    void participation(DecisionNotes notes) {
+        out.section("Objections");
+        out.quote(notes.objections());
+        out.section("Positions");
+        out.table(
+                List.of("Participant", "Preferred design", "Reason"),
+                notes.positions().stream()
+                        .map(position -> TableRow.of(position.participant(), position.design(), position.reason()))
+                        .toList());
+        out.section("Actions");
+        out.table(
+                List.of("Action", "Owner", "Due"),
+                notes.actions().stream()
+                        .map(action -> TableRow.of(
+                                action.text(),
+                                action.owner().isBlank() ? "Not assigned" : action.owner(),
+                                action.due().map(DecisionReport::day).orElse("No date")))
+                        .toList());
+    }
+
+    /// Lists every VM of which the signed part names the first few.
+    void coverage(VmCoverage coverage, Function<Sentence, String> cite) {
+        out.section("VMs to review");
+        out.nestedBullets(coverage.entries().stream()
+                .map(entry ->
+                        new ReportBlock.Bullet(cite.apply(entry.check()), List.of(String.join(", ", entry.names()))))
+                .toList());
+    }
+
+    void leavingVmware(MigrationPlan plan) {
+        out.section("Leaving VMware");
+
+        out.nestedBullets(plan.work().stream()
+                .map(task -> new ReportBlock.Bullet(
+                        task.title() + ". " + task.detail(),
+                        task.vms().isEmpty() ? List.of() : List.of(String.join(", ", task.vms()))))
+                .toList());
+        out.subsection("Guest readiness");
+        out.prose(MigrationPlan.NOTICE);
+        Map<List<String>, List<VmReadiness>> alike = plan.vms().stream()
+                .collect(Collectors.groupingBy(
+                        vm -> List.of(vm.operatingSystem(), vm.reason()), LinkedHashMap::new, Collectors.toList()));
+        out.table(
+                List.of("Operating system", "VMs", "On Hyper-V"),
+                alike.values().stream().map(AppendixSections::readiness).toList());
+    }
+
+    private static TableRow readiness(List<VmReadiness> vms) {
+        VmReadiness first = vms.getFirst();
+        return new TableRow(
+                List.of(
+                        first.operatingSystem().isEmpty() ? DecisionReport.UNKNOWN : first.operatingSystem(),
+                        Units.count(vms.size()),
+                        first.support().title()),
+                Optional.empty(),
+                first.support() == VmReadiness.Support.SUPPORTED
+                        ? ""
+                        : first.reason()
+                                + vms.stream().map(VmReadiness::name).collect(Collectors.joining(", ", " VMs: ", ".")));
+    }
+}

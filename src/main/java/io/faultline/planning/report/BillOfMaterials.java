@@ -1,0 +1,110 @@
+package io.faultline.planning.report;
+
+import io.faultline.advisor.UnitPrices;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseNote;
+import io.faultline.planning.result.verdict.VerdictState;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The bill of a design at the user's unit prices. Every amount comes from those prices.
+///
+/// @param design      the title of the design
+/// @param items       with the recurring ones last
+/// @param reservation why more may have to be bought; may be empty
+/// @param notes       what the owned equipment must provide, and what a quote adds
+public record BillOfMaterials(
+        String design, UnitPrices prices, List<BillLine> items, String reservation, List<String> notes) {
+
+    public static final BillOfMaterials EMPTY = new BillOfMaterials("", UnitPrices.NONE, List.of(), "", List.of());
+
+    /// Returns the bill of a design, with the prices of its scenario.
+    public static BillOfMaterials of(DesignResult design) {
+        return of(design, design.scenario().prices());
+    }
+
+    /// Returns the bill of a design, with prices that were not part of its assessment.
+    public static BillOfMaterials of(DesignResult design, UnitPrices prices) {
+        List<BillLine> items = design.bill().lines().stream()
+                .sorted(Comparator.comparing(BillLine::recurring))
+                .toList();
+        String reservation = (design.questions().isEmpty() ? "" : "The open questions may add purchases.")
+                + (design.finalState() == VerdictState.NOT_MET
+                        ? " Requirements that are not met are not covered."
+                        : "");
+        List<String> notes =
+                design.bill().notes().stream().map(PurchaseNote::text).toList();
+        return new BillOfMaterials(design.title(), prices, items, reservation.strip(), notes);
+    }
+
+    /// Returns a label such as `EUR`; may be empty.
+    public String currency() {
+        return prices.currency();
+    }
+
+    /// Returns the price of a line's specification, or else that of its kind.
+    public Optional<BigDecimal> unitPrice(BillLine line) {
+        return Optional.ofNullable(prices.items().get(line.itemKey()))
+                .filter(_ -> !line.pricedAs().isEmpty())
+                .or(() -> prices.find(line.kind().priceKey()))
+                .map(BillOfMaterials::withCents);
+    }
+
+    /// Returns whether a line has the price of its kind, for lack of one for its specification.
+    public boolean hasFallbackPrice(BillLine line) {
+        return !line.pricedAs().isEmpty()
+                && !prices.items().containsKey(line.itemKey())
+                && unitPrice(line).isPresent();
+    }
+
+    /// Returns quantity times unit price, unrounded; empty if either is unknown.
+    public Optional<BigDecimal> amount(BillLine line) {
+        return unitPrice(line)
+                .filter(_ -> line.isQuantified())
+                .map(price -> withCents(price.multiply(BigDecimal.valueOf(line.quantity()))));
+    }
+
+    /// Returns the part of the bill that is paid once.
+    public BillOfMaterials oneTime() {
+        return part(line -> !line.recurring());
+    }
+
+    /// Returns the part of the bill that is paid for each billing period.
+    public BillOfMaterials recurring() {
+        return part(BillLine::recurring);
+    }
+
+    public BillOfMaterials part(Predicate<BillLine> included) {
+        return new BillOfMaterials(
+                design, prices, items.stream().filter(included).toList(), "", List.of());
+    }
+
+    /// Returns the sum of the known amounts; empty if there are none. It is partial unless [#omitted()] is empty.
+    public Optional<BigDecimal> total() {
+        return items.stream()
+                .filter(line -> !line.disputed())
+                .flatMap(line -> amount(line).stream())
+                .reduce(BigDecimal::add)
+                .map(BillOfMaterials::withCents);
+    }
+
+    /// Returns the lines that the total leaves out.
+    public List<BillLine> omitted() {
+        return items.stream()
+                .filter(line -> line.disputed() || amount(line).isEmpty())
+                .toList();
+    }
+
+    private static BigDecimal withCents(BigDecimal amount) {
+        return amount.setScale(Math.max(2, amount.stripTrailingZeros().scale()));
+    }
+
+    @Override
+    public String toString() {
+        return "bill of " + items.size() + " items";
+    }
+}

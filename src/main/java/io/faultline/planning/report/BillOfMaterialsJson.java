@@ -1,0 +1,123 @@
+package io.faultline.planning.report;
+
+import io.faultline.advisor.UnitPrices;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.BillLine.Flag;
+import io.faultline.planning.result.bill.PurchaseKind;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A bill of materials in the output of `advise` and in a frozen record. Never rename or remove a key.
+public final class BillOfMaterialsJson {
+
+    private BillOfMaterialsJson() {}
+
+    /// Returns the bill without the figures that are unknown. An incomplete sum is `partialTotal`, never `total`.
+    public static ObjectNode write(BillOfMaterials bill) {
+        ObjectNode root = JsonNodeFactory.instance
+                .objectNode()
+                .put("design", bill.design())
+                .put("currency", bill.currency())
+                .put("reservation", bill.reservation());
+        ArrayNode items = root.putArray("items");
+        for (BillLine item : bill.items()) {
+            ObjectNode node = items.addObject()
+                    .put("item", item.title())
+                    .put("site", item.site().title())
+                    .put("specification", item.specification())
+                    .put("unit", item.kind().unit())
+                    .put("note", BillOfMaterialsText.note(bill, item))
+                    .put("priceKey", item.kind().priceKey())
+                    .put("itemKey", item.itemKey())
+                    .put("fallbackPrice", bill.hasFallbackPrice(item))
+                    .put("disputed", item.disputed());
+            if (item.recurring()) {
+                node.put("recurring", true);
+            }
+            if (item.quantity() > 0) {
+                node.put("quantity", item.quantity());
+            }
+            bill.unitPrice(item).ifPresent(price -> node.put("unitPrice", price));
+            bill.amount(item).ifPresent(amount -> node.put("amount", amount));
+        }
+        // Deprecated: this released sum adds the recurring charges to the purchases.
+        writeTotal(root, bill);
+        writeTotal(root.putObject("oneTime"), bill.oneTime());
+        if (!bill.recurring().items().isEmpty()) {
+            writeTotal(root.putObject("recurring"), bill.recurring());
+        }
+        if (!bill.notes().isEmpty()) {
+            bill.notes().forEach(root.putArray("notes")::add);
+        }
+        return root;
+    }
+
+    private static void writeTotal(ObjectNode node, BillOfMaterials bill) {
+        bill.total().ifPresent(sum -> node.put(bill.omitted().isEmpty() ? "total" : "partialTotal", sum));
+        BillOfMaterialsText.lacking(bill).forEach(node.putArray("lacking")::add);
+    }
+
+    /// Reads a frozen bill. Its lines have no sizes, and it has only the prices that it uses.
+    static BillOfMaterials read(JsonNode root) {
+        List<BillLine> lines = new ArrayList<>();
+        Map<String, BigDecimal> ofKinds = new HashMap<>();
+        Map<String, BigDecimal> ofItems = new HashMap<>();
+        for (JsonNode node : root.path("items")) {
+            BillLine line = readLine(node);
+            lines.add(line);
+            boolean own =
+                    !line.pricedAs().isEmpty() && !node.path("fallbackPrice").asBoolean(false);
+            if (node.has("unitPrice")) {
+                String key = own ? line.itemKey() : line.kind().priceKey();
+                (own ? ofItems : ofKinds).put(key, node.get("unitPrice").decimalValue());
+            }
+        }
+        return new BillOfMaterials(
+                root.path("design").asString(""),
+                new UnitPrices(root.path("currency").asString(""), ofKinds, ofItems),
+                List.copyOf(lines),
+                root.path("reservation").asString(""),
+                root.path("notes").valueStream().map(JsonNode::asString).toList());
+    }
+
+    private static BillLine readLine(JsonNode node) {
+        String title = node.path("item").asString("").replace(" (to confirm)", "");
+        return new BillLine(
+                byTitle(PurchaseKind.values(), PurchaseKind::title, title),
+                byTitle(
+                        BillLine.Site.values(),
+                        BillLine.Site::title,
+                        node.path("site").asString("")),
+                node.path("quantity").asLong(0),
+                0,
+                BillLine.Sizes.NONE,
+                node.path("specification").asString(""),
+                node.path("note")
+                        .asString("")
+                        .replace(BillOfMaterialsText.FALLBACK_NOTE, "")
+                        .strip(),
+                "",
+                Stream.of(Flag.DISPUTED, Flag.RECURRING)
+                        .filter(flag -> node.path(flag == Flag.DISPUTED ? "disputed" : "recurring")
+                                .asBoolean(false))
+                        .collect(Collectors.toUnmodifiableSet()),
+                node.path("itemKey").asString(""));
+    }
+
+    private static <T> T byTitle(T[] values, Function<T, String> title, String stored) {
+        return Stream.of(values)
+                .filter(value -> title.apply(value).equals(stored))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("The stored bill has an unknown item or site."));
+    }
+}

@@ -1,0 +1,53 @@
+package io.faultline.planning.report;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/// What people add to a decision. Any text may be empty.
+///
+/// @param title  of the workshop; if empty, the record uses the scenario's name
+/// @param review when the decision is to be reviewed
+/// @param version under which a workshop freezes the record; 0 if it is not frozen
+public record DecisionNotes(
+        String title,
+        Optional<LocalDate> date,
+        String decidedBy,
+        String reason,
+        String objections,
+        Optional<LocalDate> review,
+        List<Position> positions,
+        List<Action> actions,
+        int version) {
+
+    public static final DecisionNotes NONE =
+            new DecisionNotes("", Optional.empty(), "", "", "", Optional.empty(), List.of(), List.of());
+
+    /// The choice of one participant.
+    ///
+    /// @param design the title of the design that the participant prefers
+    public record Position(String participant, String design, String reason) {}
+
+    public record Action(String text, String owner, Optional<LocalDate> due) {}
+
+    public DecisionNotes {
+        positions = List.copyOf(positions);
+        actions = List.copyOf(actions);
+    }
+
+    public DecisionNotes(
+            String title,
+            Optional<LocalDate> date,
+            String decidedBy,
+            String reason,
+            String objections,
+            Optional<LocalDate> review,
+            List<Position> positions,
+            List<Action> actions) {
+        this(title, date, decidedBy, reason, objections, review, positions, actions, 0);
+    }
+
+    public DecisionNotes withVersion(int number) {
+        return new DecisionNotes(title, date, decidedBy, reason, objections, review, positions, actions, number);
+    }
+}

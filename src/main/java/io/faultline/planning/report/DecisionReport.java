@@ -1,0 +1,346 @@
+package io.faultline.planning.report;
+
+import io.faultline.advisor.Advice;
+import io.faultline.advisor.Finding;
+import io.faultline.advisor.Line;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Sentence;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.format.ScenarioText;
+import io.faultline.planning.design.Origin;
+import io.faultline.planning.environment.migration.MigrationPlan;
+import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.report.text.AdviceText;
+import io.faultline.planning.report.text.ArchitectureText;
+import io.faultline.planning.report.text.EvidenceText;
+import io.faultline.planning.result.AssessmentSummary;
+import io.faultline.planning.result.DesignAssumptions;
+import io.faultline.planning.result.DesignFindings;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.TechnologyReasons;
+import io.faultline.planning.result.WeakPoints;
+import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.verdict.DesignFinding;
+import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.ScenarioTerms;
+import io.faultline.planning.result.verdict.Threshold;
+import io.faultline.planning.result.verdict.VerdictText;
+import io.faultline.planning.simulation.DesignProof;
+import io.faultline.planning.simulation.DesignValueRow;
+import io.faultline.planning.simulation.Proof;
+import io.faultline.units.Units;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Writes the record of a decision: a summary to sign, then an appendix. It ends with the scenario file, which
+/// reproduces the recommendation.
+public final class DecisionReport {
+
+    static final String UNKNOWN = "Unknown";
+
+    /// These scenario rules quote their own rough recovery time, which the results of the design replace.
+    private static final Set<String> ROUGH_ESTIMATES = Set.of("TG-004", "TG-016", "TG-017");
+
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.UK);
+
+    private final Scenario scenario;
+    private final DesignResult design;
+    private final Advice advice;
+    private final List<DesignValueRow> values;
+    private final SectionWriter out = new SectionWriter();
+    private final Set<String> sources = new LinkedHashSet<>();
+
+    private DecisionReport(Scenario scenario, DesignResult design) {
+        this.scenario = scenario;
+        this.design = design;
+        this.advice = design.advice();
+        this.values = DesignValueRow.of(design);
+    }
+
+    /// Writes the record for a simulation with the default seed.
+    ///
+    /// @param selected   index into `designs`
+    /// @param proof      the simulation of the selected design; without it the verdicts are marked as calculated
+    /// @param thresholds of the selected design
+    public static Report write(
+            Scenario scenario,
+            List<DesignResult> designs,
+            int selected,
+            Optional<DesignProof> proof,
+            List<Threshold> thresholds,
+            Optional<EnvironmentFindings> findings,
+            DecisionNotes notes) {
+        return write(scenario, designs, selected, proof, thresholds, findings, notes, Proof.SEED);
+    }
+
+    /// Writes a record whose simulation used another seed than the default.
+    ///
+    /// @param seed with which `proof` was simulated
+    public static Report write(
+            Scenario scenario,
+            List<DesignResult> designs,
+            int selected,
+            Optional<DesignProof> proof,
+            List<Threshold> thresholds,
+            Optional<EnvironmentFindings> findings,
+            DecisionNotes notes,
+            long seed) {
+        List<DesignResult> options = new ArrayList<>(designs);
+        proof.ifPresent(finished -> options.set(selected, finished.design()));
+        AssessmentSummary screens = AssessmentSummary.of(
+                options,
+                index -> findings.filter(_ -> index == selected)
+                        .map(EnvironmentFindings::designFailures)
+                        .orElse(designs.get(index).failures()));
+        DesignResult design = screens.designs().get(selected);
+        WeakPoints weakPoints = new WeakPoints(design, thresholds);
+        DecisionReport report = new DecisionReport(scenario, design);
+        AppendixSections appendix = new AppendixSections(report.out);
+        BillOfMaterials bill = BillOfMaterials.of(design, scenario.prices());
+        String name = notes.title().isBlank() ? scenario.name() : notes.title();
+        appendix.participation(notes);
+        report.design();
+        new PurchaseSections(bill, report.out).notes();
+
+        report.requirements(proof, seed);
+        appendix.coverage(design.coverage(), report::cite);
+        findings.ifPresent(found -> {
+            EnvironmentSections.write(found, design, report.out);
+            FailureSections.write(found, report.out);
+        });
+        Optional<MigrationPlan> migration =
+                findings.flatMap(found -> MigrationPlan.of(found.environment(), design.design()));
+        migration.ifPresent(plan -> {
+            appendix.leavingVmware(plan);
+            report.sources.addAll(plan.sources());
+        });
+        report.sizing(designs);
+        report.assumptions();
+        report.weakestPoints(
+                weakPoints, findings.map(EnvironmentFindings::currentFailures).orElse(List.of()));
+
+        new OptionSections(report.out, report.advice, report::cite).write(screens.designs(), selected);
+        new RuleTrace(design, report.out, report::cite).write();
+        report.appendix();
+        String subject = (name.isBlank() ? "" : name.strip() + " · ") + "Decision record, "
+                + (notes.version() > 0 ? "version " + notes.version() : "unversioned")
+                + notes.date().map(date -> " · " + day(date)).orElse("");
+        return new Report(
+                screens.recordTitle(selected),
+                subject,
+                "",
+                new SummaryPages(design, weakPoints, bill, findings, migration, notes)
+                        .write(subject + " · " + design.name()),
+                appendix.finish(),
+                findings.map(VmTableBuilder::build),
+                Optional.of(bill));
+    }
+
+    /// Returns `3 December 2026`.
+    public static String day(LocalDate day) {
+        return DAY.format(day);
+    }
+
+    private void reasons() {
+        out.subsection("Reasons");
+        ArchitectureText.reason(design).ifPresent(out::prose);
+        List<String> quoted = TechnologyReasons.quoted(design);
+        Stream<String> further =
+                advice.design().because().stream().map(this::cite).filter(line -> !quoted.contains(line));
+        out.bullets(
+                Stream.concat(TechnologyReasons.of(design).stream(), further).toList());
+        lines("Trade-offs", advice.design().despite());
+    }
+
+    static List<String> topics(DesignResult design, String qualifier) {
+        String quorum = VerdictText.topic(design.quorum());
+        return List.of(
+                "CPU compatibility" + qualifier + ": " + VerdictText.topic(design.cpuCompatibility()) + ". "
+                        + design.cpuCompatibility().text(),
+                "Quorum" + qualifier + ": " + quorum + ". " + design.quorum().text());
+    }
+
+    private void design() {
+        out.section("Design");
+        out.bullets(topics(design, ""));
+        reasons();
+        out.subsection("Workloads");
+        out.table(
+                List.of("Workload", "Type", "VMs", "Memory", "Peak writes"),
+                design.scenario().workloads().stream()
+                        .map(workload -> TableRow.of(
+                                workload.name(),
+                                ScenarioTerms.kind(workload.kind()),
+                                workload.vms().optional().map(Units::count).orElse(UNKNOWN),
+                                workload.memory().optional().map(Units::size).orElse(UNKNOWN),
+                                workload.writes()
+                                        .optional()
+                                        .map(Units::byteRate)
+                                        .orElse(UNKNOWN)))
+                        .toList());
+    }
+
+    private void requirements(Optional<DesignProof> proof, long seed) {
+        out.section("Requirements and results");
+        out.prose(proof.map(finished -> finished.problem().isEmpty()
+                        ? "The simulation is repeatable: the failures were drawn with the random seed " + seed + "."
+                        : "Not simulated: " + finished.problem())
+                .orElse("The verdicts are calculated; this record has no simulated runs for them."));
+        RequirementRows.write(design, proof.isPresent(), DecisionReport::recoveryPhases, out);
+    }
+
+    private static List<String> recoveryPhases(RequirementVerdict verdict) {
+        String phases = VerdictText.phases(verdict);
+        String dataLoss =
+                verdict.technology().filter(Technology.HYPER_V_REPLICA::equals).isPresent()
+                        ? " Expected RPO: the calculated worst case of one replication cycle plus its transfer time, which is assumed unless the link and the write rate are specified. A simulated loss depends on the moment of the failure."
+                        : "";
+        return phases.isEmpty() ? List.of() : List.of("Expected RTO: " + phases + "." + dataLoss);
+    }
+
+    private void sizing(List<DesignResult> designs) {
+        out.section("Sizing");
+        if (!design.changes().isEmpty()) {
+            out.prose("This section describes the design after the required changes, not what exists today.");
+        }
+        out.bullets(design.sizing().stream()
+                .filter(check -> !check.isLimit())
+                .map(this::cite)
+                .toList());
+        ConfigurationTable.write(out, designs, design);
+        PoolTable.write(out, design);
+        out.subsection("Design values");
+
+        out.table(
+                List.of("Value", "In this design", "Origin"),
+                values.stream()
+                        .filter(row -> row.origin() != Origin.ASSUMED && !ConfigurationTable.shows(design, row))
+                        .map(row -> TableRow.of(row.label(), row.value(), DesignValueRow.title(row.origin())))
+                        .toList());
+        ruleFindings("Processors", advice.findings(Finding.About.PROCESSORS));
+        out.bullets(advice.crossings().stream()
+                .map(one -> one.from().words() + " to " + one.to().words() + ": " + cite(one.finding()))
+                .toList());
+        ruleFindings("Quorum votes", DesignFindings.quorumFindings(design));
+        ruleFindings("Pool capacity", DesignFindings.poolFindings(design));
+        ruleFindings(
+                "Other findings",
+                DesignFindings.otherFindings(design).stream()
+                        .filter(DesignFinding::applies)
+                        .map(DesignFinding::finding)
+                        // The assumed times are listed under Assumptions.
+                        .filter(finding ->
+                                finding.weight() != Finding.Weight.UNKNOWN || finding.about() != Finding.About.TIMES)
+                        .filter(finding -> !ROUGH_ESTIMATES.contains(finding.rule()))
+                        .toList());
+        Stream.concat(design.limits().stream(), design.checks(CheckOutcome.WARNING).stream())
+                .forEach(check -> sources.add(check.source()));
+    }
+
+    private void assumptions() {
+        out.section("Assumptions");
+        out.subsection("Not checked");
+        out.bullets(
+                design.checks(CheckOutcome.NOT_CHECKED).stream().map(this::cite).toList());
+
+        out.subsection("Values not specified");
+        out.prose(String.join("; ", EvidenceText.missingValues(design)));
+        out.subsection("Assumed values");
+        out.bullets(values.stream()
+                .filter(row -> row.origin() == Origin.ASSUMED)
+                .map(row -> row.label() + ": " + row.value())
+                .toList());
+
+        if (new DesignAssumptions(design).hasUnevenVolumes()) {
+            out.prose(
+                    "The volumes differ in size because of assumed VM disks. Divide their total to suit the real VMs.");
+        }
+
+        out.subsection("Warnings");
+        out.bullets(scenario.warnings());
+        ruleFindings("Contradictory inputs", advice.findings(Finding.About.CONTRADICTION));
+        out.subsection("Not simulated");
+        out.bullets(values.stream()
+                .filter(row -> !row.omittedBecause().isEmpty())
+                .collect(Collectors.groupingBy(
+                        DesignValueRow::omittedBecause,
+                        LinkedHashMap::new,
+                        Collectors.mapping(row -> row.label() + " (" + row.value() + ")", Collectors.joining("; "))))
+                .entrySet()
+                .stream()
+                .map(entry -> entry.getValue() + ": " + entry.getKey())
+                .toList());
+        out.subsection("Disabled rules");
+
+        out.bullets(advice.silenced().stream()
+                .map(rule -> rule.rule() + ": " + AdviceText.disabled(rule))
+                .toList());
+        out.subsection("Exceptions");
+        out.bullets(EvidenceText.exceptions(design));
+    }
+
+    private void weakestPoints(WeakPoints weakPoints, List<FailureResult> today) {
+        out.section("Weakest points");
+
+        out.subsection("Current state");
+        out.bullets(WeakPoints.failures(today).toList());
+        out.subsection("Limits of this design");
+        out.table(
+                List.of("Value", "Limit", "Otherwise not met"),
+                weakPoints
+                        .inputs()
+                        .map(threshold -> new TableRow(
+                                List.of(threshold.qualifiedLabel(), threshold.limit(), threshold.lostRequirements()),
+                                Optional.empty(),
+                                weakPoints.cause(threshold)))
+                        .toList());
+        lines("Does not protect against", advice.design().doesNotProtect());
+    }
+
+    private void appendix() {
+        out.section("Sources");
+        sources.remove("");
+        List<String> internal = sources.stream()
+                .filter(source -> !source.startsWith("https://"))
+                .toList();
+        internal.forEach(sources::remove);
+        out.bullets(internal);
+        if (!sources.isEmpty()) {
+            out.add(new ReportBlock.Links(List.copyOf(sources)));
+        }
+        out.section("Scenario file");
+        out.add(new ReportBlock.ScenarioFile(ScenarioText.of(scenario)));
+    }
+
+    private void ruleFindings(String title, List<Finding> found) {
+        out.subsection(title);
+        out.bullets(found.stream()
+                .map(finding -> AdviceText.weight(finding.weight()) + ": " + cite(finding))
+                .toList());
+    }
+
+    private void lines(String title, List<Line> lines) {
+        out.subsection(title);
+        out.bullets(lines.stream()
+                .filter(line -> !ROUGH_ESTIMATES.contains(line.rule()))
+                .map(this::cite)
+                .toList());
+    }
+
+    /// Returns the sentence with the ID of its rule, and adds its source to the list of sources.
+    private String cite(Sentence sentence) {
+        sources.add(sentence.source());
+        return Phrases.cite(sentence);
+    }
+}

@@ -1,0 +1,99 @@
+package io.faultline.planning.report;
+
+import io.faultline.advisor.TargetHardware;
+import io.faultline.planning.environment.Environment;
+import io.faultline.planning.environment.EnvironmentHost;
+import io.faultline.planning.inventory.reader.RoutineNotes;
+import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.report.text.EvidenceText;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.current.MigrationMatrix;
+import io.faultline.planning.result.current.PlacedVm;
+import io.faultline.planning.result.current.SizingFigure;
+import io.faultline.units.Units;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Writes the sections about an imported environment: what it consists of, and how it is judged today.
+final class EnvironmentSections {
+
+    private EnvironmentSections() {}
+
+    static void write(EnvironmentFindings findings, DesignResult design, SectionWriter out) {
+        Environment environment = findings.environment();
+        out.section("Current environment");
+        out.prose(environment.title() + " has " + InventoryText.size(environment)
+                + ". This section describes what exists today, before any required change"
+                + (environment.source().isVmware() ? ", as if the ESXi hosts ran Hyper-V." : "."));
+        out.table(
+                List.of("Figure", "Today", "Basis"),
+                findings.figures().stream()
+                        .filter(figure -> concerns(figure, design))
+                        // The verdict below states the quorum, also if the witness is not known.
+                        .filter(figure -> findings.current().isEmpty() || figure.kind() != SizingFigure.Kind.QUORUM)
+                        .map(figure -> TableRow.of(
+                                figure.topic(), figure.value().orElse(DecisionReport.UNKNOWN), figure.detail()))
+                        .toList());
+        findings.current().ifPresent(today -> {
+            out.subsection("Verdicts on the current state");
+            RequirementRows.write(today, false, EvidenceText::details, out);
+            out.bullets(DecisionReport.topics(today, " today"));
+        });
+        out.subsection("Import warnings");
+        out.bullets(findings.importWarnings());
+        out.subsection("Notes on the files");
+        out.bullets(findings.inventory().stream()
+                .flatMap(read -> read.notes().stream())
+                .filter(RoutineNotes::isRoutine)
+                .toList());
+        out.subsection("Assumed for the inventory");
+        out.bullets(environment.assumptions());
+        out.subsection("VMs left out");
+        environment.omitted().stream()
+                .collect(Collectors.groupingBy(
+                        Environment.OmittedVm::reason,
+                        TreeMap::new,
+                        Collectors.mapping(Environment.OmittedVm::name, Collectors.joining(", "))))
+                .forEach((reason, names) -> out.prose(reason + ": " + names + "."));
+        out.subsection(InventoryText.listsHosts(environment) ? "Hosts and their VMs" : "Assumed hosts and their VMs");
+        Map<Integer, List<PlacedVm>> vms =
+                environment.placedVms().stream().collect(Collectors.groupingBy(PlacedVm::host));
+        out.table(
+                List.of("Host", "Processor", "Cores", "Memory", "VMs", "VM memory"),
+                IntStream.range(0, environment.hosts().size())
+                        .mapToObj(index -> host(environment.hosts().get(index), vms.getOrDefault(index, List.of())))
+                        .toList());
+        MigrationMatrix matrix = environment.migrationMatrix();
+        if (matrix.groups().size() > 1) {
+            out.subsection("Live migration");
+            out.table(matrix.columns(), matrix.rows().stream().map(TableRow::of).toList());
+        }
+        out.section("All clusters");
+        out.table(findings.clusters().columns(), findings.clusters().rows());
+    }
+
+    /// Leaves out the licenses of hosts that are replaced, and pool sizes for hosts that get no pool.
+    private static boolean concerns(SizingFigure figure, DesignResult design) {
+        boolean replaced = design.scenario().target().is(TargetHardware.Strategy.REPLACE);
+        if (figure.isAboutPool()) {
+            return !replaced && design.hasPool();
+        }
+        return !replaced || figure.kind() != SizingFigure.Kind.LICENSES;
+    }
+
+    private static TableRow host(EnvironmentHost host, List<PlacedVm> vms) {
+        long placed = vms.stream().filter(vm -> vm.listedHost() < 0).count();
+        boolean memoryKnown = vms.stream().allMatch(vm -> vm.source().memoryBytes() != null);
+        String processor = host.source().processor();
+        return TableRow.of(
+                host.name() + (host.site().isEmpty() ? "" : " (" + host.site() + ")"),
+                processor.isEmpty() ? DecisionReport.UNKNOWN : processor,
+                host.cores().map(Units::count).orElse(DecisionReport.UNKNOWN),
+                Units.size(host.memoryBytes()) + (host.memoryKnown() ? "" : " (assumed)"),
+                Units.count(vms.size()) + (placed == 0 ? "" : " (" + Units.count(placed) + " assumed)"),
+                Units.size(vms.stream().mapToLong(PlacedVm::memoryBytes).sum()) + (memoryKnown ? "" : " (assumed)"));
+    }
+}

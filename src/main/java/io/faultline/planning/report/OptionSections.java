@@ -1,0 +1,83 @@
+package io.faultline.planning.report;
+
+import io.faultline.advisor.Advice;
+import io.faultline.advisor.Option;
+import io.faultline.advisor.Sentence;
+import io.faultline.planning.report.ReportBlock.Bullet;
+import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.report.text.AdviceText;
+import io.faultline.planning.report.text.ArchitectureText;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.units.Plural;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Writes the designs, architectures and technologies that were considered.
+///
+/// @param cite returns a sentence with its rule, and records its source
+record OptionSections(SectionWriter out, Advice advice, Function<Sentence, String> cite) {
+    void write(List<DesignResult> designs, int selected) {
+        out.section("Options");
+        out.table(
+                List.of("Design", "Best for", "Requirements"),
+                IntStream.range(0, designs.size())
+                        .mapToObj(index -> option(designs.get(index), designs.get(selected), index == selected))
+                        .toList());
+        out.subsection("Alternatives to the recommendation");
+        out.bullets(ArchitectureText.alternatives(designs).stream()
+                .map(other -> other.name() + ": " + cite.apply(other.reason()))
+                .toList());
+        List<Option> unused = Stream.concat(
+                        advice.options().stream(),
+                        advice.further().stream().filter(option -> option.fit() == Option.Fit.BLOCKED))
+                .filter(option -> !advice.design().core().contains(option))
+                .toList();
+        out.subsection("Rejected technologies");
+        out.nestedBullets(unused.stream()
+                .filter(option -> option.fit() == Option.Fit.BLOCKED || option.fit() == Option.Fit.LACKING)
+                .map(this::technology)
+                .toList());
+    }
+
+    private Bullet technology(Option option) {
+        return new Bullet(
+                option.technology().displayName() + ": " + AdviceText.fit(option.fit()),
+                Stream.of(option.blockedBy(), AdviceText.outstanding(option))
+                        .flatMap(List::stream)
+                        .map(cite)
+                        .distinct()
+                        .toList());
+    }
+
+    private static TableRow option(DesignResult option, DesignResult chosen, boolean selected) {
+        boolean unswept = !chosen.failures().isEmpty() && option.failures().isEmpty();
+        boolean calculated = option.requirements().stream()
+                .anyMatch(verdict -> verdict.simulated().isEmpty());
+        String none = option.questions().isEmpty() ? "none" : "none so far";
+        List<String> shared = chosen.changes().stream().map(Change::text).toList();
+        List<String> own = option.changes().stream()
+                .map(Change::text)
+                .filter(text -> !shared.contains(text))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (own.size() < option.changes().size()) {
+            int common = option.changes().size() - own.size();
+            own.add((own.isEmpty() ? "" : "and ") + Plural.of(common, "change")
+                    + " that the selected design also requires");
+        }
+        String changes = own.isEmpty() ? none : String.join("; ", own);
+        return new TableRow(
+                List.of(
+                        option.name() + (selected ? " (selected)" : ""),
+                        ArchitectureText.aims(option) + ArchitectureText.leastCostNote(option),
+                        option.status() + (calculated ? " (calculated)" : "")),
+                Optional.of(option.finalState()),
+                option.title() + "." + (selected ? "" : " Required changes: " + changes + ".")
+                        + (unswept ? " The failure of each host was not simulated for this design." : ""));
+    }
+}

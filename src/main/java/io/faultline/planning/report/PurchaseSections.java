@@ -1,0 +1,101 @@
+package io.faultline.planning.report;
+
+import static io.faultline.planning.report.BillOfMaterialsText.money;
+import static io.faultline.planning.result.bill.PurchaseKind.CAPACITY_DRIVE;
+import static io.faultline.planning.result.bill.PurchaseKind.WITNESS;
+
+import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseNote;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Writes a bill into a record: its total on page 1, every line before the signatures, and its notes in the appendix.
+record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
+
+    void total() {
+        if (bill.total().isEmpty()) {
+            out.add(new ReportBlock.Notice(BillOfMaterialsText.total(bill)));
+            return;
+        }
+        if (bill.recurring().items().isEmpty()) {
+            out.add(new ReportBlock.Notice(sum(bill, "Total", "")));
+        } else {
+            out.add(new ReportBlock.Notice(sum(bill.oneTime(), "One-time total", "") + " "
+                    + sum(bill.recurring(), "Recurring charges", " per billing period")));
+        }
+        String omitted = bill.omitted().stream().map(this::omission).distinct().collect(Collectors.joining(", "));
+        out.prose(omitted.isEmpty() ? "" : "Not included: " + omitted + ".");
+        out.prose(bill.reservation());
+    }
+
+    private String sum(BillOfMaterials part, String label, String period) {
+        return part.total()
+                .map(total -> BillOfMaterialsText.label(part, label) + ": " + money(bill, total) + period + ".")
+                .orElse(label + (part.items().isEmpty() ? ": none." : ": not known."));
+    }
+
+    /// Names an item that the total leaves out, so that it is not taken for a similar one that is included.
+    private String omission(BillLine item) {
+        String site = " at the " + item.site().title().toLowerCase(Locale.ROOT);
+        if (item.disputed()) {
+            return item.title()
+                    + site
+                    + bill.amount(item).map(sum -> " for " + money(bill, sum)).orElse("");
+        }
+        boolean includedElsewhere = bill.part(other -> other.kind() == item.kind() && other.site() != item.site())
+                .total()
+                .isPresent();
+        return item.title() + (includedElsewhere ? site : "") + BillOfMaterialsText.reason(item);
+    }
+
+    void lines(List<PurchaseNote> onQuote) {
+        out.section("Purchases");
+        table(bill.oneTime());
+        if (bill.items().stream().anyMatch(item -> item.kind().isStorage() || item.kind() == CAPACITY_DRIVE)) {
+            out.prose(
+                    "Storage is sold in decimal TB (0.91 TiB). Data and volumes are in binary TB (TiB), as in Windows.");
+        }
+        onQuote.forEach(note -> out.prose(note.text()));
+        out.section("Recurring charges, per billing period");
+        table(bill.recurring());
+    }
+
+    private void table(BillOfMaterials part) {
+        Optional<TableRow> total = part.total()
+                .map(sum -> TableRow.of(BillOfMaterialsText.label(part, "Total"), "", "", "", money(bill, sum)));
+        out.table(
+                BillOfMaterialsText.columns(bill),
+                Stream.concat(part.items().stream().map(this::row), total.stream())
+                        .toList());
+        out.prose(BillOfMaterialsText.fallbackPrices(part).strip());
+    }
+
+    /// Leaves out the notes that only concern entering prices.
+    void notes() {
+        out.section("Notes on the purchases");
+        out.bullets(bill.items().stream()
+                .filter(item -> !item.note().isEmpty())
+                .map(item -> item.title() + ": " + BillOfMaterialsText.note(bill, item))
+                .toList());
+    }
+
+    /// Marks the amount of an item that is still to be confirmed, so that the column adds up to the total.
+    private TableRow row(BillLine item) {
+        // The specification of a witness is the instruction that stands under Conditions.
+        String name = item.kind() == WITNESS ? item.title() + " (see Conditions)" : BillOfMaterialsText.name(item);
+        List<String> cells = new ArrayList<>(BillOfMaterialsText.cells(bill, item, name));
+        if (item.kind().isStorage() && item.isQuantified()) {
+            int quantity = BillOfMaterialsText.columns(bill).indexOf("Quantity");
+            cells.set(quantity, cells.get(quantity) + " (decimal)");
+        }
+        if (item.disputed() && bill.amount(item).isPresent()) {
+            cells.add("Not in the total: " + cells.removeLast());
+        }
+        return TableRow.of(cells);
+    }
+}

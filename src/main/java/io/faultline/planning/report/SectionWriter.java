@@ -1,0 +1,70 @@
+package io.faultline.planning.report;
+
+import io.faultline.planning.report.ReportBlock.Bullet;
+import io.faultline.planning.report.ReportBlock.TableRow;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Collects sections from top to bottom. Empty content is left out, and so is a heading without content.
+final class SectionWriter {
+
+    private record Draft(int level, String title, List<ReportBlock> blocks) {}
+
+    private final List<Draft> drafts = new ArrayList<>();
+
+    void section(String title) {
+        drafts.add(new Draft(2, title, new ArrayList<>()));
+    }
+
+    void subsection(String title) {
+        drafts.add(new Draft(3, title, new ArrayList<>()));
+    }
+
+    void add(ReportBlock block) {
+        drafts.getLast().blocks().add(block);
+    }
+
+    void prose(String text) {
+        if (!text.isBlank()) {
+            add(new ReportBlock.Prose(text));
+        }
+    }
+
+    void quote(String text) {
+        if (!text.isBlank()) {
+            add(new ReportBlock.Quote(text.strip()));
+        }
+    }
+
+    void bullets(List<String> lines) {
+        nestedBullets(lines.stream()
+                .distinct()
+                .map(line -> new Bullet(line, List.of()))
+                .toList());
+    }
+
+    void nestedBullets(List<Bullet> items) {
+        if (!items.isEmpty()) {
+            add(new ReportBlock.Bullets(items));
+        }
+    }
+
+    void table(List<String> columns, List<TableRow> rows) {
+        if (!rows.isEmpty()) {
+            add(new ReportBlock.Table(List.copyOf(columns), rows));
+        }
+    }
+
+    List<ReportSection> finish() {
+        List<ReportSection> reversed = new ArrayList<>();
+        boolean hasSubsections = false;
+        for (Draft draft : drafts.reversed()) {
+            boolean kept = !draft.blocks().isEmpty() || (draft.level() == 2 && hasSubsections);
+            if (kept) {
+                reversed.add(new ReportSection(draft.level(), draft.title(), draft.blocks()));
+            }
+            hasSubsections = draft.level() == 3 && (kept || hasSubsections);
+        }
+        return reversed.reversed();
+    }
+}

@@ -1,0 +1,122 @@
+package io.faultline.planning.result;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Times;
+import io.faultline.advisor.Told;
+import io.faultline.planning.design.DesignValues;
+import io.faultline.planning.design.Origin;
+import io.faultline.planning.design.StorageDemand;
+import io.faultline.planning.result.verdict.RecoveryEstimate;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.units.Plural;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The planning values on which the figures of a design rest.
+public record DesignAssumptions(DesignResult design) {
+
+    /// A value of the design, as a scenario file writes it.
+    public record Value(String key, String text, Origin origin) {}
+
+    /// Returns every value that is stated, assumed or proposed.
+    public List<Value> values() {
+        DesignValues all = design.design().values();
+        Holdings resolved = all.resolved();
+        return ScenarioField.all().stream()
+                .flatMap(field ->
+                        all
+                                .origin(field)
+                                .map(origin -> new Value(
+                                        field.key(), resolved.text(field).orElse(""), origin))
+                                .stream())
+                .toList();
+    }
+
+    /// Returns the values that the checks of a verdict depend on, and that neither the scenario nor a change states.
+    public List<ScenarioField<?>> missingFields(RequirementVerdict verdict) {
+        return verdict.missingFields(design.design().values());
+    }
+
+    /// Returns the assumed phases of the recoveries, such as `VM boot 45 s`.
+    public List<String> recoveryTimes() {
+        return design.requirements().stream()
+                .flatMap(verdict -> verdict.expected().stream())
+                .flatMap(expected -> expected.phases().stream())
+                .filter(part -> part.assumed()
+                        && part.phase() != RecoveryEstimate.Phase.VM_START_QUEUE
+                        && part.phase() != RecoveryEstimate.Phase.BACKUP_RESTORE)
+                .map(part -> part.phase().title() + " " + Times.words(part.length()))
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the assumed headroom, replication frequency and recovery times; empty if there are none.
+    public Optional<String> sentence() {
+        String assumed = Stream.of(
+                        design.assumedHeadroom().map(percent -> percent + "% headroom on new hardware").stream(),
+                        design
+                                .design()
+                                .values()
+                                .assumed()
+                                .get(ScenarioField.REPLICATION_FREQUENCY)
+                                .map(time -> "replication every " + Times.words(time))
+                                .stream(),
+                        recoveryTimes().stream())
+                .flatMap(Function.identity())
+                .collect(Collectors.joining(", "));
+        boolean tight = design.requirements().stream().anyMatch(DesignAssumptions::hasLittleMargin);
+        return Optional.of("Assumes " + assumed + "." + (tight ? " The RTO has almost no margin." : ""))
+                .filter(_ -> !assumed.isEmpty());
+    }
+
+    /// Returns the growth and the headroom that the sizes include, as two sentences.
+    public String allowances() {
+        return "Growth included: " + growth("").orElse("none") + "."
+                + design.scenario()
+                        .policy()
+                        .headroomPercent()
+                        .map(percent -> " Headroom: " + percent + "% required by policy.")
+                        .or(() -> design.assumedHeadroom()
+                                .map(percent -> " Headroom: " + percent + "% on the parts that were sized (assumed)."))
+                        .orElse(" No headroom was added.");
+    }
+
+    private Optional<String> growth(String noun) {
+        Holdings stated = design.design().values().stated();
+        String period = stated.get(ScenarioField.GROWTH_YEARS)
+                .map(years -> " a year for " + Plural.of(years, "year"))
+                .orElse("");
+        return stated.get(ScenarioField.GROWTH_PERCENT)
+                .filter(percent -> percent > 0)
+                .map(percent -> percent + "%" + noun + period);
+    }
+
+    /// Returns `Includes 20% growth.`; empty without growth.
+    public String growthSentence() {
+        return growth(" growth").map(rate -> "Includes " + rate + ".").orElse("");
+    }
+
+    /// Returns whether the volumes differ in size only because of assumed VM disks.
+    public boolean hasUnevenVolumes() {
+        return new StorageDemand(design.design()).hasUnevenAssumedVolumes();
+    }
+
+    /// Returns whether the target is missed if the assumed times are a quarter longer.
+    private static boolean hasLittleMargin(RequirementVerdict verdict) {
+        return verdict.state() != VerdictState.NOT_MET
+                && verdict.restoreTest().isEmpty()
+                && verdict.expected()
+                        .map(expected -> expected.phases().stream()
+                                .filter(RecoveryEstimate.Part::assumed)
+                                .map(part -> part.length().dividedBy(4))
+                                .reduce(expected.rto(), Duration::plus))
+                        .filter(longer -> verdict.demand().rto().holds(rto -> rto.compareTo(longer) < 0) == Told.YES)
+                        .isPresent();
+    }
+}

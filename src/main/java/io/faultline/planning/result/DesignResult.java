@@ -1,0 +1,374 @@
+package io.faultline.planning.result;
+
+import io.faultline.advisor.Advice;
+import io.faultline.advisor.Cost;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Sentence;
+import io.faultline.advisor.TargetHardware;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.StorageLayout;
+import io.faultline.planning.result.bill.Bill;
+import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.hardware.ArchitectureName;
+import io.faultline.planning.result.hardware.DesignSizing;
+import io.faultline.planning.result.hardware.HostConfiguration;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.ChangeKind;
+import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.DesignCondition;
+import io.faultline.planning.result.verdict.DesignFinding;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.SimulatedResult;
+import io.faultline.planning.result.verdict.TopicVerdict;
+import io.faultline.planning.result.verdict.VerdictAdvice;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.result.verdict.VmCoverage;
+import io.faultline.units.Plural;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Everything that the advisor decided about one design. Cards, records, JSON and runbooks read it.
+///
+/// @param name short, and different from the names of the other designs of an [AssessmentSummary]
+/// @param aims   for which no other design is better; may be empty
+/// @param findings everything that the scenario rules found about it
+/// @param facts  the figures that the design rules judged
+/// @param advice what the rules say about the design's technologies once it is built
+/// @param choice why it is among the designs; empty for the current state and the design without purchases
+/// @param configuration the hardware and its utilization, if the design was sized for a target
+/// @param assumedHeadroom the default percentage, if new hardware was sized with it
+/// @param failures its simulated single failures; empty without an inventory
+public record DesignResult(
+        String name,
+        List<DesignAim> aims,
+        InfrastructureDesign design,
+        List<Change> changes,
+        List<RequirementVerdict> requirements,
+        TopicVerdict cpuCompatibility,
+        TopicVerdict quorum,
+        List<DesignFinding> findings,
+        List<DesignFact> facts,
+        Cost cost,
+        Advice advice,
+        Optional<ArchitectureChoice> choice,
+        Optional<HostConfiguration> configuration,
+        Bill bill,
+        DesignSizing figures,
+        Optional<Integer> assumedHeadroom,
+        List<DesignCondition> conditions,
+        List<FailureResult> failures) {
+
+    /// Returns the scenario as it is after the changes.
+    public Scenario scenario() {
+        return design.scenario();
+    }
+
+    /// Returns whether another result is about the same hosts, storage and technologies.
+    public boolean isSameDesign(DesignResult other) {
+        return design.equals(other.design);
+    }
+
+    public boolean hasPool() {
+        return design.storage().pool().isPresent();
+    }
+
+    public int groupCount() {
+        return design.groups().size();
+    }
+
+    /// Returns the result for each need of each workload.
+    public List<RequirementSummary> byWorkload() {
+        return requirements.stream()
+                .sorted(Comparator.comparing(RequirementVerdict::need))
+                .map(verdict -> RequirementSummary.of(this, verdict))
+                .toList();
+    }
+
+    /// Returns the worst of the verdicts that are shown.
+    public VerdictState finalState() {
+        return requirements.stream()
+                .map(RequirementVerdict::finalState)
+                .max(Comparator.naturalOrder())
+                .orElse(VerdictState.MET);
+    }
+
+    /// Returns the technologies that cover at least one requirement.
+    public Set<Technology> technologies() {
+        Set<Technology> used = EnumSet.noneOf(Technology.class);
+        requirements.stream()
+                .filter(verdict -> verdict.state() != VerdictState.NOT_MET)
+                .forEach(verdict -> verdict.technology().ifPresent(used::add));
+        return used;
+    }
+
+    /// Returns the design's name, such as `Failover Clustering and Live Migration`. The wording may change.
+    public String title() {
+        return DesignTitle.of(design)
+                + configuration.map(hosts -> " (" + hosts.summary() + ")").orElse("");
+    }
+
+    /// Returns the worst verdict as `--fail-on` reads it; everything else shows [#finalState()].
+    public VerdictState state() {
+        return requirements.stream()
+                .map(RequirementVerdict::state)
+                .max(Comparator.naturalOrder())
+                .orElse(VerdictState.MET);
+    }
+
+    public long count(VerdictState state) {
+        return requirements.stream().filter(verdict -> verdict.state() == state).count();
+    }
+
+    public List<Check> questions() {
+        return Check.select(requirements.stream().flatMap(verdict -> verdict.questions().stream()), CheckOutcome.OPEN);
+    }
+
+    /// Returns the limits on missing figures under which the verdicts hold.
+    public List<Check> limits() {
+        return Check.select(requirements.stream().flatMap(verdict -> verdict.limits().stream()), CheckOutcome.PASSED);
+    }
+
+    /// Returns the VMs that some verdict leaves out, and the questions that VM names raise.
+    public VmCoverage coverage() {
+        return VmCoverage.of(requirements, design.vms().size());
+    }
+
+    /// Returns the checks of all requirements that ended in one way, by topic, without those of [#coverage()].
+    public List<Check> checks(CheckOutcome outcome) {
+        Stream<Check> untyped = outcome == CheckOutcome.NOT_CHECKED
+                ? Stream.concat(
+                        new UntypedVms(design).notChecked().stream(),
+                        changes.stream().flatMap(change -> change.causes().stream()))
+                : Stream.empty();
+        return Check.select(
+                        Stream.concat(requirements.stream().flatMap(RequirementVerdict::checksBesideCoverage), untyped),
+                        outcome)
+                .stream()
+                .sorted(Comparator.comparing(Check::topic))
+                .toList();
+    }
+
+    /// Returns the capacity checks that passed.
+    public List<Check> sizing() {
+        Set<DesignTopic> topics = EnumSet.of(
+                DesignTopic.CPU_CAPACITY,
+                DesignTopic.MEMORY,
+                DesignTopic.STORAGE,
+                DesignTopic.LIVE_MIGRATION,
+                DesignTopic.REPLICATION,
+                DesignTopic.BACKUP);
+        return checks(CheckOutcome.PASSED).stream()
+                .filter(check -> topics.contains(check.topic()))
+                .toList();
+    }
+
+    /// Returns the recommendation in one sentence.
+    public String recommendation() {
+        return DesignTitle.recommendation(this);
+    }
+
+    /// Returns whether a value was set after the ranking. Such changes come last, and no requirement needs them.
+    public boolean isSetAfterRanking(ScenarioField<?> field) {
+        return changes.stream()
+                .dropWhile(change -> change.kind() != ChangeKind.HOST_MODEL && !isAdvisedWitness(change))
+                .anyMatch(change -> change.values().has(field));
+    }
+
+    /// New hosts are sized together with their witness, so that one does not count.
+    private boolean isAdvisedWitness(Change change) {
+        return change.causes().stream().anyMatch(Check::advisesWitness)
+                && !design.scenario().target().is(TargetHardware.Strategy.REPLACE);
+    }
+
+    public ArchitectureName architecture() {
+        return ArchitectureName.of(design);
+    }
+
+    /// Returns whether the design uses any technology. Otherwise it only explains why there is no design.
+    public boolean isBuilt() {
+        return !design.technologies().isEmpty();
+    }
+
+    public boolean hasSecondSite() {
+        return design.topology().secondaryHosts() > 0;
+    }
+
+    /// Returns whether this is the environment as it is, and not a proposal.
+    public boolean isCurrent() {
+        return design.isCurrent();
+    }
+
+    /// Returns one result for each need.
+    public List<RequirementSummary> byNeed() {
+        return Stream.of(Need.values())
+                .flatMap(need -> requirement(need).stream())
+                .toList();
+    }
+
+    public Optional<RequirementSummary> requirement(Need need) {
+        List<RequirementSummary> workloads =
+                byWorkload().stream().filter(result -> result.need() == need).toList();
+        return workloads.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        RequirementSummary.merge(workloads, design.groups().size()));
+    }
+
+    public List<RequirementSummary> failed() {
+        return byNeed().stream()
+                .filter(result -> result.state() == VerdictState.NOT_MET)
+                .toList();
+    }
+
+    /// Returns the state in words, such as `1 of 3 requirements not met`.
+    public String status() {
+        List<RequirementSummary> results = byNeed();
+        VerdictState worst = finalState();
+        long affected =
+                results.stream().filter(result -> result.state() == worst).count();
+        String all = Plural.of(results.size(), "requirement");
+        String some = affected == results.size() ? all : affected + " of " + all;
+        return switch (worst) {
+            case MET ->
+                results.isEmpty()
+                        ? "No requirements"
+                        : all + " met" + coverage().qualifier();
+            case MET_IF ->
+                all + " met" + coverage().qualifier() + " with "
+                        + (dependsOnlyOnPurchases() ? "purchases" : "conditions");
+            case UNKNOWN -> some + " unknown";
+            case NOT_MET -> some + " not met";
+        };
+    }
+
+    public List<Check> unchecked() {
+        return checks(CheckOutcome.NOT_CHECKED);
+    }
+
+    public TopicSummary cpuSummary() {
+        return TopicSummary.ofCpu(this);
+    }
+
+    public TopicSummary quorumSummary() {
+        return TopicSummary.ofQuorum(this);
+    }
+
+    /// Returns the storage of the primary site as a sentence.
+    public String storage() {
+        StorageLayout.Kind kind = design.topology().storage();
+        return (kind == StorageLayout.Kind.SAN ? "SAN storage" : kind.title()) + ".";
+    }
+
+    /// Returns the main drawback as a sentence; empty unless the design [is built][#isBuilt()].
+    public String drawback() {
+        return new DesignDrawbacks(this).mainDrawback();
+    }
+
+    /// Returns the failures for which the design plans no recovery, such as `site failure`.
+    public List<String> notCovered() {
+        return new DesignDrawbacks(this).notCovered();
+    }
+
+    /// Returns one statement of each rule that judged the design, in the order of the rule IDs.
+    public List<Sentence> appliedRules() {
+        Map<String, Sentence> byRule = new TreeMap<>();
+        Stream.<Stream<? extends Sentence>>of(
+                        requirements.stream()
+                                .flatMap(
+                                        verdict -> Stream.concat(verdict.reasons().stream(), verdict.trace().stream())),
+                        changes.stream().flatMap(change -> change.causes().stream()),
+                        choice.stream().flatMap(choice -> choice.trace().stream()),
+                        advice.design().because().stream(),
+                        advice.design().despite().stream(),
+                        advice.design().doesNotProtect().stream())
+                .<Sentence>flatMap(statements -> statements)
+                .filter(statement -> !statement.rule().isEmpty())
+                .forEach(statement -> byRule.putIfAbsent(statement.rule(), statement));
+        return List.copyOf(byRule.values());
+    }
+
+    /// Returns what must be bought for a requirement although the user did not ask for it, such as `memory`.
+    public List<String> additionalPurchases(RequirementSummary result) {
+        return result.verdicts().stream()
+                .flatMap(verdict -> verdict.conditions().stream())
+                .filter(change -> change.isPurchase() && !change.isRequested(scenario()))
+                .map(change -> change.piece().title())
+                .distinct()
+                .toList();
+    }
+
+    private boolean dependsOnlyOnPurchases() {
+        return limits().isEmpty()
+                && changes.stream()
+                        .allMatch(change -> DesignCondition.of(change).isEmpty());
+    }
+
+    /// Returns the design with the results of its simulation, one for each requirement in order.
+    public DesignResult withSimulation(List<SimulatedResult> results) {
+        return copy(
+                name,
+                IntStream.range(0, requirements.size())
+                        .mapToObj(index -> requirements.get(index).with(results.get(index)))
+                        .toList(),
+                failures);
+    }
+
+    /// Returns the design with the results of its failure sweep, which can be worse than those of the random runs.
+    public DesignResult withSweep(List<FailureResult> sweep) {
+        return copy(
+                name,
+                requirements.stream()
+                        .map(verdict -> verdict.withSweep(FailureResult.worstFor(verdict, sweep)))
+                        .toList(),
+                sweep);
+    }
+
+    public DesignResult withName(String other) {
+        return copy(other, requirements, failures);
+    }
+
+    private DesignResult copy(String newName, List<RequirementVerdict> verdicts, List<FailureResult> sweep) {
+        return new DesignResult(
+                newName,
+                aims,
+                design,
+                changes,
+                verdicts,
+                cpuCompatibility,
+                quorum,
+                findings,
+                facts,
+                cost,
+                VerdictAdvice.about(advice, verdicts),
+                choice,
+                configuration,
+                bill,
+                figures,
+                assumedHeadroom,
+                conditions,
+                sweep);
+    }
+    /// Returns a short name. It promises no purchases only if there are hosts to keep.
+    public String label() {
+        return label(design, choice);
+    }
+
+    /// Returns the label of a design before its result is built.
+    public static String label(InfrastructureDesign design, Optional<ArchitectureChoice> choice) {
+        return choice.map(ArchitectureChoice::label)
+                .orElse(design.values().isStated(ScenarioField.HOSTS) ? "No purchases" : "Existing hosts, if any");
+    }
+}

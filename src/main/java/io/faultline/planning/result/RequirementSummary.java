@@ -1,0 +1,150 @@
+package io.faultline.planning.result;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
+import io.faultline.planning.result.hardware.PoolBreakdown;
+import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.RecoveryFigure;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.ScenarioTerms;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.result.verdict.VerdictText;
+import io.faultline.planning.result.verdict.VmCoverage;
+import io.faultline.units.Units;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The result of a design for one need.
+///
+/// @param title names the workload if the result is not the same for all
+/// @param state `MET_IF` only if it depends on something that the user did not ask for
+/// @param figure the result in a few words, such as `RPO 9 min, RTO 45 min`
+/// @param problem why it is not met, or the open question; otherwise empty
+/// @param coverage of the workloads that the title stands for
+
+/// @param verdicts one for each workload, starting with the one whose figures are shown
+public record RequirementSummary(
+        Need need,
+        String title,
+        VerdictState state,
+        String technology,
+        String figure,
+        Optional<RecoveryFigure> rpo,
+        Optional<RecoveryFigure> rto,
+        String problem,
+        VmCoverage coverage,
+        List<RequirementVerdict> verdicts) {
+
+    private static final Comparator<RequirementSummary> WORST_FIRST = Comparator.comparing(RequirementSummary::state)
+            .thenComparing(summary -> !summary.coverage().unprotected().isEmpty())
+            .thenComparingDouble(RequirementSummary::shareOfTarget)
+            .thenComparing(summary -> summary.rto.map(RecoveryFigure::value).orElse(Duration.ZERO))
+            .reversed();
+
+    static RequirementSummary of(DesignResult design, RequirementVerdict verdict) {
+        VerdictState state = verdict.finalState();
+        String problem = switch (state) {
+            case MET, MET_IF -> "";
+            case UNKNOWN -> verdict.questions().getFirst().text();
+            case NOT_MET ->
+                verdict.reasons().stream()
+                        .map(Check::text)
+                        .findFirst()
+                        .orElse("Some VMs missed the target in a simulated failure.");
+        };
+        return new RequirementSummary(
+                verdict.need(),
+                VerdictText.requirement(verdict),
+                state,
+                verdict.technology().map(Technology::displayName).orElse("No technology"),
+                describe(design, verdict),
+                verdict.rpo(),
+                verdict.rto(),
+                problem,
+                verdict.coverage(),
+                List.of(verdict));
+    }
+
+    /// Merges the results of the workloads for one need. The one that is worst against its own target stands for all.
+    static RequirementSummary merge(List<RequirementSummary> workloads, int workloadsInDesign) {
+        List<RequirementSummary> sorted = workloads.stream().sorted(WORST_FIRST).toList();
+        RequirementSummary worst = sorted.getFirst();
+        boolean sameForAll =
+                sorted.size() == workloadsInDesign && sorted.stream().allMatch(worst::covers);
+        List<RequirementVerdict> verdicts =
+                sorted.stream().flatMap(summary -> summary.verdicts.stream()).toList();
+        return new RequirementSummary(
+                worst.need,
+                sameForAll ? ScenarioTerms.title(worst.need) : worst.title,
+                worst.state,
+                worst.technology,
+                worst.figure,
+                worst.rpo,
+                worst.rto,
+                worst.problem,
+                sameForAll
+                        ? VmCoverage.of(
+                                verdicts,
+                                sorted.stream()
+                                        .mapToInt(summary -> summary.coverage.vms())
+                                        .sum())
+                        : worst.coverage,
+                verdicts);
+    }
+
+    /// Returns the verdict with whom it covers, such as `Met for 87 of 92 VMs`.
+    public String verdict() {
+        return coverage.describe(state);
+    }
+
+    /// Returns the figures, marked if they depend on an open question.
+    public String qualifiedFigure() {
+        return figure + (state == VerdictState.UNKNOWN && rpo.isPresent() ? " (provisional)" : "");
+    }
+
+    /// Returns whether another workload has the same outcome, with figures that are no worse.
+    private boolean covers(RequirementSummary other) {
+        return technology.equals(other.technology)
+                && problem.isEmpty() == other.problem.isEmpty()
+                && millis(rpo) >= millis(other.rpo)
+                && millis(rto) >= millis(other.rto);
+    }
+
+    private static long millis(Optional<RecoveryFigure> time) {
+        return time.map(known -> known.value().toMillis()).orElse(0L);
+    }
+
+    private double shareOfTarget() {
+        return Stream.concat(rpo.stream(), rto.stream())
+                .mapToDouble(RecoveryFigure::shareOfTarget)
+                .max()
+                .orElse(0);
+    }
+
+    private static String describe(DesignResult design, RequirementVerdict verdict) {
+        Need need = verdict.need();
+        if (verdict.rpo().isPresent()) {
+            boolean lossless = need != Need.SITE_DISASTER
+                    && millis(verdict.rpo()) == 0
+                    && verdict.rto().isPresent();
+            return lossless ? "RTO " + verdict.rto().orElseThrow().text() : VerdictText.worstCase(verdict);
+        }
+        if (verdict.finalState() == VerdictState.NOT_MET || verdict.finalState() == VerdictState.UNKNOWN) {
+            return verdict.finalState().title();
+        }
+        if (need == Need.NO_EXTERNAL_SAN) {
+            return PoolBreakdown.of(design.design())
+                    .filter(PoolBreakdown::used)
+                    .map(drives -> Units.size(drives.pool().usableBytes()) + " usable")
+                    .orElse("Local drives");
+        }
+        return verdict.expected()
+                        .filter(expected -> expected.phases().isEmpty())
+                        .isPresent()
+                ? "No downtime"
+                : VerdictText.worstCase(verdict);
+    }
+}

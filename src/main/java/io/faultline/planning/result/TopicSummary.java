@@ -1,0 +1,119 @@
+package io.faultline.planning.result;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.ProcessorMix;
+import io.faultline.advisor.facts.QuorumVotes;
+import io.faultline.planning.result.verdict.ProcessorDirection.Migration;
+import io.faultline.planning.result.verdict.TopicVerdict;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.result.verdict.VerdictText;
+import java.util.Optional;
+
+/// CPU compatibility or quorum in a few words.
+///
+/// @param state `MET` also if the topic does not apply to the design
+public record TopicSummary(VerdictState state, String text) {
+
+    static TopicSummary ofCpu(DesignResult design) {
+        VerdictState state = design.cpuCompatibility().state().orElse(VerdictState.MET);
+        boolean migrates = design.design().topology().clustered()
+                || design.design().technologies().contains(Technology.LIVE_MIGRATION)
+                || design.requirements().stream().anyMatch(verdict -> verdict.need() == Need.PLANNED_HOST_MAINTENANCE);
+        if (!migrates) {
+            return new TopicSummary(VerdictState.MET, "No live migration");
+        }
+        Optional<String> directions = directions(design.cpuCompatibility(), state);
+        if (directions.isPresent()) {
+            return new TopicSummary(state, directions.get());
+        }
+        Optional<ProcessorMix> processors = findFact(design, ProcessorMix.class);
+        boolean compatibilityMode = processors
+                .filter(mix -> mix.compatibilityMode() == Told.YES || mix.blockedDirections() > 0)
+                .isPresent();
+        return new TopicSummary(
+                state,
+                switch (state) {
+                    case UNKNOWN -> "CPUs not known";
+                    case NOT_MET -> "Incompatible CPUs";
+                    case MET_IF -> compatibilityMode ? "Needs CPU compatibility mode" : "Needs matching CPUs";
+                    case MET -> compatibilityMode ? "CPU compatibility mode" : "Compatible CPUs";
+                });
+    }
+
+    /// Returns the directions if some are not live, unless an open question matters more.
+    private static Optional<String> directions(TopicVerdict cpu, VerdictState state) {
+        if (cpu.hasDirection(Migration.SHUT_DOWN)) {
+            return Optional.of((state == VerdictState.NOT_MET ? "Mixed CPU vendors" : "Other CPU vendor")
+                    + ": move VMs while off");
+        }
+        if (state.compareTo(VerdictState.UNKNOWN) >= 0 || !cpu.hasDirection(Migration.NEEDS_COMPATIBILITY_MODE)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                cpu.hasDirection(Migration.LIVE)
+                        ? "Live to newer CPUs, back only in compatibility mode"
+                        : "Live between CPUs only in compatibility mode");
+    }
+
+    static TopicSummary ofQuorum(DesignResult design) {
+        VerdictState state = design.quorum().finalState().orElse(VerdictState.MET);
+        String votes = findFact(design, QuorumVotes.class)
+                .map(quorum -> quorum.requiredVotes() + " of " + quorum.totalVotes()
+                        + (quorum.hasWitness() == Told.NO ? " votes, no witness" : " votes required"))
+                .orElse("No cluster quorum");
+
+        return switch (state) {
+            case MET, MET_IF -> new TopicSummary(state, votes);
+            case UNKNOWN -> new TopicSummary(state, "Quorum not known");
+            case NOT_MET -> new TopicSummary(state, "Quorum not met");
+        };
+    }
+
+    private static <T extends DesignFact> Optional<T> findFact(DesignResult design, Class<T> type) {
+        return design.facts().stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    /// Returns the verdict on CPU compatibility with its reason.
+    public static String describeCpu(DesignResult design) {
+        TopicVerdict verdict = design.cpuCompatibility();
+        boolean unused = !design.design().topology().clustered()
+                && !design.technologies().contains(Technology.LIVE_MIGRATION);
+        return VerdictText.topic(verdict) + ". "
+                + (unused && verdict.directions().isEmpty() && verdict.state().equals(Optional.of(VerdictState.MET))
+                        ? "The design does not use live migration."
+                        : verdict.text());
+    }
+
+    /// Returns the reason for the verdict on quorum. One that holds needs only its votes, because
+    /// its changes and warnings have their own lists.
+    public static String describeQuorum(DesignResult design) {
+        TopicVerdict verdict = design.quorum();
+        boolean holds = verdict.state()
+                .filter(state -> state == VerdictState.MET
+                        || (state == VerdictState.MET_IF
+                                && design.changes().stream().anyMatch(change -> change.piece() == Piece.WITNESS)))
+                .isPresent();
+        for (DesignFact fact : design.facts()) {
+            if (holds && fact instanceof QuorumVotes votes) {
+                return votes.requiredVotes() + " of " + votes.totalVotes() + " votes required, "
+                        + (votes.witness().isEmpty() ? "without the recommended witness" : "with a " + votes.witness())
+                        + (votes.totalVotes()
+                                        < votes.voters() + (votes.witness().isEmpty() ? 0 : 1)
+                                ? " (dynamic quorum removes one vote)"
+                                : "")
+                        + ". Kept if "
+                        + (votes.protectsSite() ? "a site fails" : votes.tolerance()) + "."
+                        + (design.design().storage().pool().isPresent()
+                                        && votes.simultaneousFailures() > 1
+                                        && !votes.protectsSite()
+                                ? " A pool tolerates two at most."
+                                : "");
+            }
+        }
+        return verdict.text();
+    }
+}

@@ -1,0 +1,87 @@
+package io.faultline.planning.result.verdict;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Times;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Something that must be confirmed or done, apart from the purchases, for the results of a design to hold.
+///
+/// @param text a short sentence
+/// @param detail the full wording, as in the decision record
+/// @param rule the ID of the rule behind it; empty for a remark on the bill, a setting or the conversion
+/// @param fields the scenario values that would settle it; empty for work
+public record DesignCondition(Kind kind, String text, String detail, String rule, List<ScenarioField<?>> fields) {
+
+    /// Where a condition comes from.
+    public enum Kind {
+        /// A required change that the bill does not state in full.
+        CHANGE,
+        /// A limit on a figure that nobody stated.
+        LIMIT,
+        /// Something to check about the hosts or the storage.
+        EQUIPMENT,
+        /// A replication setting on which the calculated RPO rests.
+        SETTING,
+        /// The conversion of VMware VMs.
+        CONVERSION
+    }
+
+    /// Returns what a change requires beyond its lines on the bill. These do not state how near the second site must
+    /// be, how VMs move to another processor vendor, or the resiliency that drives were sized for.
+    public static Optional<DesignCondition> of(Change change) {
+        String rule = change.causes().stream().map(Check::rule).findFirst().orElse("");
+        if (!change.isOnBill()
+                || change.values().has(ScenarioField.ROUND_TRIP)
+                || (change.piece() == Piece.PROCESSORS && change.values().has(ScenarioField.NEW_HOSTS))) {
+            return Optional.of(
+                    new DesignCondition(Kind.CHANGE, summarize(change) + ".", change.text() + ".", rule, List.of()));
+        }
+        return change.values()
+                .get(ScenarioField.RESILIENCY)
+                .map(type -> "Create the volumes as " + type + ".")
+                .map(text -> new DesignCondition(Kind.CHANGE, text, text, rule, List.of()));
+    }
+
+    /// Returns the words that complete "Met if" with the changes and limits on which some verdicts depend.
+    public static String clause(List<RequirementVerdict> verdicts, Scenario scenario) {
+        Stream<String> changes = verdicts.stream()
+                .flatMap(verdict -> verdict.conditions().stream())
+                .filter(change -> !change.isRequested(scenario))
+                .map(DesignCondition::summarize)
+                .map(text -> Character.toLowerCase(text.charAt(0)) + text.substring(1));
+        Stream<String> limits = verdicts.stream()
+                .flatMap(verdict -> verdict.limits().stream())
+                .map(limit -> "confirm that " + limit.condition());
+        return Stream.concat(changes, limits).distinct().collect(Collectors.joining("; ", "you ", "."));
+    }
+
+    private static String summarize(Change change) {
+        Holdings values = change.values();
+        Optional<String> summary = switch (change.kind()) {
+            case WITNESS -> values.get(ScenarioField.WITNESS_KIND).map(kind -> "Configure a " + Phrases.witness(kind));
+            case PROCESSOR_COMPATIBILITY -> Optional.of("Enable processor compatibility mode");
+            case STANDBY_HOST -> Optional.of("Keep one large host free for failover");
+            case REPLICA_REPAIR -> Optional.of("Repair the existing replicas");
+            case NODE_VOTES -> Optional.of("Correct the node votes");
+            case CLUSTERED_ROLES -> Optional.of("Make the unclustered VMs clustered roles");
+            case START_PRIORITY -> Optional.of("Let the protected VMs start automatically");
+            case POSSIBLE_OWNERS -> Optional.of("Add possible owners to the restricted VMs");
+            case STORAGE_REPLICA -> Optional.of("Set up Storage Replica");
+            case SEEDING -> Optional.of("Seed the replicas from external media");
+            case RECOVERY_TEST ->
+                values.get(ScenarioField.DECISION)
+                        .map(time -> "Start the failover within " + Times.words(time))
+                        .or(() -> values.get(ScenarioField.RESTORE_TIME)
+                                .map(time -> "Test a restore within " + Phrases.hours(time)));
+            case BACKUP -> values.get(ScenarioField.RESTORE_HOSTS).map(_ -> "Arrange off-site hosts for a restore");
+            default -> Optional.empty();
+        };
+        return summary.orElse(change.text());
+    }
+}

@@ -1,0 +1,147 @@
+package io.faultline.planning.runbook;
+
+import static io.faultline.planning.runbook.PowerShellText.literal;
+
+import io.faultline.fabric.HostId;
+import io.faultline.fabric.WindowsVersion;
+import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.cluster.ClusterProperty;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.planning.design.DesignHost;
+import io.faultline.planning.runbook.RunbookContext.VmBatch;
+import java.util.List;
+
+/// The steps that move clustered VMs between nodes, one at a time.
+public final class ClusterMoveSteps {
+
+    /// The default load above which a cluster moves VMs off a node.
+    private static final int BALANCER_PERCENT = 80;
+
+    private final RunbookContext context;
+    private final Cluster cluster;
+    private final ClusterSteps common;
+    private final boolean live;
+
+    public ClusterMoveSteps(RunbookContext context, Cluster cluster) {
+        this.context = context;
+        this.cluster = cluster;
+        common = new ClusterSteps(context, cluster);
+        live = context.migratesLive()
+                && context.design().hosts().stream()
+                                .filter(DesignHost::runsProduction)
+                                .map(host -> host.processor().maker())
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    StepPlan moveBack(VmBatch batch, HostId node) {
+        return moveTo("Move " + batch.title() + " back to " + node, batch, node);
+    }
+
+    /// VM load balancing fills a node when it rejoins, so its own VMs might no longer fit.
+    StepPlan makeRoom(VmBatch batch, HostId node) {
+        return move("Move " + batch.title() + " of other nodes off " + node, batch.vms(), node, false)
+                .expect(
+                        "Each VM is running, and " + node + " has memory for its own VMs.",
+                        "VMs",
+                        batch.vms(),
+                        (state, vm) -> RunbookContext.hasCopy(state, vm, cluster.nodes(), Vm::isRunning));
+    }
+
+    private boolean balances() {
+        return cluster.version().isAtLeast(WindowsVersion.WS2016)
+                && cluster.settings().get(ClusterProperty.AUTO_BALANCER_MODE) != 0;
+    }
+
+    private boolean isRebalanced(HostId node) {
+        return balances()
+                && 100 * context.target().memoryUsed(node)
+                        > BALANCER_PERCENT * context.target().host(node).memoryBytes();
+    }
+
+    /// Returns whether the other nodes are so full without this one that load balancing fills it when it rejoins.
+    boolean isFilledOnReturn(HostId node) {
+        long used =
+                cluster.nodes().stream().mapToLong(context.target()::memoryUsed).sum();
+        long remaining = cluster.nodes().stream()
+                .filter(other -> !other.equals(node))
+                .mapToLong(other -> context.target().host(other).memoryBytes())
+                .sum();
+        return (balances() && 100 * used > BALANCER_PERCENT * remaining)
+                || cluster.nodes().stream().anyMatch(this::isRebalanced);
+    }
+
+    StepPlan suspendBalancing() {
+        StepPlan step = common.step("Turn off VM load balancing")
+                .note(
+                        "It runs every 30 minutes and would fill the repaired node with other VMs. Note the value that is shown.")
+                .run("(Get-Cluster -Name $cluster).AutoBalancerMode");
+        return ClusterSteps.awaitMigrations(setBalancerMode(step, 0));
+    }
+
+    StepPlan resumeBalancing() {
+        return setBalancerMode(
+                common.step("Turn VM load balancing back on")
+                        .note("If you noted another value, use that. Also run this step if you abandon the procedure."),
+                cluster.settings().get(ClusterProperty.AUTO_BALANCER_MODE));
+    }
+
+    private StepPlan setBalancerMode(StepPlan step, int mode) {
+        return step.confirm()
+                .run("(Get-Cluster -Name $cluster).AutoBalancerMode = " + mode)
+                .expect(
+                        "AutoBalancerMode is " + mode + ".",
+                        state ->
+                                state.cluster(cluster.id()).settings().get(ClusterProperty.AUTO_BALANCER_MODE) == mode);
+    }
+
+    public StepPlan moveTo(String title, VmBatch batch, HostId node) {
+        boolean rebalanced = isRebalanced(node);
+        return move(title, batch.vms(), node, true)
+                .expect(
+                        "Each VM is running on " + node
+                                + (rebalanced
+                                        ? ", or on another node if VM load balancing has moved it off this nearly full one."
+                                        : "."),
+                        "VMs",
+                        batch.vms(),
+                        (state, vm) -> RunbookContext.hasCopy(
+                                state, vm, rebalanced ? cluster.nodes() : List.of(node), Vm::isRunning));
+    }
+
+    /// Moves VMs to a node, or away from it. A move without live migration is made offline, because a saved VM
+    /// needs a compatible processor too.
+    private StepPlan move(String title, List<Vm> vms, HostId node, boolean toNode) {
+
+        String move = "$role | Move-ClusterVirtualMachineRole" + (toNode ? " -Node $node" : "") + " -MigrationType ";
+        VmLoop loop = VmLoop.planned(vms)
+                .group(vms.getFirst().owner().equals(node) ? node.name() : "Other nodes")
+                .find("$hosts")
+                .run(
+                        "$role = Get-ClusterGroup -Cluster $cluster -VMId $vm.VMId",
+                        "if ($role.OwnerNode.Name " + (toNode ? "-eq" : "-ne") + " $node) { return }");
+        return common.step(title)
+                .note(
+                        live
+                                ? ""
+                                : "Live migration is not possible between all nodes, so one VM at a time is shut down for the move.")
+                .hosts(cluster.nodes())
+                .run("$node = (Get-ClusterNode -Cluster $cluster -Name " + literal(node) + ").Name")
+                .confirm()
+                .forEach(
+                        live
+                                ? loop.run(move + "Live | Out-Null")
+                                : loop.whileOff(context.startLimit(), move + "Quick | Out-Null"));
+    }
+
+    StepPlan moveOff(VmBatch batch, HostId node) {
+        return move("Move " + batch.title() + " off " + node, batch.vms(), node, false)
+                .expect(
+                        "Each VM is running on another node.",
+                        "VMs",
+                        batch.vms(),
+                        (state, vm) -> state.vm(vm.id()).isRunning()
+                                && !state.vm(vm.id()).owner().equals(node));
+    }
+}

@@ -1,0 +1,64 @@
+package io.faultline.planning.runbook;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The procedures for a design, with the results of running them one after the other in the simulator.
+///
+/// @param notes     what to know before using it, such as the names that are placeholders
+/// @param blueprint the YAML text of the environment before the first step
+public record Runbook(String title, List<String> notes, String blueprint, List<RunbookProcedure> procedures) {
+
+    /// The warning that every presentation of a runbook shows first.
+    public static final String NOTICE = "This runbook has run only in Faultline's simulator. It has not run on real "
+            + "hosts. Review each step, try it outside production, and run one step at a time.";
+
+    /// Returns the procedures as they were simulated, setup first. The document has the emergencies first.
+    public List<RunbookProcedure> inSimulationOrder() {
+        return procedures.stream()
+                .sorted(Comparator.comparing(RunbookProcedure::sequence))
+                .toList();
+    }
+
+    public List<RunbookStep> steps() {
+        return procedures.stream()
+                .flatMap(procedure -> procedure.steps().stream())
+                .toList();
+    }
+
+    public long count(RunbookStep.Status status) {
+        return steps().stream().filter(step -> step.status() == status).count();
+    }
+
+    public long missedTargets() {
+        return procedures.stream()
+                .flatMap(procedure -> procedure.targets().stream())
+                .filter(target -> !target.met())
+                .count();
+    }
+
+    /// Returns the counts of the results, such as `Steps: 12 passed, 2 manual.`
+    public String summary() {
+        return Stream.of(RunbookStep.Status.values())
+                        .filter(status -> count(status) > 0)
+                        .map(status -> count(status) + " " + status.title().toLowerCase(Locale.ROOT))
+                        .collect(Collectors.joining(", ", "Steps: ", "."))
+                + (missedTargets() == 0 ? "" : " Missed targets: " + missedTargets() + ".");
+    }
+
+    /// Returns the procedures for an overview: all with a problem, then failovers, patching and the first setup.
+    public List<RunbookProcedure> mainProcedures(int wanted) {
+        List<RunbookProcedure> failed =
+                procedures.stream().filter(RunbookProcedure::hasProblem).toList();
+        Stream<RunbookProcedure> byImportance = Stream.of("Failover", "Patch", "Recovery with", "Set up", "")
+                .flatMap(start -> procedures.stream()
+                        .filter(procedure -> procedure.title().startsWith(start)));
+        return Stream.concat(failed.stream(), byImportance)
+                .distinct()
+                .limit(Math.max(wanted, failed.size()))
+                .toList();
+    }
+}

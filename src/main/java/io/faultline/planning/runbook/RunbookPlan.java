@@ -1,0 +1,159 @@
+package io.faultline.planning.runbook;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Technology;
+import io.faultline.blueprint.BlueprintTree;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.result.verdict.VmCoverage;
+import io.faultline.planning.runbook.ProcedurePlan.Kind;
+import io.faultline.planning.runbook.setup.InitialReplicationSteps;
+import io.faultline.planning.runbook.setup.SetupProcedures;
+import io.faultline.planning.simulation.DesignBlueprint;
+import io.faultline.planning.simulation.Fabric;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// A runbook before it has run.
+///
+/// @param blueprint the design without the settings that the steps make
+/// @param procedures in the order of the simulation, which starts with the setup
+record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> procedures) {
+
+    static RunbookPlan of(Scenario given, DesignResult assessed) {
+        Fabric fabric = DesignBlueprint.fabric(assessed.design());
+        BlueprintTree start = BlueprintTree.parse(fabric.text());
+        new StartingPoint(given, assessed).arrange(start);
+        RunbookContext context = new RunbookContext(
+                given,
+                assessed,
+                RunbookNames.restore(assessed.design(), fabric.blueprint().state(), start));
+        List<ReplicaSet> sets = ReplicaSet.of(context);
+        ReplicaSetupSteps replica = new ReplicaSetupSteps(context, sets);
+        SiteRecoveryProcedures azure = new SiteRecoveryProcedures(context);
+        List<String> notes = notes(context);
+        new InitialReplicationSteps(context, sets).removeFrom(start).ifPresent(notes::add);
+        if (!sets.isEmpty()) {
+            notes.add(
+                    "The steps leave compression on, as Windows does, and their simulation assumes that it halves Hyper-V Replica traffic. "
+                            + "The decision record counts no compression in its RPO, link speed and initial replication. Plan with those figures.");
+        }
+
+        List<ProcedurePlan> procedures = new ArrayList<>(SetupProcedures.of(context, start, azure.setup()));
+        procedures.add(PatchProcedure.of(context));
+        context.cluster().ifPresent(cluster -> procedures.addAll(new ClusterProcedures(context, cluster).all()));
+        sets.forEach(set -> procedures.addAll(new ReplicaProcedures(context, replica, set).all()));
+        procedures.addAll(azure.all());
+        procedures.addAll(manualProcedures(context));
+        procedures.removeIf(procedure -> procedure.steps().isEmpty());
+        procedures.replaceAll(procedure -> procedure.withSession(context));
+        if (procedures.stream()
+                .filter(procedure -> procedure.kind() == Kind.SETUP)
+                .flatMap(procedure -> procedure.steps().stream())
+                .anyMatch(step -> step.script().contains(RunbookNames.WITNESS_SHARE))) {
+            notes.add("Replace the placeholder " + RunbookNames.WITNESS_SHARE
+                    + " with a file share on a server that is neither a node nor a VM of the cluster.");
+        }
+        return new RunbookPlan(List.copyOf(notes), start.toYaml(), procedures);
+    }
+
+    /// Returns the number in the document of the procedure that is simulated at this index.
+    int number(int index) {
+        return 1
+                + IntStream.range(0, procedures.size())
+                        .boxed()
+                        .sorted(Comparator.comparing(
+                                other -> procedures.get(other).kind()))
+                        .toList()
+                        .indexOf(index);
+    }
+
+    private static List<String> notes(RunbookContext context) {
+        List<String> notes = new ArrayList<>();
+        notes.add(
+                "Run each procedure in a new elevated Windows PowerShell session on a computer with the Hyper-V and Failover "
+                        + "Clustering tools, and paste each step as a whole. If you save a step, use UTF-8 with a byte order mark, and dot-source it.");
+        notes.add(
+                "A disruptive step changes nothing unless you type " + RunbookStep.CONFIRMATION
+                        + ". If a step fails, it lists the VMs: remove the cause and run it again. Do not skip it unless the procedure says so.");
+        notes.add(
+                "Emergencies come first, but all procedures depend on the setup at the end, which was simulated first. "
+                        + "Simulated times leave out manual steps and typing, and are not worst cases.");
+        notes.addAll(RunbookNames.notes(context));
+        VmCoverage coverage = context.assessed().coverage();
+        if (!coverage.unprotected().isEmpty()) {
+            notes.add("These procedures do not replicate or recover every VM. Plan the recovery of "
+                    + coverage.unprotectedNames() + " separately.");
+        }
+        notes.addAll(coverage.notes());
+        if (context.assessed().finalState().compareTo(VerdictState.UNKNOWN) >= 0) {
+            notes.add(
+                    "Some requirements of this design are Unknown or Not met. A step that passed does not change those verdicts.");
+        }
+        return notes;
+    }
+
+    private static List<ProcedurePlan> manualProcedures(RunbookContext context) {
+        return List.of(
+                DomainControllerProcedure.of(context),
+                manual(
+                        context,
+                        Technology.STORAGE_REPLICA,
+                        "Storage Replica",
+                        "Mount a snapshot of the destination volumes with Mount-SRDestination, start isolated copies of the VMs, and dismount it.",
+                        "Make the second site the source with Set-SRPartnership, and then import and start the VMs there.",
+                        "When the volumes are synchronized, shut down the VMs, reverse the partnership, and start them at the primary site."),
+                manual(
+                        context,
+                        Technology.APPLICATION_AVAILABILITY,
+                        "application-level replication",
+                        "Switch to the second instance and back with the application's own tools.",
+                        "Activate the second instance if it has not taken over, and redirect the clients.",
+                        "Synchronize the repaired instance, and switch back to it."),
+                manual(
+                        context,
+                        Technology.BACKUP,
+                        "backup",
+                        "Restore the VMs to an isolated network, and compare the time with the RTO.",
+                        "Restore the latest backup on the recovery hosts, and start the VMs.",
+                        "Move the VMs to the repaired hosts, and resume their backups."));
+    }
+
+    private static ProcedurePlan manual(
+            RunbookContext context, Technology technology, String name, String test, String failover, String failback) {
+        List<String> tiers = context.tiers().stream()
+                .filter(group -> group.technologies().containsValue(technology)
+                        && !DomainControllerProcedure.covers(group, technology))
+                .map(group -> group.name().isEmpty() ? "all VMs" : group.name())
+                .toList();
+        String location = context.location(context.hosts(_ -> true));
+        return new ProcedurePlan(
+                        Kind.MANUAL_RECOVERY,
+                        "Recovery with " + name,
+                        "This is not simulated. It applies, in this order, to: " + String.join(", ", tiers) + ".",
+                        tiers.isEmpty()
+                                ? List.of()
+                                : List.of(
+                                        StepPlan.manual(
+                                                "Test failover", location, test, "The applications work in the test."),
+                                        StepPlan.manual(
+                                                "Failover",
+                                                location,
+                                                failover,
+                                                "The applications are available again."),
+                                        StepPlan.manual(
+                                                "Failback",
+                                                location,
+                                                failback,
+                                                "The applications run in their usual place and are protected.")))
+                .requiring(
+                        "The copy or backup is current.",
+                        "Before a failover, you have confirmed that the original VMs are off.",
+                        DomainControllerProcedure.failoverPrecondition(context),
+                        technology == Technology.APPLICATION_AVAILABILITY
+                                ? ""
+                                : DomainControllerProcedure.testPrecondition(context));
+    }
+}

@@ -1,0 +1,72 @@
+package io.faultline.planning.runbook;
+
+import io.faultline.advisor.Times;
+import java.time.Duration;
+import java.util.Optional;
+
+/// One step of a runbook. Its script needs only what the first step of its procedure defines.
+///
+/// @param number      such as `2.3`
+/// @param location    the host or cluster on which it runs or acts
+/// @param instruction what to do or to know; may be empty unless the step is manual
+/// @param script      the exact PowerShell text; empty for a manual step
+/// @param disruptive  whether the script asks the operator to type [#CONFIRMATION] before it changes anything
+/// @param event       what happens in the simulator before the script runs
+/// @param observed    what the simulation showed afterwards, or why the step failed; empty if it did not run
+/// @param time        the simulated duration of the script; empty if it did not run
+public record RunbookStep(
+        String number,
+        String title,
+        String location,
+        String instruction,
+        String script,
+        boolean disruptive,
+        Optional<SimulatorEvent> event,
+        String expected,
+        Status status,
+        String observed,
+        Optional<Duration> time) {
+
+    /// The answer that lets a disruptive step continue.
+    public static final String CONFIRMATION = "YES";
+
+    /// The outcome of a step in the simulator.
+    public enum Status {
+        PASSED("Passed"),
+        FAILED("Failed"),
+        /// An earlier step failed.
+        NOT_RUN("Not run"),
+        MANUAL("Manual");
+
+        private final String title;
+
+        Status(String title) {
+            this.title = title;
+        }
+
+        public String title() {
+            return title;
+        }
+    }
+
+    /// Something that an operator does not type on real hosts, such as the failure of a site.
+    ///
+    /// @param script console text that causes it in the simulator
+    public record SimulatorEvent(String description, String script) {}
+
+    public boolean isManual() {
+        return script.isEmpty();
+    }
+
+    /// Returns the outcome with its time, such as `Passed in 45 s`.
+    public String outcome() {
+        String preposition = status == Status.FAILED ? " after " : " in ";
+        return status.title() + time.map(length -> preposition + format(length)).orElse("");
+    }
+
+    static String format(Duration length) {
+        return length.toSeconds() == 0
+                ? "less than 1 s"
+                : Times.words(Duration.ofSeconds(Math.ceilDiv(length.toMillis(), 1_000)));
+    }
+}

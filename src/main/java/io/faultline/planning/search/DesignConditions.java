@@ -1,0 +1,148 @@
+package io.faultline.planning.search;
+
+import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Times;
+import io.faultline.advisor.facts.BackupTransfer;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.result.bill.Bill;
+import io.faultline.planning.result.bill.PurchaseNote;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.DesignCondition;
+import io.faultline.planning.result.verdict.DesignCondition.Kind;
+import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.TopicVerdict;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Collects the one list of conditions that every output shows for a design.
+final class DesignConditions {
+
+    private DesignConditions() {}
+
+    /// Returns the conditions with those that can still overturn a verdict first, because a card shows only one. The
+    /// notes on the hosts, the work in the order of the setup and the checks of owned equipment follow.
+    static List<DesignCondition> of(
+            InfrastructureDesign design,
+            List<Change> changes,
+            Bill bill,
+            TopicVerdict quorum,
+            List<DesignFact> facts,
+            List<Check> limits) {
+        return Stream.of(
+                        limits.stream()
+                                .map(limit -> new DesignCondition(
+                                        Kind.LIMIT,
+                                        "Confirm that " + limit.condition() + ".",
+                                        limit.text(),
+                                        limit.rule(),
+                                        limit.fields())),
+                        ofChanges(changes, Change::isUncertain),
+                        bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
+                        ofChanges(changes, change -> !change.isUncertain()),
+                        facts.stream().flatMap(DesignConditions::assumedBackupLink),
+                        longerFrequencies(design),
+                        design.activeTransfers().map(DesignConditions::activeTransfers).stream(),
+                        quorum.trace().stream()
+                                .filter(Check::advisesWitness)
+                                .map(advice -> new DesignCondition(
+                                        Kind.EQUIPMENT,
+                                        advice.summary(),
+                                        advice.text(),
+                                        advice.rule(),
+                                        advice.fields())),
+                        conversion(design),
+                        bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
+                .flatMap(Function.identity())
+                .collect(Collectors.toMap(
+                        DesignCondition::text, Function.identity(), DesignConditions::merge, LinkedHashMap::new))
+                .values()
+                .stream()
+                .toList();
+    }
+
+    private static Stream<DesignCondition> ofChanges(List<Change> changes, Predicate<Change> selected) {
+        return changes.stream()
+                .filter(selected)
+                .sorted(Change.IN_SETUP_ORDER)
+                .flatMap(change -> DesignCondition.of(change).stream());
+    }
+
+    private static DesignCondition ofNote(PurchaseNote note) {
+        return new DesignCondition(Kind.EQUIPMENT, note.summary(), note.text(), "", List.of());
+    }
+
+    private static DesignCondition merge(DesignCondition first, DesignCondition sameText) {
+        return first.equals(sameText)
+                ? first
+                : new DesignCondition(
+                        first.kind(),
+                        first.text(),
+                        first.detail() + " " + sameText.detail(),
+                        first.rule(),
+                        first.fields());
+    }
+
+    /// Names the planning value on which an RPO rests if it includes the transfer of a backup.
+    private static Stream<DesignCondition> assumedBackupLink(DesignFact fact) {
+        if (!(fact instanceof BackupTransfer backup)
+                || backup.linkBitsPerSecond() != 0
+                || backup.intervalSeconds() == 0
+                || backup.uncountedSeconds() != 0) {
+            return Stream.empty();
+        }
+        String link = "backup link of " + LinkSizing.format(backup.plannedBitsPerSecond());
+        return Stream.of(new DesignCondition(
+                Kind.EQUIPMENT,
+                "Confirm a " + link + ".",
+                "The RPO includes the transfer of a backup over an assumed " + link + ".",
+                "",
+                List.of(ScenarioField.BACKUP_LINK)));
+    }
+
+    private static Stream<DesignCondition> longerFrequencies(InfrastructureDesign design) {
+        return design.groupsWithLongerFrequency().entrySet().stream().map(entry -> {
+            List<String> names = entry.getValue().stream().map(VmGroup::name).toList();
+            String frequency = " at a frequency of " + Times.words(entry.getKey()) + ".";
+            return new DesignCondition(
+                    Kind.SETTING,
+                    "Keep " + Phrases.shortList(names) + frequency,
+                    "Keep " + Phrases.list(names) + frequency + " The stricter RPOs are met behind these larger logs.",
+                    "",
+                    List.of());
+        });
+    }
+
+    private static DesignCondition activeTransfers(int count) {
+        String text = "Set MaximumActiveTransfers to " + count + " on each host.";
+        return new DesignCondition(
+                Kind.SETTING,
+                text,
+                text + " The RPO is calculated for VMs that do not wait for their turn to send.",
+                "",
+                List.of());
+    }
+
+    private static Stream<DesignCondition> conversion(InfrastructureDesign design) {
+        return design.layout().esxi()
+                        && !design.isCurrent()
+                        && !design.technologies().isEmpty()
+                ? Stream.of(new DesignCondition(
+                        Kind.CONVERSION,
+                        "Convert the VMs from VMware.",
+                        "Convert the VMs from VMware to Hyper-V"
+                                + (design.layout().stoppedDiskBytes() > 0
+                                        ? ", including those that are off, which get disk space but no memory or CPU."
+                                        : "."),
+                        "",
+                        List.of()))
+                : Stream.empty();
+    }
+}

@@ -1,0 +1,140 @@
+package io.faultline.planning.search;
+
+import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
+import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
+
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Processor;
+import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.Scenario;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.ProcessorDirection;
+import io.faultline.planning.result.verdict.ProcessorDirection.Migration;
+import io.faultline.planning.result.verdict.TopicVerdict;
+import io.faultline.processor.CpuCompatibility;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Gives each direction in which VMs can move between the present processors and those of a design.
+final class ProcessorDirections {
+
+    private static final Comparator<Processor> OLDEST_FIRST = Comparator.comparing(Processor::maker)
+            .thenComparingInt(
+                    processor -> CpuCompatibility.generations(processor.maker()).indexOf(processor.generation()));
+
+    private final List<ProcessorDirection> directions = new ArrayList<>();
+    private final boolean modeEnabled;
+
+    /// Compares the processors of a design with each other, and with those of the hosts that it replaces.
+    ///
+    /// @param given the scenario as the user stated it
+    ProcessorDirections(Scenario given, InfrastructureDesign design) {
+        modeEnabled = design.values().isYes(COMPATIBILITY_MODE);
+        // VMs are converted from ESXi, not migrated.
+        boolean moved = !design.layout().esxi() && !design.isCurrent();
+        Holdings joining =
+                design.topology().stretched() ? design.layout().second().values() : Holdings.UNKNOWN;
+        Stream<Processor> ofNewHosts = design
+                .values()
+                .stated()
+                .get(NEW_HOSTS)
+                .or(() -> given.have()
+                        .get(NEW_HOSTS)
+                        .filter(name -> moved && !name.processor().generation().isEmpty()))
+                .map(ProcessorName::processor)
+                .stream();
+        List<Processor> processors = Stream.of(
+                        moved ? present(given) : Stream.<Processor>empty(),
+                        present(design.scenario()),
+                        joining.processors().or(List.of()).stream(),
+                        ofNewHosts)
+                .flatMap(some -> some)
+                .distinct()
+                .sorted(OLDEST_FIRST)
+                .toList();
+        for (Processor from : processors) {
+            for (Processor to : processors) {
+                if (!from.equals(to)) {
+                    directions.add(new ProcessorDirection(from, to, migration(from, to)));
+                }
+            }
+        }
+    }
+
+    /// Returns the verdict with the directions, which come first in its text.
+    TopicVerdict addTo(TopicVerdict verdict) {
+        String text = Stream.of(oneWay(), neitherWay(), otherVendor(), Optional.of(verdict.text()))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(" "));
+        return new TopicVerdict(verdict.state(), text, verdict.trace(), verdict.finalState(), List.copyOf(directions));
+    }
+
+    private static Stream<Processor> present(Scenario scenario) {
+        List<Processor> stated = scenario.have().processors().or(List.of());
+        return (stated.isEmpty() ? scenario.actual().processors() : stated).stream();
+    }
+
+    private static Migration migration(Processor from, Processor to) {
+        if (from.maker() != to.maker()) {
+            return Migration.SHUT_DOWN;
+        }
+        return from.known()
+                .flatMap(source -> to.known().map(destination -> CpuCompatibility.way(source, destination)))
+                .map(way -> way == CpuCompatibility.Way.LIVE ? Migration.LIVE : Migration.NEEDS_COMPATIBILITY_MODE)
+                .orElse(Migration.UNKNOWN);
+    }
+
+    private Optional<String> oneWay() {
+        return pairs(direction ->
+                        direction.migration() == Migration.LIVE && needsMode(direction.to(), direction.from()))
+                .map(pairs -> "VMs live-migrate from " + pairs
+                        + ". A VM started on the newer host needs compatibility mode to move back" + shutdown());
+    }
+
+    private Optional<String> neitherWay() {
+        return pairs(direction -> OLDEST_FIRST.compare(direction.from(), direction.to()) < 0
+                        && needsMode(direction.from(), direction.to())
+                        && needsMode(direction.to(), direction.from()))
+                .map(pairs -> "From " + pairs + " and back, VMs need compatibility mode" + shutdown());
+    }
+
+    private Optional<String> otherVendor() {
+        return directions.stream()
+                .filter(direction -> direction.migration() == Migration.SHUT_DOWN)
+                .findFirst()
+                .map(direction -> "From " + direction.from().maker() + " to "
+                        + direction.to().maker()
+                        + " or back, a VM moves only while it is shut down, so the vendors need separate clusters.");
+    }
+
+    /// The change that enables the mode names the shutdown itself.
+    private String shutdown() {
+        return modeEnabled ? "." : "; enabling it takes one shutdown of the VM.";
+    }
+
+    private static boolean needsMode(Processor from, Processor to) {
+        return migration(from, to) == Migration.NEEDS_COMPATIBILITY_MODE;
+    }
+
+    /// Returns `A to B, and from A and B to C`.
+    private Optional<String> pairs(Predicate<ProcessorDirection> selected) {
+        return directions.stream()
+                .filter(selected)
+                .collect(Collectors.groupingBy(
+                        ProcessorDirection::to,
+                        LinkedHashMap::new,
+                        Collectors.mapping(direction -> direction.from().words(), Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(entry ->
+                        Phrases.list(entry.getValue()) + " to " + entry.getKey().generation())
+                .reduce((first, next) -> first + ", and from " + next);
+    }
+}

@@ -1,0 +1,141 @@
+package io.faultline.planning.workshop;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.UnitPrices;
+import io.faultline.planning.environment.Environment;
+import io.faultline.planning.environment.EnvironmentOptions;
+import io.faultline.planning.environment.InventoryClusters;
+import io.faultline.planning.environment.ListedVm;
+import io.faultline.planning.inventory.Inventory;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/// What the designs of a workshop are calculated from, at one revision.
+///
+/// @param vms         the entries of all clusters
+/// @param clusters    those of the inventory
+/// @param environment empty without an inventory, or if `problem` says why it cannot be built
+/// @param today       the assessment date, unless the scenario states one
+public record WorkshopInputs(
+        int revision,
+        WorkshopAnswers answers,
+        Optional<Inventory> inventory,
+        List<InventoryClusters.Summary> clusters,
+        List<ListedVm> vms,
+        Optional<Environment> environment,
+        String problem,
+        LocalDate today) {
+
+    static WorkshopInputs of(int revision, WorkshopAnswers answers, Optional<Inventory> inventory, LocalDate today) {
+        Optional<InventoryClusters> clusters = inventory.map(InventoryClusters::of);
+        Optional<Environment> environment = Optional.empty();
+        String problem = "";
+        try {
+            environment = clusters.map(all -> all.environment(
+                    answers.options(), answers.withoutPrices().given().withDefaultDate(today)));
+        } catch (ProblemException invalid) {
+            problem = describe(invalid);
+        }
+        return new WorkshopInputs(
+                revision,
+                answers,
+                inventory,
+                clusters.map(InventoryClusters::summaries).orElse(List.of()),
+                clusters.map(InventoryClusters::listedVms).orElse(List.of()),
+                environment,
+                problem,
+                today);
+    }
+
+    /// Returns the inputs of a scenario that is not stored and has no inventory.
+    public static WorkshopInputs of(int revision, Scenario given, LocalDate today) {
+        return of(revision, WorkshopAnswers.of(given), Optional.empty(), today);
+    }
+
+    WorkshopInputs withPrices(UnitPrices prices) {
+        return new WorkshopInputs(
+                revision,
+                answers.withScenario(given().withPrices(prices)),
+                inventory,
+                clusters,
+                vms,
+                environment,
+                problem,
+                today);
+    }
+
+    public static String describe(ProblemException invalid) {
+        Problem first = invalid.problems().getFirst();
+        return (first.message() + " " + first.maybe()).strip();
+    }
+
+    /// Returns the scenario as the facilitator entered it for the selected cluster.
+    public Scenario given() {
+        return answers.given();
+    }
+
+    public EnvironmentOptions options() {
+        return answers.options();
+    }
+
+    public List<String> clusterNames() {
+        return clusters.stream().map(InventoryClusters.Summary::name).toList();
+    }
+
+    /// Returns the name of the selected cluster; empty without an inventory.
+    public String cluster() {
+        return options().cluster().isEmpty() && !clusters.isEmpty()
+                ? clusters.getFirst().name()
+                : options().cluster();
+    }
+
+    /// Returns the inputs as they are when another cluster is selected.
+    public WorkshopInputs forCluster(String name) {
+        return name.equals(cluster())
+                ? this
+                : of(revision, answers.select(name, answers.byCluster(cluster())), inventory, today);
+    }
+
+    WorkshopAnswers answersWith(EnvironmentOptions other) {
+        if (clusters.isEmpty()) {
+            return answers.withOptions(other);
+        }
+        String name;
+        try {
+            name = other.cluster().isEmpty()
+                    ? clusters.getFirst().name()
+                    : InventoryClusters.of(inventory.orElseThrow()).titleOf(other.cluster());
+        } catch (ProblemException unknown) {
+            throw new WorkshopRefusedException(describe(unknown));
+        }
+        if (other.secondSite().equals(name)) {
+            throw new WorkshopRefusedException("A cluster cannot be its own second site. Select another one.");
+        }
+        if (!other.secondSite().isEmpty()) {
+            requireCluster(other.secondSite());
+        }
+        return answers.select(name, answers.byCluster(cluster()))
+                .withOptions(new EnvironmentOptions(name, other.includePoweredOff(), other.secondSite()));
+    }
+
+    void requireCluster(String name) {
+        if (!clusterNames().contains(name)) {
+            throw new WorkshopRefusedException("The inventory has no cluster " + name + ". Select another one.");
+        }
+    }
+
+    /// Returns the scenario that is assessed. It has no prices, so that changing them repeats no calculation.
+    public Scenario scenario() {
+        return environment
+                .map(Environment::scenario)
+                .orElseGet(() -> answers.withoutPrices().given().withDefaultDate(today));
+    }
+
+    @Override
+    public String toString() {
+        return "workshop inputs at revision " + revision;
+    }
+}

@@ -1,0 +1,93 @@
+package io.faultline.planning.workshop;
+
+import io.faultline.coordination.ChangeFeed;
+import io.faultline.planning.workshop.WorkshopRepository.Header;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/// The parsed inputs of recently used workshops.
+///
+/// Every read names the revision in the database, so no result depends on a notification. Notifications only take
+/// the data that another server has deleted out of memory.
+final class WorkshopInputsCache implements ChangeFeed.Listener {
+
+    private static final int CAPACITY = 12;
+
+    private final WorkshopRepository workshops;
+    private final AnswerRepository answers;
+    private final WorkshopChanges changes;
+    private final SequencedMap<WorkshopId, CachedInputs> inputs = new LinkedHashMap<>(16, 0.75f, true);
+
+    private record CachedInputs(WorkshopInputs value, int priceRevision) {}
+
+    WorkshopInputsCache(WorkshopRepository workshops, AnswerRepository answers, WorkshopChanges changes) {
+        this.answers = answers;
+        this.workshops = workshops;
+        this.changes = changes;
+    }
+
+    /// Returns the inputs at the revision of the header or a later one.
+    synchronized WorkshopInputs get(Header workshop, LocalDate today) {
+        CachedInputs cached = inputs.computeIfPresent(workshop.id(), (_, known) -> onDay(known, today));
+        if (cached != null
+                && cached.value().revision() == workshop.revision()
+                && cached.priceRevision() == workshop.priceRevision()) {
+            return cached.value();
+        }
+        var stored = answers.find(workshop.id()).orElseThrow(WorkshopStore::noAccess);
+        if (stored.inventory().isEmpty()) {
+            forget(workshop.id());
+        }
+        var loaded = cached != null && cached.value().revision() == stored.revision()
+                ? cached.value().withPrices(stored.answers().given().prices())
+                : stored.resolve(today);
+        inputs.put(workshop.id(), new CachedInputs(loaded, workshop.priceRevision()));
+        if (inputs.size() > CAPACITY) {
+            inputs.pollFirstEntry();
+        }
+        return loaded;
+    }
+
+    private static CachedInputs onDay(CachedInputs cached, LocalDate today) {
+        WorkshopInputs known = cached.value();
+        return known.today().equals(today)
+                ? cached
+                : new CachedInputs(
+                        WorkshopInputs.of(known.revision(), known.answers(), known.inventory(), today),
+                        cached.priceRevision());
+    }
+
+    /// Drops the inputs of a workshop that has been deleted, or whose inventory has.
+    synchronized void forget(WorkshopId id) {
+        Optional.ofNullable(inputs.remove(id))
+                .flatMap(cached -> cached.value().inventory())
+                .ifPresent(changes::inventoryDeleted);
+    }
+
+    @Override
+    public void changed(String key) {
+        WorkshopId.parse(key).ifPresent(id -> WorkshopChanges.runInBackground(() -> forgetIfDeleted(id)));
+    }
+
+    @Override
+    public void catchUp() {
+        WorkshopChanges.runInBackground(() -> cachedIds().forEach(this::forgetIfDeleted));
+    }
+
+    private synchronized List<WorkshopId> cachedIds() {
+        return List.copyOf(inputs.keySet());
+    }
+
+    private synchronized void forgetIfDeleted(WorkshopId id) {
+        CachedInputs cached = inputs.get(id);
+        if (cached != null
+                && (cached.value().inventory().isPresent()
+                        ? !workshops.hasInventory(id)
+                        : workshops.find(id).isEmpty())) {
+            forget(id);
+        }
+    }
+}

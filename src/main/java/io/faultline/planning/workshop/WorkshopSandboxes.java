@@ -1,0 +1,38 @@
+package io.faultline.planning.workshop;
+
+import io.faultline.account.access.ForSignedIn;
+import io.faultline.workbench.Workbench;
+import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.AttemptTry;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Service;
+
+/// Finds the workshop from which a sandbox was opened.
+@Service
+public class WorkshopSandboxes {
+
+    private final JdbcClient sql;
+    private final Workbench workbench;
+
+    WorkshopSandboxes(JdbcClient sql, Workbench workbench) {
+        this.sql = sql;
+        this.workbench = workbench;
+    }
+
+    /// Returns the workshop of a sandbox or of any of its tries; empty if it has none.
+    ///
+    /// @throws org.springframework.security.access.AccessDeniedException if the caller may not see the sandbox
+    @ForSignedIn
+    public Optional<WorkshopId> findWorkshop(AttemptId sandbox) {
+        AttemptId firstTry = workbench.tries(sandbox).stream()
+                .findFirst()
+                .map(AttemptTry::id)
+                .orElse(sandbox);
+        return sql.sql("select workshop_id from workshop_sandbox where attempt_id = ?")
+                .param(firstTry.value())
+                .query(Long.class)
+                .optional()
+                .map(WorkshopId::new);
+    }
+}

@@ -1,0 +1,111 @@
+package io.faultline.planning.workshop.analysis;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.planning.assessment.current.OverviewBuilder;
+import io.faultline.planning.environment.InventoryClusters;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.current.EnvironmentOverview;
+import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.VerdictText;
+import io.faultline.planning.search.Assessor;
+import io.faultline.planning.workshop.InventoryReplacement;
+import io.faultline.planning.workshop.WorkshopInputs;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Calculates the designs of a workshop's clusters, all with the same rules. A call can take seconds per cluster.
+public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
+
+    private static final String NOT_ASSESSED = "Not assessed";
+
+    /// A calculated result that another inventory would change.
+    public record VerdictChange(String cluster, String subject, String before, String after) {}
+
+    /// Returns the designs for the selected cluster.
+    public WorkshopDesigns designs(WorkshopInputs inputs, CalculationProgress progress) {
+        return WorkshopDesigns.of(inputs, advisor, analyses, progress);
+    }
+
+    /// Checks the environment as it is, which takes one run of the design rules and needs no requirements.
+    ///
+    /// @return the overview for the current design's result and failures; empty if the inventory is invalid
+    public Optional<BiFunction<Optional<DesignResult>, List<FailureResult>, EnvironmentOverview>> today(
+            WorkshopInputs inputs) {
+        var rules = new Assessor(advisor);
+        return inputs.inventory()
+                .map(inventory -> inputs.environment()
+                        .map(environment -> OverviewBuilder.of(
+                                environment, InventoryClusters.of(inventory).volumeBytes(inputs.cluster()), rules)))
+                .orElseGet(() -> Optional.of(OverviewBuilder.of(inputs.scenario(), rules)))
+                .map(builder -> builder::build);
+    }
+
+    /// Assesses each cluster with its own answers. An inventory of one cluster has an empty overview.
+    public ClusterOverview overview(WorkshopInputs inputs, CalculationProgress progress) {
+        List<String> names = inputs.clusters().size() > 1 ? inputs.clusterNames() : List.of();
+        return ClusterOverview.of(IntStream.range(0, names.size())
+                .mapToObj(index -> designs(
+                        inputs.forCluster(names.get(index)),
+                        BackgroundCalculation.part(progress, index, names.size()))));
+    }
+
+    /// Compares the current state and the recommended design of each cluster that is in both inventories.
+    public List<VerdictChange> compare(InventoryReplacement replacement, CalculationProgress progress) {
+        List<String> kept = replacement.before().clusterNames().stream()
+                .filter(name -> replacement.successorOf(name).isPresent())
+                .toList();
+        List<VerdictChange> changes = new ArrayList<>();
+        int part = 0;
+        for (String old : kept) {
+            String name = replacement.successorOf(old).orElseThrow();
+            Map<String, String> before = verdicts(
+                    replacement.before().forCluster(old),
+                    BackgroundCalculation.part(progress, part++, 2 * kept.size()));
+            Map<String, String> after = verdicts(
+                    replacement.after().forCluster(name),
+                    BackgroundCalculation.part(progress, part++, 2 * kept.size()));
+            Stream.concat(before.keySet().stream(), after.keySet().stream())
+                    .distinct()
+                    .map(subject -> new VerdictChange(
+                            name,
+                            subject,
+                            before.getOrDefault(subject, NOT_ASSESSED),
+                            after.getOrDefault(subject, NOT_ASSESSED)))
+                    .filter(change -> !change.before().equals(change.after()))
+                    .forEach(changes::add);
+        }
+        return changes;
+    }
+
+    private Map<String, String> verdicts(WorkshopInputs inputs, CalculationProgress progress) {
+        WorkshopDesigns designs = designs(inputs, progress);
+        Map<String, String> verdicts = new LinkedHashMap<>();
+        designs.current().ifPresent(current -> addVerdicts(verdicts, "Current state", current));
+        verdicts.put(
+                "Recommended design",
+                designs.recommended().map(DesignResult::title).orElse(designs.problem()));
+        designs.recommended().ifPresent(design -> {
+            addVerdicts(verdicts, "Recommended design", design);
+            verdicts.put(
+                    "Required changes",
+                    design.changes().isEmpty()
+                            ? "None"
+                            : design.changes().stream().map(Change::text).collect(Collectors.joining("; ")));
+        });
+        return verdicts;
+    }
+
+    private static void addVerdicts(Map<String, String> verdicts, String subject, DesignResult design) {
+        design.requirements()
+                .forEach(verdict ->
+                        verdicts.put(subject + ": " + VerdictText.requirement(verdict), verdict.finalVerdict()));
+    }
+}

@@ -1,0 +1,47 @@
+/// Stored design workshops: an inventory and a scenario, participants with their positions, and frozen decisions.
+///
+/// The facilitator is a signed-in person and uses [Facilitation]. Participants have no account: [Participation] knows
+/// them by a secret that their browser keeps. Everyone reads through [Workshops], which decides what each may see.
+@NullMarked
+@ApplicationModule(
+        allowedDependencies = {
+            "planning.design",
+            "planning.design :: *",
+            "planning.result",
+            "planning.result :: *",
+            "planning.inventory",
+            "planning.environment",
+            "planning.environment :: migration",
+            "planning.assessment :: *",
+            "planning.search",
+            "planning.search :: sizing",
+            "planning.simulation",
+            "planning.simulation :: sweep",
+            "planning.runbook",
+            "planning.runbook :: rehearse",
+            "planning.report",
+            "planning.report :: *",
+            "coordination",
+            "coordination::gate",
+            "account",
+            "account :: access",
+            "account :: person",
+            "workbench",
+            "workbench::*",
+            "report::*",
+            "assessment::*",
+            "proof::rehearse",
+            "proof::runbook",
+            "units",
+            "environment::*",
+            "advisor",
+            "advisor::*",
+            "fabric",
+            "spaces",
+            "source",
+            "kernel"
+        })
+package io.faultline.planning.workshop;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,7 +1,0 @@
-/// The output of `faultline advise` as JSON, which `advice.schema.json` describes.
-@NullMarked
-@NamedInterface("json")
-package io.faultline.report.json;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

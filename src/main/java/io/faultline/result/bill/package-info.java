@@ -1,7 +1,0 @@
-/// What must be bought for a design, without prices.
-@NullMarked
-@NamedInterface("bill")
-package io.faultline.result.bill;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

@@ -1,7 +1,0 @@
-/// The hosts and storage of a design, and how much of them it uses.
-@NullMarked
-@NamedInterface("hardware")
-package io.faultline.result.hardware;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

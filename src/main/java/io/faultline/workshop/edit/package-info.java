@@ -1,7 +1,0 @@
-/// The values of a scenario that can be edited one at a time, and which of them to ask for.
-@NullMarked
-@NamedInterface("edit")
-package io.faultline.workshop.edit;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

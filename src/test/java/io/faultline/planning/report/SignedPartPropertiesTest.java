@@ -1,0 +1,120 @@
+package io.faultline.planning.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.Sweep;
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.UnitPrices;
+import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.search.Assessor;
+import io.faultline.planning.simulation.RandomScenarios;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The signed part of a seeded design is complete, and its printed lines add up to its printed total.
+@NullMarked
+class SignedPartPropertiesTest {
+
+    private static final Assessor ASSESSOR = new Assessor(Advisor.shipped());
+
+    static LongStream seeds() {
+        return LongStream.range(0, Sweep.of(25, 300));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyPurchaseAndConditionIsPrinted(long seed) {
+        Scenario scenario = Scenario.of("seeded.yaml", RandomScenarios.small(seed));
+        List<DesignResult> designs = ASSESSOR.assess(scenario).allDesigns();
+        for (int index = 0; index < designs.size(); index++) {
+            DesignResult design = designs.get(index);
+            UnitPrices prices = prices(design, seed);
+            Report full = DecisionReport.write(
+                    scenario.withPrices(prices),
+                    designs,
+                    index,
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty(),
+                    DecisionNotes.NONE);
+            var signed = new Report(full.title(), full.subject(), "", full.summary(), List.of(), Optional.empty());
+            BillOfMaterials bill = BillOfMaterials.of(design, prices);
+
+            assertLinesAndTotal(signed, "Purchases", bill.oneTime());
+            assertLinesAndTotal(signed, "Recurring charges", bill.recurring());
+            bill.notes().forEach(note -> assertThat(signed.summary().toString()).containsOnlyOnce(note));
+            assertConditions(signed, design, bill);
+            assertThat(ReportMarkdown.write(signed))
+                    .doesNotContain("…")
+                    .doesNotContainPattern("\\b[A-Z]{2,3}-\\d{3}\\b");
+        }
+    }
+
+    /// Odd seeds leave some items without a price.
+    private static UnitPrices prices(DesignResult design, long seed) {
+        var random = new Random(seed);
+        Map<String, BigDecimal> prices = new TreeMap<>();
+        for (BillLine item : BillOfMaterials.of(design).items()) {
+            if (!item.kind().priceKey().isEmpty() && (seed % 2 == 0 || random.nextBoolean())) {
+                prices.put(item.kind().priceKey(), BigDecimal.valueOf(random.nextLong(1, 2_000_000), 2));
+            }
+        }
+        return new UnitPrices("EUR", prices, Map.of());
+    }
+
+    private static void assertLinesAndTotal(Report signed, String heading, BillOfMaterials bill) {
+        List<TableRow> rows = new ArrayList<>(DecisionReportTest.rows(signed, heading));
+        Optional<String> printedTotal =
+                bill.total().map(_ -> rows.removeLast().cells().getLast());
+        assertThat(rows).hasSameSizeAs(bill.items());
+        for (BillLine item : bill.items()) {
+            assertThat(rows)
+                    .anySatisfy(row -> assertThat(String.join("|", row.cells()))
+                            .contains(
+                                    item.title(),
+                                    item.title().equals("Witness") ? "see Conditions" : item.specification(),
+                                    item.site().title()));
+        }
+        Optional<BigDecimal> sum = rows.stream()
+                .map(row -> row.cells().getLast().replace(",", ""))
+                .filter(amount -> amount.matches("[\\d.]+"))
+                .map(BigDecimal::new)
+                .reduce(BigDecimal::add);
+        assertThat(sum).isEqualTo(bill.total());
+        assertThat(printedTotal).isEqualTo(sum.map(total -> String.format(Locale.ROOT, "%,.2f EUR", total)));
+        printedTotal.ifPresent(
+                total -> assertThat(signed.summary().getFirst().toString()).contains(": " + total));
+    }
+
+    private static void assertConditions(Report signed, DesignResult design, BillOfMaterials bill) {
+        List<String> conditions = DecisionReportTest.bullets(signed, "Conditions");
+        for (Change change : design.changes()) {
+            boolean billed =
+                    change.isOnBill() && !change.text().matches("(Choose a second site|Order the replacement).*");
+            assertThat(conditions.contains(change.text() + "."))
+                    .as(change.text())
+                    .isEqualTo(!billed);
+            if (billed) {
+                assertThat(bill.items()).as(change.text()).isNotEmpty();
+            }
+        }
+        design.limits().forEach(limit -> assertThat(conditions).contains(limit.text()));
+        assertThat(DecisionReportTest.bullets(signed, "Open questions"))
+                .isEqualTo(design.questions().stream().map(Check::text).toList());
+    }
+}

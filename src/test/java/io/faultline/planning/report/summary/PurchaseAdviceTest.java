@@ -1,0 +1,142 @@
+package io.faultline.planning.report.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advice;
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.planning.assessment.purchase.PurchaseList;
+import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.inventory.Inventory;
+import io.faultline.planning.inventory.InventoryHost;
+import io.faultline.planning.inventory.InventorySource;
+import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.inventory.InventoryVolume;
+import io.faultline.planning.report.text.ArchitectureText;
+import io.faultline.planning.result.AssessmentSummary;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.verdict.DesignCondition;
+import io.faultline.planning.search.Assessor;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class PurchaseAdviceTest {
+    private static final String OLD = "Intel(R) Xeon(R) CPU E5-2680 0 @ 2.70GHz";
+    private static final String HOST = "needs: {unplannedHostFailure: {rto: 15m}}\n";
+    private static final String SAN = "have: {sharedStorage: yes, witness: no}\n";
+    private static final String SITES = """
+            needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 15m, rto: 4h}}
+            have: {sharedStorage: yes, secondSite: yes, secondSiteHosts: 10}
+            """;
+
+    @Test
+    void oldHostsAndThePlanningRatioComeFirst() {
+        DesignResult design = imported(OLD, 4, 20, 1, HOST + SAN).designs().getFirst();
+
+        assertThat(design.conditions())
+                .extracting(DesignCondition::text)
+                .startsWith(
+                        "Sandy Bridge is no longer sold: consider Hardware > Replace.",
+                        "Hosts sized at 4 vCPUs per core; measured load is 40%.")
+                .contains("Configure a cloud witness.", "Enable processor compatibility mode.")
+                .doesNotContain("Add a quorum witness.")
+                .anyMatch(text -> text.endsWith("TB of shared storage at the primary site."));
+        BillLine host = PurchaseList.of(design.design(), design.changes()).getFirst();
+        assertThat(host.specification()).startsWith("2 sockets × 8 cores").doesNotContain("E5-2680", "Sandy");
+        assertThat(host.pricedAs())
+                .startsWith("Host: 2 sockets (assumed) × 8 cores")
+                .containsAnyOf("E5-2680", "Sandy");
+    }
+
+    @Test
+    void whatIsSettledIsNoCondition() {
+        String settled = HOST + "have: {sharedStorage: yes, witness: yes}\n";
+
+        assertThat(List.of(
+                        imported(OLD, 4, 8, 12, settled),
+                        imported("Intel Xeon Gold 6434", 4, 20, 12, settled + "policy: {vcpusPerCore: 4}")))
+                .allSatisfy(summary -> assertThat(summary.designs().getFirst().conditions())
+                        .extracting(DesignCondition::text)
+                        .containsExactly("Convert the VMs from VMware."));
+    }
+
+    @Test
+    void aSecondSiteGetsItsFiguresAndAStretchClusterItsRealObstacle() {
+        List<DesignResult> designs = imported(OLD, 22, 135, 100, SITES).designs();
+
+        assertThat(designs.getFirst().conditions())
+                .extracting(DesignCondition::text)
+                .contains(
+                        "Licenses for 10 secondary hosts are not included.",
+                        "Confirm 16.9 TB of second-site storage for the running VMs.");
+        assertThat(ArchitectureText.alternatives(designs.stream().toList()))
+                .anyMatch(other -> other.text().contains("68 nodes in all, and one cluster supports 64"));
+        Advice advice = designs.getFirst().advice();
+        assertThat(Stream.concat(advice.options().stream(), advice.further().stream())
+                        .flatMap(option -> option.blockedBy().stream())
+                        .map(line -> line.text()))
+                .anyMatch(text -> text.contains("68 nodes in all"))
+                .noneMatch(text -> text.contains("cores remain"));
+    }
+
+    @Test
+    void aSimpleQuestionGetsAConcreteReason() {
+        assertThat(typed(HOST + "have: {hosts: 3, sharedStorage: yes}").reason())
+                .startsWith("Uses your SAN and restarts VMs");
+        assertThat(typed(HOST + "have: {hosts: 2, sharedStorage: no}").reason()).startsWith("No SAN, so");
+        assertThat(typed("needs: {plannedHostMaintenance: yes}\nhave: {hosts: 2, sharedStorage: no}")
+                        .reason())
+                .startsWith("Shared-nothing live migration");
+    }
+
+    @Test
+    void aRejectedArchitectureSaysSoOnItsCard() {
+        assertThat(typed(
+                                "needs: {plannedHostMaintenance: yes, unplannedHostFailure: {rto: 10m}}\nhave: {hosts: 2, vmCount: 12, sharedStorage: no}")
+                        .designs())
+                .extracting(DesignResult::drawback)
+                .startsWith("Each host restart needs a storage resync.", "Not recommended. Host failure loses data.");
+    }
+
+    /// Assesses hosts of 16 cores with running VMs of 16 vCPUs, and one more VM that is off.
+    private static AssessmentSummary imported(String processor, int hosts, int vms, long terabytes, String yaml) {
+        var disks = new InventoryVm.Disks(128L << 30, null, null, "");
+        var inventory = new Inventory(
+                InventorySource.RVTOOLS,
+                List.of(),
+                IntStream.range(0, hosts)
+                        .mapToObj(host ->
+                                new InventoryHost("esx" + host, "Prod", "", 512L << 30, processor, 2, 16, 32, true, 40))
+                        .toList(),
+                IntStream.rangeClosed(0, vms)
+                        .mapToObj(vm -> new InventoryVm(
+                                "App" + vm,
+                                "esx" + vm % hosts,
+                                "",
+                                vm < vms ? InventoryVm.Status.RUNNING : InventoryVm.Status.POWERED_OFF,
+                                8L << 30,
+                                16,
+                                disks,
+                                null,
+                                "",
+                                InventoryVm.Settings.UNKNOWN))
+                        .toList(),
+                List.of(new InventoryVolume("Data", "Prod", terabytes << 40, null)),
+                List.of());
+        return summarize(TestInventories.environment(inventory, yaml).scenario());
+    }
+
+    private static AssessmentSummary typed(String yaml) {
+        return summarize(Scenario.of("test.yaml", "format: faultline/scenario/1\n" + yaml));
+    }
+
+    private static AssessmentSummary summarize(Scenario scenario) {
+        return AssessmentSummary.of(
+                new Assessor(Advisor.shipped()).assess(scenario).allDesigns());
+    }
+}

@@ -1,0 +1,147 @@
+package io.faultline.planning.search;
+
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
+import static io.faultline.planning.search.Assessments.ASSESSOR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.Sweep;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.TargetHardware;
+import io.faultline.advisor.format.ScenarioText;
+import io.faultline.planning.assessment.purchase.Purchases;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
+import io.faultline.planning.result.verdict.VerdictState;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Draws ordinary customers, two thirds of them without hosts.
+@Tag("long")
+class ArchitecturePropertiesTest {
+    private static final List<String> RPOS = List.of("0s", "1m", "15m", "4h", "24h");
+    private static final List<String> RTOS = List.of("3m", "10m", "30m", "2h", "8h", "3d");
+
+    static LongStream seeds() {
+        return LongStream.range(0, Sweep.of(10, 150));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aLooserTargetNeverGetsAMoreComplexArchitecture(long seed) {
+        var random = new SplittableRandom(seed);
+        String have = environment(random);
+        int[] targets = {0, 0, 0, 0};
+        int previous = Integer.MAX_VALUE;
+        int met = 0;
+        for (int step = 0; step < 7; step++) {
+            DesignResult design = ASSESSOR.assess(scenario(targets, have)).recommended();
+            if (design.state().compareTo(VerdictState.UNKNOWN) < 0) {
+                assertThat(complexity(design))
+                        .as("%s for %s with %s", design.title(), Arrays.toString(targets), have)
+                        .isLessThanOrEqualTo(previous);
+                previous = complexity(design);
+                met++;
+            }
+            Arrays.setAll(targets, index -> targets[index] + random.nextInt(3));
+        }
+        assertThat(met).as(have).isGreaterThan(1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aProposalEnteredAsOwnedHardwareIsMetWithNothingToBuy(long seed) {
+        var random = new SplittableRandom(seed);
+        String have = environment(random);
+        int[] targets = {
+            random.nextInt(5),
+            random.nextInt(6),
+            random.nextInt(have.contains("roundTrip: 12ms") ? 1 : 0, 5),
+            random.nextInt(1, 6)
+        };
+        DesignResult proposal = ASSESSOR.assess(scenario(targets, have)).recommended();
+        Scenario built = proposal.design().scenario().withTarget(TargetHardware.NONE);
+        for (BillLine purchase : Purchases.of(proposal.design(), proposal.changes())) {
+            // Only the bill has the size of the volumes for existing hosts at the second site.
+            if (!purchase.primarySite()
+                    && purchase.kind().unit().equals("TB")
+                    && !built.have().has(SECOND_SITE_STORAGE)) {
+                built = built.with("secondSiteStorage", purchase.quantity() + "TB");
+            }
+        }
+        String text = ScenarioText.of(built);
+
+        DesignResult owned = ASSESSOR.assess(Scenario.of("owned.yaml", text)).recommended();
+
+        assertThat(owned.state())
+                .as("%s %s %s for %s", owned.title(), Assessments.changes(owned), Assessments.questions(owned), text)
+                .isEqualTo(VerdictState.MET);
+        assertThat(owned.architecture().type())
+                .as(text)
+                .isEqualTo(proposal.architecture().type());
+        assertThat(Purchases.of(owned.design(), owned.changes()))
+                .as(text)
+                .allMatch(purchase -> purchase.kind() == PurchaseKind.AZURE_PROTECTION);
+    }
+
+    private static int complexity(DesignResult design) {
+        return switch (design.architecture().type()) {
+            case STANDALONE -> 0;
+            case REPLICA_PAIR -> 1;
+            case SHARED_STORAGE_CLUSTER, S2D_CLUSTER -> 2;
+            case CLUSTER_WITH_REPLICA, SITE_RECOVERY, APPLICATION_REPLICATION ->
+                design.design().topology().clustered() ? 3 : 1;
+            case CAMPUS_CLUSTER -> 4;
+            case STORAGE_REPLICA -> 5;
+            case STRETCH_CLUSTER -> 6;
+        };
+    }
+
+    private static Scenario scenario(int[] targets, String have) {
+        return ArchitectureChoiceTest.scenario(
+                "unplannedHostFailure: { rpo: %s, rto: %s }, siteDisaster: { rpo: %s, rto: %s }"
+                        .formatted(
+                                at(RPOS, targets[0]), at(RTOS, targets[1]), at(RPOS, targets[2]), at(RTOS, targets[3])),
+                have,
+                "");
+    }
+
+    private static String at(List<String> values, int index) {
+        return values.get(Math.min(index, values.size() - 1));
+    }
+
+    private static String environment(SplittableRandom random) {
+        int vms = random.nextBoolean() ? random.nextInt(3, 13) : random.nextInt(13, 200);
+        boolean san = random.nextBoolean();
+        boolean secondSite = random.nextBoolean();
+        String have =
+                "domain: yes, vmCount: %s, vcpus: %s, vmMemory: %sGB, vmStorage: %sGB, writes: %sKB/s, sharedStorage: %s, azure: %s, toAzure: 1Gbit/s, restoreHosts: %s, secondSite: %s"
+                        .formatted(
+                                vms,
+                                vms * random.nextInt(2, 5),
+                                vms * random.nextInt(6, 20),
+                                vms * random.nextInt(100, 400),
+                                vms * 300,
+                                san,
+                                random.nextBoolean(),
+                                random.nextBoolean(),
+                                secondSite);
+        if (secondSite) {
+            have += ", betweenSites: 10Gbit/s, roundTrip: " + at(List.of("1ms", "3ms", "12ms"), random.nextInt(3));
+        }
+        if (random.nextInt(3) == 0) {
+            have +=
+                    ", windows: 2025, datacenterEdition: yes, processors: Ice Lake, storageNetwork: 10GbE, localDrives: no, hostCores: 32, hostMemory: 512GB, oneCluster: %s, hosts: %s"
+                                    .formatted(san, 2 + vms / 40)
+                            + (secondSite
+                                    ? ", secondSiteHosts: 2, secondSiteHostMemory: 512GB, secondSiteHostCores: 32"
+                                    : "");
+        }
+        return have;
+    }
+}

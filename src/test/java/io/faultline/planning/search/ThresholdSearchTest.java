@@ -1,0 +1,85 @@
+package io.faultline.planning.search;
+
+import static io.faultline.planning.search.Assessments.ASSESSOR;
+import static io.faultline.planning.search.Assessments.assess;
+import static io.faultline.planning.search.Assessments.designFor;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.Sweep;
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.DesignAim;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.Threshold;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.simulation.RandomScenarios;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class ThresholdSearchTest {
+    private static final Assessment REPLICA = assess(
+            "siteDisaster: { rpo: 15m, rto: 1h }",
+            "hosts: 2, secondSite: yes, secondSiteCapacity: yes, azure: no, betweenSites: 100Mbit/s, writes: 8MB/s, decision: 10m");
+
+    private static Map<String, String> limits(DesignResult design) {
+        return ASSESSOR.thresholds(design).finish().stream()
+                .collect(Collectors.toMap(Threshold::label, Threshold::limit));
+    }
+
+    @Test
+    void thresholdsAreTheBoundariesRoundedToTheSafeSide() {
+        // 100 Mbit/s are 11.92 MB/s, or 9.17 with 30 % headroom. An hour less 45 s for the boot is 59 min 15 s.
+        assertThat(limits(REPLICA.recommended()))
+                .containsEntry(ScenarioField.WRITES.label(), "at most 9.16 MB/s")
+                .containsEntry(ScenarioField.BETWEEN_SITES.label(), "at least 88 Mbit/s")
+                .containsEntry(ScenarioField.DECISION.label(), "at most 59 min 15 s")
+                .containsEntry("RTO target", "at least 10 min 45 s");
+    }
+
+    @Test
+    void aLargeWriteRateHasNoDecimals() {
+        Assessment fast = assess(
+                "siteDisaster: { rpo: 15m, rto: 1h }",
+                "hosts: 2, secondSite: yes, secondSiteCapacity: yes, azure: no, betweenSites: 10Gbit/s, writes: 8MB/s");
+        assertThat(limits(fast.recommended())).containsEntry(ScenarioField.WRITES.label(), "at most 910 MB/s");
+    }
+
+    @Test
+    void eachDesignHasItsOwnThresholds() {
+        assertThat(limits(designFor(REPLICA, DesignAim.BEST_RECOVERY)))
+                .containsEntry(ScenarioField.BETWEEN_SITES.label(), "at least 1 Gbit/s")
+                .doesNotContainKey(ScenarioField.DECISION.label());
+    }
+
+    @Test
+    @Tag("long")
+    void theDesignHoldsAtEachThresholdAndNeedsAChangeOneStepBeyond() {
+        int checked = 0;
+        for (long seed = 1; seed <= Sweep.of(4, 12); seed++) {
+            DesignResult design = ASSESSOR.assess(Scenario.of("drawn.yaml", RandomScenarios.small(seed)))
+                    .recommended();
+            for (Threshold threshold : ASSESSOR.thresholds(design).finish()) {
+                String what = "seed " + seed + ": " + threshold.label() + " " + threshold.limit();
+                assertThat(unmet(design, threshold.within()))
+                        .as(what)
+                        .isLessThanOrEqualTo(unmet(design, design.design().scenario()));
+                assertThat(unmet(design, threshold.beyond())).as(what).isGreaterThan(unmet(design, threshold.within()));
+                checked++;
+            }
+        }
+        assertThat(checked).isGreaterThan(Sweep.of(13, 40));
+    }
+
+    private static long unmet(DesignResult design, Scenario scenario) {
+        return new DesignEvaluator(Advisor.shipped(), scenario)
+                .evaluate(
+                        design.design().values().given(),
+                        scenario,
+                        design.design().architecture())
+                .count(VerdictState.NOT_MET);
+    }
+}

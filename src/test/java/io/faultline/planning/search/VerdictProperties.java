@@ -1,0 +1,181 @@
+package io.faultline.planning.search;
+
+import static io.faultline.advisor.ScenarioField.BACKUP_LINK;
+import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
+import static io.faultline.advisor.ScenarioField.HOST_CORES;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.RESTORE_RATE;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.TO_AZURE;
+import static io.faultline.planning.search.Assessments.ASSESSOR;
+import static io.faultline.planning.search.Assessments.changes;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.format.ScenarioText;
+import io.faultline.planning.assessment.check.RemediableCheck;
+import io.faultline.planning.assessment.check.RequirementResult;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.VerdictState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
+
+/// Checks what must hold for the calculated verdicts of every scenario.
+public final class VerdictProperties {
+
+    private static final List<ScenarioField<Long>> CAPACITIES = List.of(
+            HOST_MEMORY,
+            SECOND_SITE_HOST_MEMORY,
+            BETWEEN_SITES,
+            TO_AZURE,
+            STORAGE_NETWORK,
+            CAPACITY_DRIVE_SIZE,
+            SECOND_SITE_STORAGE,
+            BACKUP_LINK,
+            RESTORE_RATE);
+    private static final List<ScenarioField<Integer>> COUNTS =
+            List.of(HOST_CORES, SECOND_SITE_HOST_CORES, CAPACITY_DRIVES, CONCURRENT_VM_STARTS);
+
+    /// Hosts and pools can also be too large for their Windows Server version.
+    private static final List<String> MAXIMUM_SIZES = List.of("DPL-016", "DPR-007", "DPR-008", "PO-006", "PO-007");
+
+    private final List<String> violations = new ArrayList<>();
+    private final List<String> displaced = new ArrayList<>();
+    private int worsened;
+    private int applied;
+
+    public List<String> violations() {
+        return violations;
+    }
+
+    /// Returns the designs whose changes also completed another design, which covers as much and took their place.
+    public List<String> displaced() {
+        return displaced;
+    }
+
+    /// Returns how many verdicts became worse with less capacity or a stricter target.
+    int worsened() {
+        return worsened;
+    }
+
+    /// Returns for how many designs the required changes were applied.
+    public int applied() {
+        return applied;
+    }
+
+    public void check(long seed, String text) {
+        Scenario scenario = Scenario.of("drawn.yaml", text);
+        Assessment assessment = ASSESSOR.assess(scenario);
+        for (DesignResult design : assessment.designs()) {
+            String context = "seed " + seed + ", " + design.title() + ": ";
+            checkCitations(context, design);
+            checkMonotonicity(context, design.design());
+            if (!design.changes().isEmpty()) {
+                checkStillOffered(context, scenario, design);
+            }
+        }
+    }
+
+    private void checkCitations(String context, DesignResult design) {
+        for (RequirementVerdict verdict : design.requirements()) {
+            if (verdict.trace().isEmpty()
+                    || verdict.trace().stream()
+                            .anyMatch(check -> check.rule().isEmpty()
+                                    || check.source().isEmpty()
+                                    || check.text().contains("{"))) {
+                violations.add(context + verdict.need() + " has no complete trace: " + verdict.questions()
+                        + verdict.reasons());
+            }
+        }
+    }
+
+    private void checkMonotonicity(String context, InfrastructureDesign design) {
+        DesignEvaluator evaluator = new DesignEvaluator(Advisor.shipped(), design.scenario());
+        Function<Scenario, List<RequirementResult>> judge = scenario -> evaluator
+                .evaluate(design.values().given(), scenario, design.architecture())
+                .results();
+        List<RequirementResult> built = judge.apply(design.scenario());
+        Map<String, Scenario> looser = variants(design.scenario(), amount -> amount * 2);
+        variants(design.scenario(), amount -> Math.ceilDiv(amount, 2)).forEach((name, stricter) -> {
+            compare(context + "less " + name, built, judge.apply(stricter));
+            compare(context + "more " + name, judge.apply(looser.getOrDefault(name, stricter)), built);
+        });
+    }
+
+    private void compare(String context, List<RequirementResult> more, List<RequirementResult> less) {
+        for (int i = 0; i < more.size(); i++) {
+            int order = less.get(i).state().compareTo(more.get(i).state());
+            worsened += order > 0 ? 1 : 0;
+            if (order < 0
+                    && more.get(i).checks(CheckOutcome.FAILED).stream()
+                            .noneMatch(check -> MAXIMUM_SIZES.contains(check.rule()))) {
+                violations.add(context + " reverses the order: "
+                        + more.get(i)
+                                .all()
+                                .filter(RemediableCheck::isUnresolved)
+                                .map(check -> check.check().text())
+                                .toList());
+            }
+        }
+    }
+
+    private static Map<String, Scenario> variants(Scenario scenario, LongUnaryOperator scale) {
+        Map<String, Scenario> variants = new LinkedHashMap<>();
+        Holdings have = scenario.have();
+        CAPACITIES.forEach(field -> have.get(field)
+                .ifPresent(value ->
+                        variants.put(field.key(), scenario.withHoldings(have.with(field, scale.applyAsLong(value))))));
+        COUNTS.forEach(field -> have.get(field)
+                .ifPresent(value -> variants.put(
+                        field.key(), scenario.withHoldings(have.with(field, (int) scale.applyAsLong(value))))));
+        UnaryOperator<Answer<Duration>> scaled = target -> target.optional()
+                .map(time -> Answer.of(Duration.ofSeconds(scale.applyAsLong(time.toSeconds()))))
+                .orElse(target);
+        Map<Need, Demand> demands = new EnumMap<>(scenario.demands());
+        demands.replaceAll((need, demand) ->
+                new Demand(need, demand.wanted(), scaled.apply(demand.rpo()), scaled.apply(demand.rto())));
+        variants.put("time for the targets", scenario.withDemands(demands));
+        return variants;
+    }
+
+    private void checkStillOffered(String context, Scenario scenario, DesignResult design) {
+        applied++;
+        Assessment after = ASSESSOR.assess(
+                Scenario.of("changed.yaml", ScenarioText.of(Change.applyAll(scenario, design.changes()))));
+        List<DesignResult> ready = after.allDesigns().stream()
+                .filter(other -> other.changes().isEmpty())
+                .toList();
+        if (ready.stream().noneMatch(other -> other.title().equals(design.title()))) {
+            boolean asGood = ready.stream()
+                    .anyMatch(other -> other.count(VerdictState.NOT_MET) <= design.count(VerdictState.NOT_MET));
+            (asGood ? displaced : violations)
+                    .add(context + "is replaced by "
+                            + after.allDesigns().stream()
+                                    .map(other -> other.title() + changes(other))
+                                    .toList());
+        }
+    }
+}

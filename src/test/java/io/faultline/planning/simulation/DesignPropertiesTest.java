@@ -1,0 +1,70 @@
+package io.faultline.planning.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.Sweep;
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.search.Assessor;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `bench designs` checks the same properties on 3,000 scenarios and on ten of full size.
+@Tag("long")
+class DesignPropertiesTest {
+    private static final int SCENARIOS = Sweep.of(25, 100);
+
+    @Test
+    void everyDesignHoldsWhenItsExportIsReplayed() {
+        DesignProperties properties = new DesignProperties(2);
+        for (long seed = 1; seed <= SCENARIOS; seed++) {
+            properties.check(seed, RandomScenarios.small(seed));
+        }
+
+        assertThat(properties.violations()).isEmpty();
+        assertThat(properties.coveredFields())
+                .containsExactlyInAnyOrderElementsOf(
+                        ScenarioField.all().stream().map(ScenarioField::key).toList());
+        assertThat(properties.verdicts())
+                .containsOnlyKeys(VerdictState.values())
+                .allSatisfy((_, count) -> assertThat(count).isGreaterThan(SCENARIOS * 3 / 10));
+        assertThat(properties.replayed())
+                .containsKeys(
+                        Technology.LIVE_MIGRATION,
+                        Technology.FAILOVER_CLUSTERING,
+                        Technology.STORAGE_SPACES_DIRECT,
+                        Technology.HYPER_V_REPLICA,
+                        Technology.STORAGE_LIVE_MIGRATION,
+                        Technology.AZURE_SITE_RECOVERY,
+                        Technology.STRETCHED_CLUSTER);
+    }
+
+    @Test
+    void nothingIsMetOnAStatedPoolThatCannotBeBuilt() {
+        DesignProperties properties = new DesignProperties(1);
+        properties.check(263, RandomScenarios.small(263));
+
+        assertThat(properties.violations()).isEmpty();
+    }
+
+    @Test
+    void noScenarioChangesTheFixedValuesOfItsTarget() {
+        var assessor = new Assessor(Advisor.shipped());
+        List<String> targets =
+                List.of("keep", "extend", "replace", "{ hosts: 3, hostMemory: 256GB }", "{ storage: s2d, hosts: 4 }");
+        for (int seed = 0; seed < Sweep.of(15, 200); seed++) {
+            String text = RandomScenarios.small(seed) + "\ntarget: " + targets.get(seed % targets.size());
+            Scenario scenario = Scenario.of("random.yaml", text);
+            assertThat(assessor.assess(scenario).designs())
+                    .as(text)
+                    .filteredOn(design -> design.configuration().isPresent())
+                    .allMatch(design -> design.changes().stream()
+                            .allMatch(change ->
+                                    scenario.target().allows(change.values().without(ScenarioField.PROCESSORS))));
+        }
+    }
+}
