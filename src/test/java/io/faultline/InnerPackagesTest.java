@@ -37,7 +37,7 @@ class InnerPackagesTest {
         "advisor, . format library lint",
         "planning.assessment, check purchase figures architecture current",
         "planning.search, remedy sizing .",
-        "planning.result, verdict bill hardware failure current .",
+        "planning.result, verdict bill hardware failure current . diagram",
         "planning.simulation, . sweep",
         "planning.runbook, rehearse .",
         "ui.fabric, view . pool text",

@@ -6,7 +6,7 @@ import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.advisor.format.PolicyText;
-import io.faultline.advisor.library.RuleHistory;
+import io.faultline.advisor.history.RuleHistory;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.source.Problem;
 import io.faultline.source.Yaml;

@@ -11,7 +11,7 @@ import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Promise;
 import io.faultline.advisor.Range;
 import io.faultline.advisor.Sentence;
-import io.faultline.advisor.library.RuleHistory;
+import io.faultline.advisor.history.RuleHistory;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import java.util.List;

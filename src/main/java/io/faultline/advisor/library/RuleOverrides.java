@@ -3,6 +3,7 @@ package io.faultline.advisor.library;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.drools.DesignChoice;
 import io.faultline.advisor.drools.FactModel;
+import io.faultline.advisor.history.RuleHistory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -32,9 +33,9 @@ final class RuleOverrides {
             Map<String, RuleFile> shipped, Map<String, RuleFile> own, Optional<FactModel> declared, boolean complete) {
         own.forEach((id, rule) -> {
             RuleFile original = shipped.get(id);
-            boolean unchanged =
-                    (original != null && RuleHistory.checksum(original).equals(RuleHistory.checksum(rule)))
-                            || (complete && RuleHistory.wasReleased(rule));
+            boolean unchanged = (original != null
+                            && RuleHistory.checksum(original.rule()).equals(RuleHistory.checksum(rule.rule())))
+                    || (complete && RuleHistory.wasReleased(rule.id(), rule.rule()));
             if (!unchanged) {
                 custom.put(id, rule);
             }

@@ -1,7 +1,7 @@
 package io.faultline.planning.report;
 
-import io.faultline.planning.result.hardware.DesignDiagram;
-import io.faultline.planning.result.hardware.DiagramLayer;
+import io.faultline.planning.result.diagram.DesignDiagram;
+import io.faultline.planning.result.diagram.DiagramLayer;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.List;
 import java.util.Optional;

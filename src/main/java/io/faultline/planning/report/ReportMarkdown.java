@@ -3,7 +3,7 @@ package io.faultline.planning.report;
 import io.faultline.planning.report.ReportBlock.Bullet;
 import io.faultline.planning.report.ReportBlock.DiagramSite;
 import io.faultline.planning.report.ReportBlock.TableRow;
-import io.faultline.planning.result.hardware.DiagramLayer;
+import io.faultline.planning.result.diagram.DiagramLayer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -7,7 +7,7 @@ import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.WeakPoints;
 import io.faultline.planning.result.bill.PurchaseNote;
-import io.faultline.planning.result.hardware.DesignDiagram;
+import io.faultline.planning.result.diagram.DesignDiagram;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.Phrases;

@@ -43,6 +43,11 @@ public record DesignAssumptions(DesignResult design) {
         return verdict.missingFields(design.design().values());
     }
 
+    /// Returns how often the workload of a verdict is replicated; empty if it is not.
+    public Optional<Duration> replicationFrequency(RequirementVerdict verdict) {
+        return design.design().replicationFrequency(design.design().groups().get(verdict.group()));
+    }
+
     /// Returns the assumed phases of the recoveries, such as `VM boot 45 s`.
     public List<String> recoveryTimes() {
         return design.requirements().stream()

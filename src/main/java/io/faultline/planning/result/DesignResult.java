@@ -18,6 +18,7 @@ import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.hardware.ArchitectureName;
 import io.faultline.planning.result.hardware.DesignSizing;
 import io.faultline.planning.result.hardware.HostConfiguration;
+import io.faultline.planning.result.hardware.PoolBreakdown;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
@@ -370,5 +371,11 @@ public record DesignResult(
     public static String label(InfrastructureDesign design, Optional<ArchitectureChoice> choice) {
         return choice.map(ArchitectureChoice::label)
                 .orElse(design.values().isStated(ScenarioField.HOSTS) ? "No purchases" : "Existing hosts, if any");
+    }
+
+    /// Returns the breakdown, unless the design keeps its VMs on a SAN or a file server.
+    public Optional<PoolBreakdown> drivesUnlessOnArray() {
+        return PoolBreakdown.of(design)
+                .filter(_ -> !(isBuilt() && design.storage().kind().isArray()));
     }
 }

@@ -14,7 +14,7 @@ import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.ChangeSite;
 import io.faultline.planning.result.verdict.ChangeSubject;
-import io.faultline.planning.search.sizing.Bisection;
+import io.faultline.planning.search.remedy.Bisection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -42,7 +42,7 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.search.sizing.Bisection;
+import io.faultline.planning.search.remedy.Bisection;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -24,7 +24,7 @@ import io.faultline.planning.report.ReportBlock.Bullet;
 import io.faultline.planning.report.ReportBlock.DiagramSite;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.report.ReportSection;
-import io.faultline.planning.result.hardware.DiagramLayer;
+import io.faultline.planning.result.diagram.DiagramLayer;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.VerdictBadge;
 import java.util.List;

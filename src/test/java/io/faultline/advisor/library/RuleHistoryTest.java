@@ -3,6 +3,7 @@ package io.faultline.advisor.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.history.RuleHistory;
 import io.faultline.testing.ReleasedFolders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,8 +24,8 @@ class RuleHistoryTest {
             RuleLibrary library = RuleLibrary.in(ReleasedFolders.extract(release, "rules", directory));
 
             assertThat(library.rules().stream()
-                            .filter(rule -> !RuleHistory.wasReleased(rule))
-                            .map(rule -> rule.id() + " " + RuleHistory.checksum(rule)))
+                            .filter(rule -> !RuleHistory.wasReleased(rule.id(), rule.rule()))
+                            .map(rule -> rule.id() + " " + RuleHistory.checksum(rule.rule())))
                     .as("Missing from rule-history/released.txt")
                     .isEmpty();
             assertThat(library.customRules()).isEmpty();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.planning.report.ReportBlock.Bullet;
 import io.faultline.planning.report.ReportBlock.DiagramSite;
 import io.faultline.planning.report.ReportBlock.TableRow;
-import io.faultline.planning.result.hardware.DiagramLayer;
+import io.faultline.planning.result.diagram.DiagramLayer;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -29,7 +29,7 @@ import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
-import io.faultline.advisor.library.RuleHistory;
+import io.faultline.advisor.history.RuleHistory;
 import io.faultline.fabric.Witness;
 import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.GroupFigure;

@@ -161,8 +161,8 @@ public final class AssessmentJson {
                     node.putObject("target"),
                     verdict.demand().rpo().optional(),
                     verdict.demand().rto().optional());
-            design.design()
-                    .replicationFrequency(design.design().groups().get(verdict.group()))
+            new DesignAssumptions(design)
+                    .replicationFrequency(verdict)
                     .filter(_ -> verdict.technology()
                             .filter(used ->
                                     used == Technology.HYPER_V_REPLICA || used == Technology.AZURE_SITE_RECOVERY)

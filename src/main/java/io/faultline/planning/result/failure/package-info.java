@@ -1,4 +1,4 @@
-/// What a failure does to a design, and in a simulation to each VM.
+/// What a simulated failure does to each VM.
 @NullMarked
 @NamedInterface("failure")
 package io.faultline.planning.result.failure;

@@ -16,7 +16,6 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.design.InfrastructureDesign;
-import io.faultline.planning.result.DesignResult;
 import io.faultline.spaces.Resiliency;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,13 +40,6 @@ public record PoolBreakdown(PoolSize pool, Holdings drives, boolean used) {
         return built.filter(_ ->
                         Stream.of(HOSTS, CAPACITY_DRIVES, CAPACITY_DRIVE_SIZE).allMatch(stated::has))
                 .map(pool -> new PoolBreakdown(pool, stated, true));
-    }
-
-    /// Returns the breakdown, unless the design keeps its VMs on a SAN or a file server.
-    public static Optional<PoolBreakdown> unlessOnArray(DesignResult result) {
-        return of(result.design())
-                .filter(_ ->
-                        !(result.isBuilt() && result.design().storage().kind().isArray()));
     }
 
     /// Returns the breakdown without a design. An impossible resiliency gives way to a possible one.

@@ -17,7 +17,6 @@ import io.faultline.planning.assessment.check.Requirement;
 import io.faultline.planning.assessment.purchase.PurchaseOrder;
 import io.faultline.planning.assessment.purchase.Purchases;
 import io.faultline.planning.result.verdict.Change;
-import io.faultline.planning.search.sizing.Bisection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

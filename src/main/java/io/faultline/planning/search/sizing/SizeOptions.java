@@ -8,6 +8,7 @@ import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.assessment.check.OrderableSizes;
+import io.faultline.planning.search.remedy.Bisection;
 import io.faultline.spaces.MediaType;
 import java.util.Collections;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
-import io.faultline.planning.result.failure.FailedPart;
+import io.faultline.planning.result.diagram.FailedPart;
 import io.faultline.planning.workshop.analysis.WorkshopDesigns;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;

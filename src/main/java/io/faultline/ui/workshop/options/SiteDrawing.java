@@ -1,7 +1,7 @@
 package io.faultline.ui.workshop.options;
 
-import io.faultline.planning.result.failure.FailedPart;
-import io.faultline.planning.result.hardware.DesignDiagram.Hosts;
+import io.faultline.planning.result.diagram.DesignDiagram.Hosts;
+import io.faultline.planning.result.diagram.FailedPart;
 import java.util.Locale;
 
 /// Draws the sites of an [ArchitectureDiagram] as SVG. The markup never contains user text.

@@ -50,7 +50,7 @@ record DesignEvidence(DesignResult design, Explained rules) {
 
     Component sizing() {
         Map<String, String> drives =
-                PoolBreakdown.unlessOnArray(design).map(PoolBreakdown::rows).orElse(Map.of());
+                design.drivesUnlessOnArray().map(PoolBreakdown::rows).orElse(Map.of());
         return page(
                 "Nothing was sized. Sizing needs a design, and figures for the hosts and the VMs.",
                 section(

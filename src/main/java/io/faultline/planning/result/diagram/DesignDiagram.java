@@ -1,4 +1,4 @@
-package io.faultline.planning.result.hardware;
+package io.faultline.planning.result.diagram;
 
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.result.DesignResult;

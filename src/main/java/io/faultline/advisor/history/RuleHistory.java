@@ -1,4 +1,4 @@
-package io.faultline.advisor.library;
+package io.faultline.advisor.history;
 
 import io.faultline.advisor.drools.FactModel;
 import java.io.IOException;
@@ -48,20 +48,20 @@ public final class RuleHistory {
     }
 
     /// Returns whether a shipped rule was added after a fact model. An unreleased rule belongs to the current model.
-    static boolean isNewerThan(String id, FactModel model) {
+    public static boolean isNewerThan(String id, FactModel model) {
         List<String> columns = Released.RULES.get(id);
         return (columns == null ? FactModel.CURRENT.number() : Integer.parseInt(columns.getFirst())) > model.number();
     }
 
     /// Returns whether some release shipped a rule with this ID and text.
-    static boolean wasReleased(RuleFile file) {
-        return Released.RULES.getOrDefault(file.id(), List.of()).contains(checksum(file));
+    public static boolean wasReleased(String id, String text) {
+        return Released.RULES.getOrDefault(id, List.of()).contains(checksum(text));
     }
 
     /// Returns the CRC-32 of a rule's text, whatever its line endings.
-    static String checksum(RuleFile file) {
+    public static String checksum(String text) {
         CRC32 checksum = new CRC32();
-        checksum.update(file.rule().replace("\r\n", "\n").strip().getBytes(StandardCharsets.UTF_8));
+        checksum.update(text.replace("\r\n", "\n").strip().getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().toHexDigits((int) checksum.getValue());
     }
 

@@ -1,4 +1,4 @@
-package io.faultline.planning.result.failure;
+package io.faultline.planning.result.diagram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import io.faultline.advisor.Technology;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.failure.FailureEffect.Status;
+import io.faultline.planning.result.diagram.FailureEffect.Status;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.advisor.AnswerFixture;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.faultline.planning.result.hardware;
+package io.faultline.planning.result.diagram;
 
 /// The VMs, hosts or storage of a site, in the words of the record.
 ///

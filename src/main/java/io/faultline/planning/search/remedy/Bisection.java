@@ -1,4 +1,4 @@
-package io.faultline.planning.search.sizing;
+package io.faultline.planning.search.remedy;
 
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;

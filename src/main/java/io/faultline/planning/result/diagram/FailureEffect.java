@@ -1,4 +1,4 @@
-package io.faultline.planning.result.failure;
+package io.faultline.planning.result.diagram;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;

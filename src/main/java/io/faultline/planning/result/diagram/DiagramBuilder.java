@@ -1,4 +1,4 @@
-package io.faultline.planning.result.hardware;
+package io.faultline.planning.result.diagram;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
@@ -12,9 +12,9 @@ import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.Topology;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.hardware.DesignDiagram.Hosts;
-import io.faultline.planning.result.hardware.DesignDiagram.Role;
-import io.faultline.planning.result.hardware.DesignDiagram.Site;
+import io.faultline.planning.result.diagram.DesignDiagram.Hosts;
+import io.faultline.planning.result.diagram.DesignDiagram.Role;
+import io.faultline.planning.result.diagram.DesignDiagram.Site;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.VmCoverage;
 import io.faultline.units.Plural;
