@@ -12,6 +12,7 @@ import io.faultline.planning.report.text.ArchitectureText.Alternative;
 import io.faultline.planning.report.text.EvidenceText;
 import io.faultline.planning.result.ArchitectureChoice;
 import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.DecidingReason;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.TopicSummary;
@@ -33,16 +34,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes the recommendation for a terminal, in 30 lines for an ordinary scenario. It leaves out no change, condition,
-/// question or failure; warnings and alternatives are summarized if they do not fit.
+/// question or failure; conditions, warnings and alternatives are shortened if they do not fit.
 public final class AdviceSummary {
     private static final int MOST_LINES = 30;
     private static final int NAMED_ALTERNATIVES = 2;
 
     private final DesignResult design;
     private final boolean named;
+    private final boolean detailed;
     private final List<String> lines = new ArrayList<>();
 
-    private AdviceSummary(Assessment assessment) {
+    private AdviceSummary(Assessment assessment, boolean detailed) {
+        this.detailed = detailed;
         design = assessment.recommended();
         named = assessment
                 .scenario()
@@ -61,14 +64,18 @@ public final class AdviceSummary {
                         : ArchitectureText.alternatives(assessment.designs());
         int warnings = assessment.recommended().checks(CheckOutcome.WARNING).size();
         int explained = alternatives.size();
-        List<String> text = new AdviceSummary(assessment).write(alternatives, explained, warnings);
+        boolean detailed = new AdviceSummary(assessment, true)
+                        .write(alternatives, Math.min(explained, NAMED_ALTERNATIVES), warnings)
+                        .size()
+                <= MOST_LINES;
+        List<String> text = new AdviceSummary(assessment, detailed).write(alternatives, explained, warnings);
         while (text.size() > MOST_LINES && (explained > 0 || warnings > 1)) {
             if (explained > 1 || warnings <= 1) {
                 explained--;
             } else {
                 warnings--;
             }
-            text = new AdviceSummary(assessment).write(alternatives, explained, warnings);
+            text = new AdviceSummary(assessment, detailed).write(alternatives, explained, warnings);
         }
         return String.join("\n", text) + "\n";
     }
@@ -86,7 +93,10 @@ public final class AdviceSummary {
                         : design.recommendation());
         design.choice()
                 .filter(_ -> !design.requirements().isEmpty())
-                .ifPresent(choice -> paragraph("Why: " + choice.reason().text()));
+                .ifPresent(choice -> paragraph("Why: "
+                        + DecidingReason.of(design)
+                                .map(clause -> Phrases.upperFirst(clause) + ". ")
+                                .orElse("") + choice.reason().text()));
         design.requirements().stream()
                 .collect(Collectors.groupingBy(
                         verdict -> List.of(verdict.need(), result(verdict)), LinkedHashMap::new, Collectors.toList()))
@@ -96,9 +106,11 @@ public final class AdviceSummary {
                 "Not protected",
                 design.coverage().unprotected().stream().map(vms -> vms.check().text()));
         list("Questions from VM names", design.coverage().questions().stream().map(VmCoverage.WorkloadQuestion::text));
-        if (built) {
+        if (built && design.isRelevant(design.cpuCompatibility())) {
             paragraph("CPU compatibility: " + TopicSummary.describeCpu(design));
-            paragraph("Quorum: " + VerdictText.topic(design.quorum()) + ". " + TopicSummary.describeQuorum(design));
+        }
+        if (built && design.isRelevant(design.quorum())) {
+            paragraph("Quorum: " + TopicSummary.describeQuorum(design));
         }
         list(
                 "Not met because",
@@ -121,7 +133,9 @@ public final class AdviceSummary {
                         design.conditions().stream()
                                 // These are listed under Changes.
                                 .filter(condition -> condition.kind() != DesignCondition.Kind.CHANGE)
-                                .map(DesignCondition::text),
+                                .map(condition -> detailed && condition.kind() != DesignCondition.Kind.LIMIT
+                                        ? condition.detail()
+                                        : condition.text()),
                         new DesignAssumptions(design).sentence().stream()));
         list("Exceptions", EvidenceText.exceptions(design).stream());
         List<Check> warnings = design.checks(CheckOutcome.WARNING);

@@ -6,15 +6,28 @@ import io.faultline.advisor.Told;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.result.verdict.ReasonKind;
+import io.faultline.planning.result.verdict.VerdictState;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Says how a design answers the requirements with what the organization has.
-record DecidingReason(InfrastructureDesign design) {
+public record DecidingReason(InfrastructureDesign design) {
+
+    /// Returns a clause that explains a general reason. A policy, a custom rule, a reservation and the user's own
+    /// choice need none.
+    public static Optional<String> of(DesignResult result) {
+        return result.choice()
+                .map(ArchitectureChoice::reason)
+                .filter(reason -> result.finalState() != VerdictState.NOT_MET
+                        && !reason.shortText().isEmpty())
+                .filter(reason -> reason.kind() == ReasonKind.PREFERENCE || reason.kind() == ReasonKind.RANKING)
+                .flatMap(_ -> new DecidingReason(result.design()).clause());
+    }
 
     /// Returns a clause; empty if the design is too varied for one.
-    Optional<String> clause() {
+    private Optional<String> clause() {
         if (design.groups().stream().map(VmGroup::technologies).distinct().count() != 1) {
             return Optional.empty();
         }

@@ -31,6 +31,7 @@ import io.faultline.planning.result.verdict.VerdictAdvice;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VmCoverage;
 import io.faultline.units.Plural;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -84,6 +85,15 @@ public record DesignResult(
 
     public boolean hasPool() {
         return design.storage().pool().isPresent();
+    }
+
+    /// Returns whether a verdict on CPU compatibility or quorum says more than that no requirement needs one.
+    public boolean isRelevant(TopicVerdict topic) {
+        return topic.state()
+                .filter(state -> state != VerdictState.UNKNOWN
+                        || !topic.directions().isEmpty()
+                        || !Collections.disjoint(topic.trace(), questions()))
+                .isPresent();
     }
 
     public int groupCount() {

@@ -54,15 +54,8 @@ record RecommendationText(List<DesignResult> designs) {
         return design.questions().isEmpty() ? "" : "; answers are missing";
     }
 
-    /// Replaces a general reason. A policy, a custom rule, a reservation and the user's own choice keep theirs.
     private Optional<String> decidingReason() {
-        DesignResult first = designs.getFirst();
-        return choiceReason()
-                .filter(reason -> first.finalState() != VerdictState.NOT_MET
-                        && !reason.shortText().isEmpty())
-                .filter(reason -> reason.kind() == ReasonKind.PREFERENCE || reason.kind() == ReasonKind.RANKING)
-                .flatMap(_ -> new DecidingReason(first.design()).clause())
-                .map(clause -> clause + openQuestions(first));
+        return DecidingReason.of(designs.getFirst()).map(clause -> clause + openQuestions(designs.getFirst()));
     }
 
     private String advantage(DesignResult first) {

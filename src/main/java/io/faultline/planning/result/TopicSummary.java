@@ -7,6 +7,7 @@ import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.advisor.facts.QuorumVotes;
+import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.ProcessorDirection.Migration;
 import io.faultline.planning.result.verdict.TopicVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -82,13 +83,13 @@ public record TopicSummary(VerdictState state, String text) {
         TopicVerdict verdict = design.cpuCompatibility();
         boolean unused = !design.design().topology().clustered()
                 && !design.technologies().contains(Technology.LIVE_MIGRATION);
-        return VerdictText.topic(verdict) + ". "
+        return title(verdict)
                 + (unused && verdict.directions().isEmpty() && verdict.state().equals(Optional.of(VerdictState.MET))
                         ? "The design does not use live migration."
                         : verdict.text());
     }
 
-    /// Returns the reason for the verdict on quorum. One that holds needs only its votes, because
+    /// Returns the verdict on quorum with its reason. One that holds needs only its votes, because
     /// its changes and warnings have their own lists.
     public static String describeQuorum(DesignResult design) {
         TopicVerdict verdict = design.quorum();
@@ -99,7 +100,7 @@ public record TopicSummary(VerdictState state, String text) {
                 .isPresent();
         for (DesignFact fact : design.facts()) {
             if (holds && fact instanceof QuorumVotes votes) {
-                return votes.requiredVotes() + " of " + votes.totalVotes() + " votes required, "
+                return title(verdict) + votes.requiredVotes() + " of " + votes.totalVotes() + " votes required, "
                         + (votes.witness().isEmpty() ? "without the recommended witness" : "with a " + votes.witness())
                         + (votes.totalVotes()
                                         < votes.voters() + (votes.witness().isEmpty() ? 0 : 1)
@@ -108,12 +109,21 @@ public record TopicSummary(VerdictState state, String text) {
                         + ". Kept if "
                         + (votes.protectsSite() ? "a site fails" : votes.tolerance()) + "."
                         + (design.design().storage().pool().isPresent()
-                                        && votes.simultaneousFailures() > 1
+                                        && votes.simultaneousFailures() > 2
                                         && !votes.protectsSite()
-                                ? " A pool tolerates two at most."
+                                ? " The storage pool tolerates only two failed nodes."
                                 : "");
             }
         }
-        return verdict.text();
+        return title(verdict) + verdict.text();
+    }
+
+    private static String title(TopicVerdict verdict) {
+        return VerdictText.topic(verdict)
+                + (verdict.finalState().equals(Optional.of(VerdictState.MET_IF))
+                        ? (verdict.trace().stream().anyMatch(Check::isLimit)
+                                ? " the conditions hold. "
+                                : " the changes are made. ")
+                        : ". ");
     }
 }

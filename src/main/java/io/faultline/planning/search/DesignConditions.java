@@ -125,7 +125,7 @@ final class DesignConditions {
         return new DesignCondition(
                 Kind.SETTING,
                 text,
-                text + " The RPO is calculated for VMs that do not wait for their turn to send.",
+                text + " Otherwise, VMs wait for their turn to replicate during a write peak, and can miss the RPO.",
                 "",
                 List.of());
     }
