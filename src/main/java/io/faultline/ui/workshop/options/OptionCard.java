@@ -85,11 +85,11 @@ final class OptionCard extends Article {
         drawback.setText(design.isBuilt() ? design.drawback() : "No protection");
         int unprotected = design.coverage().vms() - design.coverage().coveredVms();
         String gaps = Stream.of(
-                        StringUtils.capitalize(String.join(", ", design.notCovered())),
-                        unprotected == 0 ? "" : Plural.grouped(unprotected, "VM"))
+                        unprotected == 0 ? "" : Plural.grouped(unprotected, "VM"),
+                        String.join(", ", design.notCovered()))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
-        notCovered.setText(gaps.isEmpty() ? "Multiple failures at once" : gaps);
+        notCovered.setText(gaps.isEmpty() ? "Multiple failures at once" : StringUtils.capitalize(gaps));
         showConditions(design.conditions());
         if (design.failed().isEmpty()) {
             verdict.add(StatusIcon.of(design.finalState()).line(design.status()));

@@ -108,7 +108,7 @@ public final class RecommendationPanel extends Aside {
                     new Span(terms.markText(result.qualifiedFigure())));
             boolean explain = !result.problem().isEmpty() && problems.add(result.problem());
             requirements.add(new ListItem(StatusIcon.of(result.state())
-                    .line(text, Controls.hint(explain ? problem(result) : means(design, result)))));
+                    .line(text, explain ? Controls.hint(problem(result)) : means(design, result))));
         }
         var content = new Div();
         WhyDialog.contradictions(state)
@@ -140,13 +140,17 @@ public final class RecommendationPanel extends Aside {
         return content;
     }
 
-    private static String means(DesignResult design, RequirementSummary result) {
+    /// A partial coverage stands out, because the icon beside it says Met.
+    private static Paragraph means(DesignResult design, RequirementSummary result) {
+        Paragraph line = Controls.hint(result.technology());
+        if (!result.coverage().unprotected().isEmpty()) {
+            line.add(Pieces.span("subject isolated", result.coverage().qualifier()));
+        }
         List<String> purchases = design.additionalPurchases(result);
-        return result.technology()
-                + result.coverage().qualifier()
-                + (purchases.isEmpty()
-                        ? ""
-                        : "; needs " + (purchases.size() == 1 ? purchases.getFirst() : "purchases"));
+        if (!purchases.isEmpty()) {
+            line.add("; needs " + (purchases.size() == 1 ? purchases.getFirst() : "purchases"));
+        }
+        return line;
     }
 
     /// The background of a question stands with the unchecked items.
