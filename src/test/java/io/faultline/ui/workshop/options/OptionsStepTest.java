@@ -30,7 +30,8 @@ class OptionsStepTest extends FlowFixture {
 
         browser.press("Host");
         assertThat(diagrams(browser)).allMatch(label -> label.contains("Host down"));
-        assertThat(browser.texts(".option-recovery")).allMatch(text -> text.contains("Not covered"));
+        assertThat(browser.texts(".option-recovery").getFirst()).contains("failed over to their replicas");
+        assertThat(browser.texts(".option-recovery").getLast()).contains("Not covered");
         assertThat(browser.texts(".recovery-bars")).isEmpty();
 
         String other = browser.texts(".option-name h2").get(1);
