@@ -59,9 +59,27 @@ checks:
     why: "While a server restarts, its copies of the data are unavailable for 10 minutes."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/fault-tolerance
 
+  - id: drained
+    step: patch
+    points: 2
+    happened: { event: NodeDrained, where: "node == plan.one" }
+    pass: "{{plan.one}} was drained at {{seen.at}}."
+    fail: "{{plan.one}} has not been drained. Its DrainStatus is {{nodes[plan.one].drain}}."
+    why: "A drained node can restart without affecting its VMs."
+    read: https://learn.microsoft.com/windows-server/storage/storage-spaces/maintain-servers
+
+  - id: drives-idle
+    step: patch
+    points: 2
+    happened: { event: StorageMaintenanceSet, where: "host == plan.one && on" }
+    pass: "The drives of {{plan.one}} entered storage maintenance mode at {{seen.at}}."
+    fail: "Servers in storage maintenance mode: {{pool.maintenance}}."
+    why: "In Windows Server 2019, pausing a node does not stop the I/O to its drives."
+    read: https://learn.microsoft.com/powershell/module/storage/enable-storagemaintenancemode
+
   - id: paused
     step: patch
-    points: 6
+    points: 4
     needs: [updated]
     before:
       - { event: NodePaused, where: "node == plan.one" }
@@ -75,7 +93,7 @@ checks:
   - id: maintenance
     step: patch
     points: 15
-    needs: [updated]
+    needs: [drives-idle, updated]
     before:
       - { event: StorageMaintenanceSet, where: "host == plan.one && on" }
       - { event: NodeRestarted, where: "node == plan.one" }
@@ -86,7 +104,7 @@ checks:
 
   - id: updated
     step: patch
-    points: 6
+    points: 4
     happened: { event: HostUpdated, where: "host == plan.one" }
     pass: "{{plan.one}} was updated at {{seen.at}}."
     fail: "Updates installed on {{plan.one}}: {{hosts[plan.one].updates}}. Its power state is {{hosts[plan.one].power}}."

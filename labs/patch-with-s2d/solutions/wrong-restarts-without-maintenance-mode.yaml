@@ -1,8 +1,9 @@
 # Drains the node and restarts it, with its drives in use.
-mustFail: [maintenance]
+mustFail: [drives-idle, maintenance]
 script:
   - answer: { weak: "{{vol.weak == 'Volume1' ? 'volume1' : 'volume2'}}" }
   - "Suspend-ClusterNode -Name {{plan.one}} -Drain -Wait"
+  - skip: drives-idle
   - "Install-HostUpdate {{plan.one}}"
   - +11m
   - "Resume-ClusterNode -Name {{plan.one}} -Failback Immediate"
