@@ -47,6 +47,7 @@ final class AssignmentForm extends Div {
     private final RestrictionFields restrictions;
     private final DateFields dates;
     private final FormPanel panel;
+    private final boolean isNew;
 
     /// Creates the form of a new assignment, in which choosing a lab is enough.
     AssignmentForm(ClassContext context, LabChoiceFields choice) {
@@ -56,7 +57,7 @@ final class AssignmentForm extends Div {
                 new ScoringFields(
                         Optional.empty(), values -> AttemptRule.usual(choice.lab(values), choice.mode(values))),
                 new RestrictionFields(values -> choice.lab(values).id(), choice::mode, Optional.empty()),
-                DateFields.usual(context.times(), context.now()));
+                Optional.empty());
     }
 
     /// Creates the form of an existing assignment, whose lab and mode are fixed.
@@ -66,7 +67,7 @@ final class AssignmentForm extends Div {
                 List.of(TITLE.withDefault(stored.title())),
                 new ScoringFields(Optional.of(stored), _ -> stored.attempts()),
                 new RestrictionFields(_ -> stored.lab().id(), _ -> stored.mode(), Optional.of(exam)),
-                stored.dates());
+                Optional.of(stored.dates()));
     }
 
     private AssignmentForm(
@@ -74,16 +75,24 @@ final class AssignmentForm extends Div {
             List<FieldSpec<?>> leading,
             ScoringFields scoring,
             RestrictionFields restrictions,
-            Dates initialDates) {
+            Optional<Dates> storedDates) {
+        isNew = storedDates.isEmpty();
+        dates = new DateFields(context.times(), context.now());
+        dates.set(storedDates.orElseGet(() -> DateFields.usual(context.times(), context.now())));
         this.scoring = scoring;
         this.restrictions = restrictions;
         List<FieldSpec<?>> fields = new ArrayList<>(leading);
         fields.add(DATES);
+        if (isNew) {
+            fields.add(FormFields.note(
+                    "notice",
+                    values ->
+                            describeClosed(values).orElseGet(() -> dates.past().warning("due date"))));
+        }
         fields.addAll(scoring.fields(context.totalWeight(), () -> 1));
         fields.addAll(restrictions.fields(context.others(), context.withholding()));
         panel = new FormPanel(FormSpec.of(fields));
-        dates = new DateFields(context.times(), context.now());
-        dates.set(initialDates);
+
         panel.addAfter(DATES, dates);
         Consumer<FormValues> update = values -> {
             dates.late(scoring.lateRule(values));
@@ -91,6 +100,8 @@ final class AssignmentForm extends Div {
         };
         panel.onChange(update);
         update.accept(panel.values());
+        // The notice depends on input outside the panel.
+        dates.onChange(() -> panel.setValues(panel.values()));
         addClassName("assignment-form");
         add(panel, context.outsideAccess());
     }
@@ -98,7 +109,6 @@ final class AssignmentForm extends Div {
     /// Calls the listener after each change of a date or a setting.
     void onChange(Runnable listener) {
         panel.onChange(_ -> listener.run());
-        dates.onChange(listener);
     }
 
     FormValues values() {
@@ -111,7 +121,12 @@ final class AssignmentForm extends Div {
 
     /// Marks the fields that cannot be saved, and returns a line for each.
     Optional<String> validate() {
-        return validate(dates, panel);
+        return validate(dates, panel).or(() -> describeClosed(values()));
+    }
+
+    /// An existing assignment can be closed on purpose.
+    private Optional<String> describeClosed(FormValues values) {
+        return isNew ? dates.past().refusal(scoring.lateRule(values)) : Optional.empty();
     }
 
     static Optional<String> validate(DateFields dates, FormPanel panel) {

@@ -6,7 +6,6 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.Dates;
-import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.assignments.AssignmentForm.ClassContext;
@@ -18,7 +17,6 @@ import io.faultline.ui.form.FormPanel;
 import io.faultline.ui.form.FormSpec;
 import io.faultline.ui.form.FormValues;
 import io.faultline.workbench.model.Restrictions;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +49,6 @@ final class CourseForm extends Div {
             .help("A lab or incident without this mode gets the nearest one. Assign an exam on its own.");
 
     private final ZoneId zone;
-    private final Instant now;
     private final CourseSelection selection;
     private final ScoringFields scoring;
     private final DateFields dates;
@@ -59,7 +56,6 @@ final class CourseForm extends Div {
 
     CourseForm(ClassContext context, CourseOutline outline) {
         zone = context.times().zone();
-        now = context.now();
         selection = new CourseSelection(
                 outline, context.others().stream().map(one -> one.lab().id()).collect(Collectors.toSet()));
         scoring = new ScoringFields(Optional.empty(), _ -> AttemptRule.ANY_NUMBER);
@@ -73,7 +69,9 @@ final class CourseForm extends Div {
                 values -> dates.dates()
                         .flatMap(Dates::fault)
                         .or(() -> describeClosed(values))
-                        .orElseGet(() -> (describeOverdue() + "\n" + describeOverlap(context.withholding())).strip()));
+                        .orElseGet(() -> (dates.past().warning("first due date") + "\n"
+                                        + describeOverlap(context.withholding()))
+                                .strip()));
         List<FieldSpec<?>> fields = new ArrayList<>(
                 List.of(DATES, INTERVAL, STAGGERED, notice, FormFields.heading("Mode and late work"), MODE));
         fields.addAll(
@@ -117,26 +115,7 @@ final class CourseForm extends Div {
 
     /// The first assignment has the earliest dates, so it is the only one to check.
     private Optional<String> describeClosed(FormValues values) {
-        if (dates.dates().filter(first -> first.isClosed(now)).isPresent()) {
-            return Optional.of("The closing date has passed, so learners could not start. Enter later dates.");
-        }
-        return isOverdue() && scoring.lateRule(values) instanceof LateRule.NotAccepted
-                ? Optional.of(
-                        "The due date has passed and late work gets no credit, so learners could not start. Enter a later due date.")
-                : Optional.empty();
-    }
-
-    private String describeOverdue() {
-        return isOverdue()
-                ? "The first due date has passed. Overdue assignments count as 0 until learners submit them, and are then late."
-                : "";
-    }
-
-    private boolean isOverdue() {
-        return dates.dates()
-                .flatMap(Dates::dueAt)
-                .filter(due -> !now.isBefore(due))
-                .isPresent();
+        return dates.past().refusal(scoring.lateRule(values));
     }
 
     /// Returns the assignments to create, in order; none while the input is not valid.

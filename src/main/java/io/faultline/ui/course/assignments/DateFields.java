@@ -112,6 +112,10 @@ final class DateFields extends Div {
                 .map(from -> new Dates(times.instant(from), instant(due.getValue()), instant(closes.getValue())));
     }
 
+    PastDates past() {
+        return new PastDates(dates(), now);
+    }
+
     private Optional<Instant> instant(LocalDateTime local) {
         return Optional.ofNullable(local).map(times::instant);
     }

@@ -71,6 +71,8 @@ final class DuplicateForm extends Section {
 
     private void create() {
         FormField.faults(dates.fields())
+                .or(() -> dates.dates().flatMap(Dates::fault))
+                .or(() -> dates.past().refusal(source.late()))
                 .ifPresentOrElse(
                         why -> told.refuse(NOT_CREATED, why),
                         () -> dates.dates().ifPresent(this::create));

@@ -21,11 +21,13 @@ import io.faultline.lab.reader.DecisionLab;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.DraftLab;
 import io.faultline.testing.Screens;
+import io.faultline.ui.field.MomentField;
 import io.faultline.ui.form.FormPanel;
 import io.faultline.ui.shell.LocalTimes;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AssignmentFormTest {
 
+    private static final Instant NOW = Instant.parse("2027-03-08T10:00:00Z");
     private static final String CREDIT = "Credit per attempt (%)";
     private static final String ACCESS = "Access during the exam";
 
@@ -105,6 +108,12 @@ class AssignmentFormTest {
             var form = new AssignmentForm(context(), stored, exam);
             assertThat(form.settings()).isEqualTo(new AssignmentSettings(terms, BigDecimal.ONE, dates, exam));
         }
+        var closed = new AssignmentForm(context(), stored, ExamSettings.defaults(Mode.EXAM));
+        List<MomentField> fields = Screens.all(closed, MomentField.class);
+        for (int i = 0; i < fields.size(); i++) {
+            fields.get(i).setValue(LocalDateTime.of(2027, 1, 1 + i, 0, 0));
+        }
+        assertThat(closed.validate()).as("an existing assignment can be closed").isEmpty();
     }
 
     @Test
@@ -147,6 +156,27 @@ class AssignmentFormTest {
                 .isTrue();
     }
 
+    @Test
+    void aNewAssignmentIsRefusedIfLearnersCouldNotStartIt(@TempDir Path folder) {
+        var form = newForm(lab(folder, "modes: [guided]"));
+        List<MomentField> fields = Screens.all(form, MomentField.class);
+        LocalDateTime now = LocalDateTime.ofInstant(NOW, ZoneOffset.UTC);
+        fields.get(0).setValue(now.minusDays(2));
+        assertThat(Screens.text(form)).doesNotContain("has passed");
+
+        fields.get(1).setValue(now.minusDays(1));
+        fields.get(2).setValue(now);
+        assertThat(Screens.text(form)).contains("The closing date has passed");
+        assertThat(form.validate().orElseThrow()).startsWith("The closing date has passed");
+
+        fields.get(2).setValue(now.plusMinutes(1));
+        assertThat(Screens.text(form)).contains("The due date has passed. Overdue");
+        assertThat(form.validate()).isEmpty();
+
+        enter(form, "Late work", "No credit for late work");
+        assertThat(form.validate().orElseThrow()).contains("late work gets no credit");
+    }
+
     private static Lab lab(Path folder, String setting) {
         return DraftLab.in(folder)
                 .with("lab.yaml", "level: 1\n", "level: 1\n" + setting + "\n")
@@ -159,8 +189,7 @@ class AssignmentFormTest {
     }
 
     private static AssignmentForm.ClassContext context() {
-        return new AssignmentForm.ClassContext(
-                List.of(), List.of(), new Div(), new LocalTimes(ZoneOffset.UTC), Instant.EPOCH);
+        return new AssignmentForm.ClassContext(List.of(), List.of(), new Div(), new LocalTimes(ZoneOffset.UTC), NOW);
     }
 
     private static void enter(AssignmentForm form, String label, String text) {
