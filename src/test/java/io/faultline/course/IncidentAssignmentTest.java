@@ -3,7 +3,6 @@ package io.faultline.course;
 import static io.faultline.course.IncidentClass.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.Admission;
 import io.faultline.course.administration.ClassLifecycle;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.ClassCopyPlan;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,20 +39,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 @Tag("database")
 @Tag("long")
-class IncidentAssignmentTest {
-    private final IncidentClass school;
-    private final CourseRoom room;
-    private final Admission zoe;
-
+class IncidentAssignmentTest extends IncidentClassFixture {
     IncidentAssignmentTest(@TempDir Path folder) {
-        school = new IncidentClass(folder, "down-a, unreachable-a");
-        room = school.room();
-        zoe = room.learner("Zoë");
-    }
-
-    @AfterEach
-    void signOut() {
-        room.accounts.actAsNobody();
+        super(new IncidentClass(folder, "down-a, unreachable-a"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.faultline.course;
 
 import io.faultline.account.AccountRoom;
+import io.faultline.account.Database;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AttemptRule;
@@ -67,7 +68,7 @@ public final class IncidentClass {
             """;
 
     private final DraftLab files;
-    private final AccountRoom accounts = new AccountRoom();
+    private AccountRoom accounts;
     private CourseRoom room;
 
     public IncidentClass(Path folder) {
@@ -76,6 +77,11 @@ public final class IncidentClass {
 
     /// Creates the class with a course of one unit that has these causes, unless there are none.
     public IncidentClass(Path folder, String unitCauses) {
+        this(folder, unitCauses, Database.empty());
+    }
+
+    IncidentClass(Path folder, String unitCauses, Database database) {
+        accounts = new AccountRoom(database);
         files = DraftLab.in(folder)
                 .with("lab.yaml", "level: 1\n", "level: 1\nmodes: [guided, exam]\n")
                 .write("incidents/environments/small.yaml", ENVIRONMENT);
@@ -122,6 +128,12 @@ public final class IncidentClass {
         room.bench.rest();
         writeCourse(causes);
         room = new CourseRoom(files.library(), accounts, new GivenAttempts(accounts.database.sql()));
+    }
+
+    /// Starts a server with the same catalog on another database.
+    void startOn(Database database) {
+        accounts = new AccountRoom(database);
+        room = new CourseRoom(files.library(), accounts, new GivenAttempts(database.sql()));
     }
 
     private void writeCourse(String causes) {

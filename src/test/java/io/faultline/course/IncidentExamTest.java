@@ -6,7 +6,6 @@ import static io.faultline.course.IncidentClass.UNIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.account.Admission;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.course.exams.Exams;
@@ -24,7 +23,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,20 +32,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What an exam does with incidents.
 @NullMarked
 @Tag("database")
-class IncidentExamTest {
-    private final IncidentClass school;
-    private final CourseRoom room;
-    private final Admission zoe;
-
+class IncidentExamTest extends IncidentClassFixture {
     IncidentExamTest(@TempDir Path folder) {
-        school = new IncidentClass(folder, "down-a, down-b");
-        room = school.room();
-        zoe = room.learner("Zoë");
-    }
-
-    @AfterEach
-    void signOut() {
-        room.accounts.actAsNobody();
+        super(new IncidentClass(folder, "down-a, down-b"));
     }
 
     @Test

@@ -4,7 +4,6 @@ import static io.faultline.course.IncidentClass.SERIES;
 import static io.faultline.course.IncidentClass.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.Admission;
 import io.faultline.course.incidents.IncidentStatus;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.model.AttemptId;
@@ -15,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,20 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// Which practice incident comes next, and what counts as progress.
 @NullMarked
 @Tag("database")
-class IncidentPracticeTest {
-    private final IncidentClass school;
-    private final CourseRoom room;
-    private final Admission zoe;
-
+class IncidentPracticeTest extends IncidentClassFixture {
     IncidentPracticeTest(@TempDir Path folder) {
-        school = new IncidentClass(folder);
-        room = school.room();
-        zoe = room.learner("Zoë");
-    }
-
-    @AfterEach
-    void signOut() {
-        room.accounts.actAsNobody();
+        super(new IncidentClass(folder));
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.faultline.course;
 import static io.faultline.course.IncidentClass.UNIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.account.Admission;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.incidents.IncidentStatus;
 import io.faultline.lab.Mode;
@@ -12,7 +11,6 @@ import io.faultline.workbench.model.AttemptId;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,20 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// The incident of a unit is practiced, assigned and regraded like any other series.
 @NullMarked
 @Tag("database")
-class UnitIncidentTest {
-    private final IncidentClass school;
-    private final CourseRoom room;
-    private final Admission zoe;
-
+class UnitIncidentTest extends IncidentClassFixture {
     UnitIncidentTest(@TempDir Path folder) {
-        school = new IncidentClass(folder, "down-a, unreachable-a");
-        room = school.room();
-        zoe = room.learner("Zoë");
-    }
-
-    @AfterEach
-    void signOut() {
-        room.accounts.actAsNobody();
+        super(new IncidentClass(folder, "down-a, unreachable-a"));
     }
 
     @Test
