@@ -11,6 +11,8 @@ import io.faultline.fabric.event.ReplicationEvent;
 import io.faultline.fabric.event.RoleEvent;
 import io.faultline.fabric.event.UpdatingEvent;
 import io.faultline.fabric.event.VmEvent;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.storage.DriveCondition;
 import io.faultline.ui.fabric.text.EventWords;
 import io.faultline.ui.lab.pane.Decision;
 import io.faultline.ui.lab.pane.Glance;
@@ -25,15 +27,18 @@ import java.util.Optional;
 /// Says changes of state, what was decided, and that the clock stands, to those who do not see the screen: politely,
 /// a few sentences a second, and each of them.
 final class Announcer extends Div implements Pane {
-    /// What comes faster than it can be said waits; of a flood the end counts.
+    /// What comes faster than it can be said waits; of a flood the end counts. Only the latest state of the
+    /// clock is said, because an earlier one is no longer true.
     private static final String SPEAK = """
             this.waiting = (this.waiting ?? []).concat($0);
+            if ($1) this.clock = $1;
             if (this.speaks) return;
             this.speaks = true;
             const speak = () => {
               const flood = this.waiting.length - 16;
               if (flood > 0) this.waiting.splice(0, flood, flood + ' changes are left out');
-              const now = this.waiting.splice(0, 4);
+              const now = this.waiting.splice(0, 4).concat(this.clock || []);
+                this.clock = '';
               this.speaks = now.length > 0;
               if (!this.speaks) return;
               this.textContent = now.map(one => /[.?!]$/.test(one) ? one : one + '.').join(' ');
@@ -61,8 +66,10 @@ final class Announcer extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         List<String> said = news(glance);
-        if (!said.isEmpty()) {
-            getElement().executeJs(SPEAK, said);
+        Optional<String> pace =
+                attempt.lab().filter(lab -> !lab.hasFabric()).isEmpty() ? clock.news(glance.view()) : Optional.empty();
+        if (!said.isEmpty() || pace.isPresent()) {
+            getElement().executeJs(SPEAK, said, pace.orElse(""));
         }
     }
 
@@ -73,16 +80,14 @@ final class Announcer extends Div implements Pane {
         boolean knows = attempt.showsMap();
         for (var recorded : glance.view().newEvents()) {
             if (!first && knows && recorded.seq() > heard) {
-                words(recorded.event()).ifPresent(said::add);
+                words(recorded.event(), glance.view().state()).ifPresent(said::add);
             }
         }
         List<Decision> now = Decision.of(attempt, glance.view().sheet());
         if (!first) {
             now.stream().filter(one -> !decided.contains(one)).map(this::words).forEach(said::add);
         }
-        if (attempt.lab().filter(lab -> !lab.hasFabric()).isEmpty()) {
-            clock.news(glance.view()).ifPresent(said::add);
-        }
+
         decided = now;
         heard = glance.events().isEmpty()
                 ? Math.max(0, heard)
@@ -105,7 +110,7 @@ final class Announcer extends Div implements Pane {
             case ReplicationEvent.ResynchronizationRequired e -> true;
             case ReplicationEvent.ResynchronizationCompleted e -> true;
             case ReplicationEvent.FailoverPrepared e -> true;
-            case ReplicationEvent.ReplicaFailoverStarted e -> true;
+
             case ReplicationEvent.ReplicationReversed e -> true;
             case ReplicationEvent.TestFailoverStarted e -> true;
             case ReplicationEvent.TwoPrimariesRun e -> true;
@@ -113,7 +118,21 @@ final class Announcer extends Div implements Pane {
         };
     }
 
-    private static Optional<String> words(Event event) {
+    private static String lostDrives(PoolEvent.DrivesLost event, FabricState state) {
+        boolean failed = state.storage().drives().stream()
+                .filter(drive -> event.drives().contains(drive.id()))
+                .allMatch(drive -> drive.condition() == DriveCondition.DEAD);
+        if (!failed) {
+            return event.host() + " has drives that lost communication";
+        }
+        return event.drives().size() == 1
+                ? "A drive in the storage pool has failed"
+                : "Drives in the storage pool have failed";
+    }
+
+    /// Describes a change. What a learner must look up in a view, such as the failed drive or the data loss, is left
+    /// out, because labs ask for it.
+    private static Optional<String> words(Event event, FabricState state) {
         return switch (event) {
             case HostEvent.HostPowerLost e -> Optional.of(e.host() + " lost power");
             case HostEvent.HostHung e -> Optional.of(e.host() + " stopped responding");
@@ -135,6 +154,8 @@ final class Announcer extends Div implements Pane {
             case RoleEvent.GuestCrashed e -> Optional.of("The guest OS of " + e.vm().title() + " crashed");
             case RoleEvent.ResourceFailed e -> Optional.of(e.vm().title() + " failed on " + e.host());
             case RoleEvent.RoleGivenUp e -> Optional.of(e.vm().title() + " remains in the Failed state");
+            case ReplicationEvent.ReplicaFailoverStarted e ->
+                Optional.of(e.vm().title() + " failed over to its replica");
             case ReplicationEvent e when isNews(e) -> Optional.of(EventWords.of(e));
             case UpdatingEvent.NodeUpdateStarted e -> Optional.of(e.node() + " is being updated");
             case UpdatingEvent.NodeUpdateFailed e -> Optional.of(e.node() + " could not be updated");
@@ -163,7 +184,7 @@ final class Announcer extends Div implements Pane {
             case MigrationEvent.LiveMigrationFailed e ->
                 Optional.of(e.vm().title() + " failed to move and remains on " + e.from());
             case MigrationEvent.QuickMigrationCompleted e -> Optional.of(e.vm().title() + " is running on " + e.to());
-            case PoolEvent.DrivesLost e -> Optional.of(e.host() + " has drives that lost communication");
+            case PoolEvent.DrivesLost e -> Optional.of(lostDrives(e, state));
             case PoolEvent.DrivesReturned e -> Optional.of("Drives in " + e.host() + " are reconnected");
             case PoolEvent.PoolQuorumLost e -> Optional.of(e.pool() + " is read-only");
             case PoolEvent.PoolQuorumReturned e -> Optional.of(e.pool() + " regained pool quorum");

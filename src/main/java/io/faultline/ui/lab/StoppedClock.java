@@ -4,17 +4,32 @@ import io.faultline.grading.Sheet;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Notice;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// Says that the clock stands: when it stops, and to whoever gives a command and would wait in vain.
+/// Says that the clock has paused or runs again, and reminds whoever gives a command while it is paused.
 final class StoppedClock {
     private boolean ran = true;
-    private boolean first = true;
+
+    private @Nullable BenchView last;
 
     Optional<String> news(BenchView view) {
+        boolean first = last == null;
+        boolean repeated = view.equals(last);
+        last = view;
+        if (repeated) {
+            return Optional.empty();
+        }
+        if (!ran && view.pace().running()) {
+            ran = true;
+            return Optional.of("Clock running");
+        }
+        // A script that is still running may start the clock.
+        boolean busy = view.notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.RUNNING);
         boolean stopped = ran && !view.pace().running();
-        boolean inVain = !first && !view.pace().running() && !view.newConsole().isEmpty();
+        boolean inVain =
+                !first && !busy && !view.pace().running() && !view.newConsole().isEmpty();
         ran = view.pace().running();
-        first = false;
+
         if ((!stopped && !inVain) || view.sheet().filter(Sheet::handedIn).isPresent()) {
             return Optional.empty();
         }

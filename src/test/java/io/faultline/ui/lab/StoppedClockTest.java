@@ -3,14 +3,20 @@ package io.faultline.ui.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Mode;
 import io.faultline.testing.Fabrics;
 import io.faultline.testing.Story;
 import io.faultline.testing.VmPlan;
 import io.faultline.ui.lab.pane.Glances;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.ModeSeat;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Pace;
+import io.faultline.workbench.model.Purpose;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +34,20 @@ class StoppedClockTest {
         assertThat(clock.news(view(Pace.START.paused(), List.of(), List.of()))).isEmpty();
         assertThat(clock.news(view(Pace.START.paused(), List.of(), List.of(LINE))))
                 .contains("The clock is still paused");
-        assertThat(clock.news(view(Pace.START, List.of(), List.of(LINE)))).isEmpty();
+        assertThat(clock.news(view(Pace.START, List.of(), List.of(LINE)))).contains("Clock running");
+        assertThat(clock.news(view(Pace.START, List.of(), List.of()))).isEmpty();
+    }
+
+    @Test
+    void theReminderIsNotRepeatedByARedrawOrGivenWhileAScriptRuns() {
+        assertThat(clock.news(view(Pace.START.paused(), List.of(), List.of()))).isPresent();
+        BenchView typed = view(Pace.START.paused(), List.of(), List.of(LINE));
+        assertThat(clock.news(typed)).isPresent();
+        assertThat(clock.news(typed)).isEmpty();
+
+        Notice running = new Notice(Notice.Kind.RUNNING, SimTime.ZERO, "A script is running.");
+        assertThat(clock.news(view(Pace.START.paused(), List.of(running), List.of(LINE))))
+                .isEmpty();
     }
 
     @Test
@@ -36,6 +55,22 @@ class StoppedClockTest {
         Notice why = new Notice(Notice.Kind.PAUSED_UNWATCHED, SimTime.ZERO, "Paused, because nobody watched.");
         assertThat(clock.news(view(Pace.START.paused(), List.of(why), List.of(LINE))))
                 .contains("Paused, because nobody watched");
+    }
+
+    @Test
+    void theReminderIsReplacedWhenTheClockRunsAgain() {
+        try (var seat = new ModeSeat("patch-a-host-without-downtime", Mode.GUIDED)) {
+            Attempt attempt = seat.learner(Purpose.PRACTICE);
+            List<String> said = new ArrayList<>();
+            attempt.subscribe(view -> clock.news(view).ifPresent(said::add));
+            var _ = attempt.pause();
+            seat.pass(Duration.ofSeconds(1));
+            seat.run("Get-ClusterNode");
+            var _ = attempt.start();
+            seat.run("Get-ClusterNode");
+
+            assertThat(said).containsExactly("Clock paused", "The clock is still paused", "Clock running");
+        }
     }
 
     private static BenchView view(Pace pace, List<Notice> notices, List<ConsoleEntry> typed) {
