@@ -229,6 +229,11 @@ public final class Attempt {
         return beginning.map(Beginning::startsAt).orElse(LocalTime.MIDNIGHT);
     }
 
+    /// Returns the environment before any setup or command; none for a closed attempt.
+    public Optional<FabricState> initialState() {
+        return beginning.map(Beginning::state);
+    }
+
     /// Present when nothing more can be done in it; then everything below throws.
     public Optional<Closed> closed() {
         return closed;

@@ -12,18 +12,21 @@ import io.faultline.ui.fabric.text.Amounts;
 import io.faultline.ui.lab.inspector.QuorumCoins.Coin;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.words.Moments;
+import io.faultline.workbench.model.HiddenSetup;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /// The votes that do not count: since when, and why; those that went together are told together.
 final class LostVotes extends UnorderedList {
     private static final int MOST = 6;
 
-    LostVotes(Glance glance, Cluster cluster, QuorumCoins coins, LocalTime startsAt) {
+    LostVotes(
+            Glance glance, Cluster cluster, QuorumCoins coins, LocalTime startsAt, Optional<FabricState> initialState) {
         addClassName("lost-votes");
         FabricState state = glance.view().state();
         var lost = coins.coins().stream().filter(coin -> !coin.counts()).toList();
@@ -31,7 +34,12 @@ final class LostVotes extends UnorderedList {
         if (lost.isEmpty()) {
             return;
         }
-        VoteLosses losses = VoteLosses.of(state, cluster, glance.events());
+        FabricState start = glance.view()
+                .hiddenSetup()
+                .map(HiddenSetup::state)
+                .or(() -> initialState)
+                .orElse(state);
+        VoteLosses losses = VoteLosses.of(start, state, cluster, glance.events());
         SequencedMap<VoteLosses.Loss, List<String>> together = new LinkedHashMap<>();
         for (Coin coin : lost) {
             together.computeIfAbsent(loss(cluster, losses, coin), loss -> new ArrayList<>())

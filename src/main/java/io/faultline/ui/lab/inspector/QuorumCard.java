@@ -22,6 +22,7 @@ import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.Attempt;
 import java.time.LocalTime;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Whether the cluster stands, who votes, how many votes are enough, who lost one and when, and what may still fail.
@@ -30,6 +31,7 @@ final class QuorumCard extends Section {
     private final Bench bench;
     private final Runnable ask;
     private final LocalTime startsAt;
+    private final Optional<FabricState> initialState;
     private final Foresight foresight;
     private final Runnable close;
     private @Nullable Shown shown;
@@ -56,6 +58,7 @@ final class QuorumCard extends Section {
 
         this.ask = ask;
         this.startsAt = attempt.startsAt();
+        this.initialState = attempt.initialState();
         this.foresight = new Foresight(attempt, "quorum.");
         addClassNames("card", "quorum");
         getElement().setAttribute("aria-label", "Quorum");
@@ -95,7 +98,7 @@ final class QuorumCard extends Section {
                             + (now.foretells()
                                     ? words(now.up(), votes)
                                     : "Failure tolerance is hidden until you answer the lab's question.")),
-                    new LostVotes(glance, is, now.coins(), startsAt));
+                    new LostVotes(glance, is, now.coins(), startsAt, initialState));
             if (now.coins().setsOneAside() && bench.showsExplanations()) {
                 add(NoteBlock.chip("quorum.voteless-node"));
             }

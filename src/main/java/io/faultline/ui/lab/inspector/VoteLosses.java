@@ -10,9 +10,11 @@ import io.faultline.fabric.host.DownReason;
 import io.faultline.fabric.host.Node;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Recorded;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// When each vote that does not count was lost, and why, out of what has happened.
@@ -21,7 +23,9 @@ public final class VoteLosses {
     private final Cluster cluster;
     private final Map<Integer, Long> nodes = new TreeMap<>();
     private final Map<Integer, DownReason> reasons = new TreeMap<>();
+    private final Set<HostId> neverVoted = new HashSet<>();
     private Optional<Long> witness = Optional.empty();
+    private boolean witnessVotes;
 
     /// @param since when it went, if that is still known
     record Loss(Optional<Long> since, String because) {}
@@ -31,8 +35,19 @@ public final class VoteLosses {
         this.cluster = cluster;
     }
 
-    static VoteLosses of(FabricState state, Cluster cluster, List<Recorded<Event>> events) {
+    /// Follows the votes through the events, which say only who has a vote afterward.
+    ///
+    /// @param start the environment before the events
+    static VoteLosses of(FabricState start, FabricState state, Cluster cluster, List<Recorded<Event>> events) {
         VoteLosses losses = new VoteLosses(state, cluster);
+        for (Cluster before : start.clusters()) {
+            if (before.id().equals(cluster.id())) {
+                before.nodes().stream()
+                        .filter(node -> start.node(node).vote() == 0)
+                        .forEach(losses.neverVoted::add);
+                losses.witnessVotes = before.quorum().witnessWeight() > 0;
+            }
+        }
         for (Recorded<Event> recorded : events) {
             if (recorded.event() instanceof ClusterEvent event) {
                 losses.hear(recorded.at().micros(), event);
@@ -46,21 +61,33 @@ public final class VoteLosses {
             for (HostId node : cluster.nodes()) {
                 if (e.voters().contains(node)) {
                     nodes.remove(node.index());
+                    neverVoted.remove(node);
                 } else {
-                    nodes.putIfAbsent(node.index(), at);
+                    lose(node, at);
                 }
             }
-            witness = e.witness() > 0 ? Optional.empty() : Optional.of(witness.orElse(at));
+            if (e.witness() > 0) {
+                witness = Optional.empty();
+            } else if (witnessVotes) {
+                witness = Optional.of(witness.orElse(at));
+            }
+            witnessVotes = e.witness() > 0;
         } else if (event instanceof ClusterEvent.NodeWeightSet e && e.weight() == 0) {
-            nodes.putIfAbsent(e.node().index(), at);
+            lose(e.node(), at);
         } else if (event instanceof ClusterEvent.NodeDown e) {
             reasons.put(e.node().index(), e.reason());
         } else if (event instanceof ClusterEvent.NodeJoining e) {
             reasons.remove(e.node().index());
         } else if (event instanceof ClusterEvent.ClusterFormed e) {
             e.nodes().forEach(node -> reasons.remove(node.index()));
-        } else if (event instanceof ClusterEvent.WitnessLost e && e.cluster().equals(cluster.id())) {
+        } else if (event instanceof ClusterEvent.WitnessLost e && e.cluster().equals(cluster.id()) && witnessVotes) {
             witness = Optional.of(at);
+        }
+    }
+
+    private void lose(HostId node, long at) {
+        if (!neverVoted.contains(node)) {
+            nodes.putIfAbsent(node.index(), at);
         }
     }
 

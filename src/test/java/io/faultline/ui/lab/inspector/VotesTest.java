@@ -2,8 +2,10 @@ package io.faultline.ui.lab.inspector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.Grader;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
@@ -26,6 +28,8 @@ class VotesTest {
 
     private final Story story = Story.of(
             Fabrics.cluster(5, VmPlan.vm("SQL01").on("HV01"), VmPlan.vm("APP01").on("HV04")));
+
+    private final FabricState start = story.state();
 
     @Test
     void theMajorityAndWhatMayStillFailAreSaid() {
@@ -59,7 +63,7 @@ class VotesTest {
         story.when(new OperatorCommand.SetNodeWeight(story.host("HV05"), 0));
         story.advance(Duration.ofSeconds(20)).failsPower("HV04").advance(Duration.ofSeconds(30));
         VoteLosses losses =
-                VoteLosses.of(story.state(), cluster(), Glances.of(story).events());
+                VoteLosses.of(start, story.state(), cluster(), Glances.of(story).events());
         assertThat(losses.of(story.host("HV05")).because()).isEqualTo("vote removed manually (NodeWeight 0)");
         assertThat(losses.of(story.host("HV04")).because()).startsWith("Isolated");
         assertThat(losses.of(story.host("HV04")).since()).contains(30 * SECOND);
@@ -81,15 +85,35 @@ class VotesTest {
     @Test
     void aNodeThatNeverHadAVoteLosesNoneWhenQuorumIsLost() {
         Story two = Story.of(Fabrics.cluster(2));
+        FabricState initial = two.state();
         Cluster pair = two.state().clusters().get(0);
         List<QuorumCoins.Coin> coins = QuorumCoins.of(two.state(), pair).coins();
         String voter = coins.getFirst().node();
         two.advance(Duration.ofSeconds(20)).failsPower(voter).advance(Duration.ofSeconds(30));
 
-        VoteLosses losses = VoteLosses.of(two.state(), pair, Glances.of(two).events());
+        VoteLosses losses =
+                VoteLosses.of(initial, two.state(), pair, Glances.of(two).events());
 
         assertThat(losses.of(two.host(voter)).since()).contains(30 * SECOND);
         assertThat(losses.of(two.host(coins.getLast().node())).since()).isEmpty();
+    }
+
+    @Test
+    void aVoteThatWasMissingFromTheStartIsNotDatedByALaterLoss() {
+        story.when(new OperatorCommand.SetNodeWeight(story.host("HV05"), 0));
+        FabricState found = story.state();
+        int setup = Glances.of(story).events().size();
+        story.advance(Duration.ofSeconds(20)).failsPower("HV04").advance(Duration.ofSeconds(30));
+        story.failsPower("HV03").advance(Duration.ofSeconds(30));
+        var events = Glances.of(story).events();
+
+        VoteLosses losses = VoteLosses.of(found, story.state(), cluster(), events.subList(setup, events.size()));
+
+        assertThat(losses.of(story.host("HV05")).since()).isEmpty();
+        assertThat(losses.of(story.host("HV03")).since()).contains(60 * SECOND);
+        assertThat(losses.ofWitness(new Witness(Witness.Kind.CLOUD, "account", true))
+                        .since())
+                .isEmpty();
     }
 
     @Test
@@ -130,7 +154,7 @@ class VotesTest {
     void onlyANodeThatWasIsolatedIsDownBecauseOfTheResiliencyPeriod() {
         story.fails("HV01", "HV02").settle();
         VoteLosses losses =
-                VoteLosses.of(story.state(), cluster(), Glances.of(story).events());
+                VoteLosses.of(start, story.state(), cluster(), Glances.of(story).events());
 
         assertThat(losses.of(story.host("HV01")).because()).isEqualTo("Down: the resiliency period expired");
         assertThat(losses.of(story.host("HV02")).because()).isEqualTo("Down: missed heartbeats");
