@@ -91,6 +91,21 @@ public final class FormPanel extends Div {
         return values;
     }
 
+    /// Returns the first error with its field's label, or how to go on if only later pages of a wizard have errors.
+    public Optional<String> errorSummary() {
+        List<FormSpec.Page> pages = form.pages();
+        Set<String> ahead = pages.stream()
+                .skip(form.isPropertySheet() ? pages.size() : pages.indexOf(page) + 1)
+                .flatMap(later -> later.fields().stream())
+                .map(FieldSpec::key)
+                .collect(Collectors.toSet());
+        return values.errors().stream()
+                .filter(error -> !ahead.contains(error.key()))
+                .findFirst()
+                .map(values::describe)
+                .or(() -> values.isValid() ? Optional.empty() : Optional.of("Select Next to continue."));
+    }
+
     /// Replaces the input with other values of the same form, and clears the errors set from outside.
     public void setValues(FormValues next) {
         values = next;

@@ -128,10 +128,12 @@ public final class FormValues {
 
     /// Returns the first error, preceded by the label of its field.
     public Optional<String> errorSummary() {
-        return errors().stream().findFirst().map(error -> {
-            String label = error.key().isEmpty() ? "" : form.field(error.key()).label();
-            return label.isEmpty() ? error.message() : label + ": " + error.message();
-        });
+        return errors().stream().findFirst().map(this::describe);
+    }
+
+    String describe(FormError error) {
+        String label = error.key().isEmpty() ? "" : form.field(error.key()).label();
+        return label.isEmpty() ? error.message() : label + ": " + error.message();
     }
 
     FormValues withInput(FieldSpec<?> field, Object input) {

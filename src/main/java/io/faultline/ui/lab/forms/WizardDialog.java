@@ -105,8 +105,8 @@ public final class WizardDialog {
             preview.add(code);
         }
         if (lines.isEmpty()) {
-            Paragraph reason =
-                    new Paragraph(bench.locked().or(values::errorSummary).orElse(UNCHANGED));
+            Paragraph reason = new Paragraph(
+                    bench.locked().or(dialog.panel()::errorSummary).orElse(UNCHANGED));
             reason.addClassName("asked-not");
             preview.add(reason);
         }

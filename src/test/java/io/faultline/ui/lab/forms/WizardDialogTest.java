@@ -17,6 +17,7 @@ import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.pane.Glances;
 import io.faultline.ui.lab.pane.QuietBench;
 import io.faultline.ui.lab.wizards.CommandWizard;
+import io.faultline.ui.lab.wizards.QuorumWizard;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -92,6 +93,30 @@ class WizardDialogTest {
         dialog.panel().setValues(dialog.panel().values().enter("Setting", "Level 1"));
         dialog.submitButton().click();
         assertThat(bench.typed).containsExactly("(Get-Cluster).ResiliencyLevel = 1");
+    }
+
+    @Test
+    void aPageDoesNotReportTheBlankFieldOfALaterPage() {
+        FormModal dialog = open(QuorumWizard.of(
+                story.state(), story.state().clusters().getFirst().id()));
+        assertThat(preview(dialog)).isEqualTo("Select Next to continue.");
+        assertThat(dialog.submitButton().isEnabled()).isFalse();
+
+        dialog.panel().focus(dialog.panel().values().form().field("File share path"));
+
+        assertThat(preview(dialog)).isEqualTo("File share path: Enter a value.");
+    }
+
+    @Test
+    void aPropertySheetReportsTheErrorOfAnyPage() {
+        FormSpec form = FormSpec.propertySheet().page("General", NAME).page("Storage", FormFields.text("path", "Path"));
+
+        assertThat(preview(open(new CommandWizard("Settings", "OK", form, (_, _) -> List.of()))))
+                .isEqualTo("Path: Enter a value.");
+    }
+
+    private static String preview(FormModal dialog) {
+        return dialog.getFooter().getElement().getChild(0).getTextRecursively();
     }
 
     private FormModal open(CommandWizard wizard) {
