@@ -42,6 +42,9 @@
   definition: A set of hardware that can fail together, such as a drive, server, chassis, rack or site.
 - term: Guest cluster
   definition: A failover cluster whose nodes are VMs.
+- term: Guest OS
+  also: [guest operating system]
+  definition: The operating system that runs inside a VM, also called the guest.
 - term: Heartbeat
   definition: A periodic message by which cluster nodes check that they can reach each other. A VM's heartbeat shows that its guest operating system responds.
 - term: Hyper-V Replica

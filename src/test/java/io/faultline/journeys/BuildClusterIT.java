@@ -131,7 +131,7 @@ class BuildClusterIT extends Journey {
         LabPage.runAt(page, 60);
         press("Replica");
         assertThat(page.locator("replica-grounds")).containsText("APP01: last synchronized");
-        press("Logical");
+        press("Map");
     }
 
     private void failOver() {

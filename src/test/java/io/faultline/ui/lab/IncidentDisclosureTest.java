@@ -49,11 +49,13 @@ class IncidentDisclosureTest extends BrowserlessTest {
             seat.run("Get-WinEvent -FilterHashtable @{ LogName = '*'; Level = 1, 2, 3 } -MaxEvents 40 | Format-List");
 
             assertThat(sent)
-                    .contains(attempt.title(), "Repair-Fault -Drive <name>", "ProviderName")
+                    .contains(attempt.title(), "How incidents work", "ProviderName")
                     .doesNotContain(incident.secrets())
                     .doesNotContain("of memory, but", "the firewall o", "Actual state", "Next in");
             assertThat(attempt.lab().orElseThrow().toString()).doesNotContain(incident.secrets());
             assertThat(attempt.debrief()).isEmpty();
+            assertThat(new TicketPanel(page, attempt).getElement().getTextRecursively())
+                    .doesNotContain("Repair-Fault");
         }
     }
 

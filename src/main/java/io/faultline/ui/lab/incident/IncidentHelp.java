@@ -44,6 +44,8 @@ public final class IncidentHelp extends Dialog {
                 new Paragraph(
                         "Get-Command and Get-Help list the cmdlets, and Tab completes names. To shorten a long operation, select ×10 or ×60."),
                 new H3("Ask a technician"),
+                new Paragraph(
+                        "You need a technician only if you find that hardware has failed. Change settings with Windows cmdlets."),
                 new Paragraph(WrongRepairs.rule(attempt.purpose() != Purpose.PRACTICE)),
                 parts);
         if (attempt.lab().orElseThrow().hints().stream()

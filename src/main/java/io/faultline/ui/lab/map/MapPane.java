@@ -43,7 +43,7 @@ public final class MapPane extends Div implements Pane {
 
     private final FabricMap map = new FabricMap();
     private final Segments<Way> ways = new Segments<Way>("View", this::showAs)
-            .with(Way.LOGICAL, "Logical")
+            .with(Way.LOGICAL, "Map")
             .with(Way.LIST, "List")
             .with(Way.STORAGE, "Storage")
             .with(Way.REPLICA, "Replica");

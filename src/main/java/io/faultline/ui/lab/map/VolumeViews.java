@@ -41,7 +41,7 @@ final class VolumeViews {
                 volume.id().index(),
                 States.of(state, volume),
                 null,
-                (volume.isCsv() ? "Cluster Shared Volume on " : "Single-owner disk on ") + volume.storage() + ", "
+                (volume.isCsv() ? "Cluster Shared Volume on " : "Cluster disk on ") + volume.storage() + ", "
                         + volume.fileSystem(),
                 Amounts.used(used, volume.sizeBytes()),
                 Objects.requireNonNullElseGet(

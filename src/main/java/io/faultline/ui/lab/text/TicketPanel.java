@@ -1,13 +1,11 @@
 package io.faultline.ui.lab.text;
 
 import com.vaadin.flow.component.Text;
-import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.console.Shell;
 import io.faultline.grading.WrongRepairs;
@@ -59,14 +57,10 @@ public final class TicketPanel extends Div implements Pane {
                 .distinct()
                 .collect(Collectors.joining(" ")));
         constraints.addClassName("dim");
-        var technician = new Paragraph(
-                new Span("For failed hardware, send a technician, as in "),
-                new Code("Repair-Fault -Drive <name>"),
-                new Span("; a wrong guess "
-                        + (attempt.purpose() == Purpose.PRACTICE
-                                ? "counts as a hint."
-                                : "costs " + WrongRepairs.PERCENT + "% of the points.")));
-        technician.addClassNames("xs", "faint", "technician");
+        if (attempt.purpose() != Purpose.PRACTICE) {
+            constraints.add(new Text(
+                    " Sending a technician to hardware that works costs " + WrongRepairs.PERCENT + "% of the points."));
+        }
         add(
                 origin,
                 new H2(ticket.title()),
@@ -74,7 +68,6 @@ public final class TicketPanel extends Div implements Pane {
                 new H3("Resolved when"),
                 tests,
                 constraints,
-                technician,
                 hints,
                 hintOffer);
     }

@@ -76,7 +76,7 @@ final class Due {
                         .orElse("a storage job ends");
             case Timer.PoolMetadataMoves t -> "the metadata of " + t.pool() + " moves";
             case Timer.ThinSpaceEnds t -> t.pool() + " runs low on space";
-            case Timer.PoolRebalances t -> t.pool() + " is checked for data to rebalance";
+            case Timer.PoolRebalances t -> t.pool() + " is checked for unevenly filled drives";
             case Timer.ReplicationCycle t -> "the replication cycle of " + shipped(state, t.replication()) + " starts";
             case Timer.ReplicationRetries t -> "replication of " + shipped(state, t.replication()) + " is retried";
             case Timer.TaskDue t -> "the task " + t.task() + " starts";

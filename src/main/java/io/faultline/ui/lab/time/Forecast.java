@@ -132,7 +132,7 @@ final class Forecast {
             case Timer.StorageJobDone t -> due("job-" + t.job(), at, "storage job ends");
             case Timer.PoolMetadataMoves t -> {}
             case Timer.ThinSpaceEnds t -> {} // the pool's page says it
-            case Timer.PoolRebalances t -> due("rebalance", at, "rebalance check");
+            case Timer.PoolRebalances t -> due("rebalance", at, "drive usage check");
             case Timer.ReplicationCycle t -> {} // comes again and again
             case Timer.ReplicationRetries t -> due("sends-" + t.replication(), at, "replication retry");
             case Timer.RecoveryStepLate t -> {}

@@ -32,7 +32,8 @@ public final class CreateClusterWizard {
                 .help("Microsoft supports a cluster only if it passes validation. The results appear in the console.");
 
         FieldSpec<String> name = FormFields.text("name", "Cluster name")
-                .help("A computer name of at most 15 characters.")
+                .help(
+                        "At most 15 characters. The name and the IP address form the access point, to which administrators connect.")
                 .validate(text -> !isTaken(state, text), "A computer with this name exists. Enter another name.");
         FieldSpec<String> address = FormFields.text("address", "IP address")
                 .optional()

@@ -138,7 +138,7 @@ public final class QuorumWizard {
                         FieldOption.of(
                                         Optional.of(Witness.Kind.DISK),
                                         "Disk witness",
-                                        "A small shared disk that stores a copy of the cluster database.")
+                                        "A small shared disk that stores a copy of the cluster's configuration.")
                                 .disabledBecause(disks().isEmpty() ? noDisk : ""),
                         FieldOption.of(
                                 Optional.of(Witness.Kind.FILE_SHARE),

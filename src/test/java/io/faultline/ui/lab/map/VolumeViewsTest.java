@@ -102,7 +102,7 @@ class VolumeViewsTest {
     @Test
     void aDiskWithOneOwnerSaysSo() {
         Story story = Story.of(withoutCsv(cluster(3, vm("SQL01").on("HV01"))));
-        assertThat(view(story).note()).startsWith("Single-owner disk");
+        assertThat(view(story).note()).startsWith("Cluster disk");
         assertThat(view(story).paths()).as("it is nobody else's to reach").containsOnlyKeys("HV01");
         story.failsPower("HV01").advance(Duration.ofSeconds(255));
         assertThat(view(story).belief()).isEqualTo(StateView.of(Mark.BOOTING, "Online Pending"));
