@@ -109,3 +109,8 @@
   changes: |
     0b365305 [JSON of advise] has $.designs[].requirements[].reasons[]: lost inputs:array result:string rule:string source:string text:string topic:string
     06b16967 [JSON of advise] has $.designs[].requirements[].reasons[]: lost inputs:array result:string rule:string source:string text:string topic:string
+- reason: "Quorum is `met` instead of `met-if` for new hosts whose witness is advised but not required."
+  noticeable: yes
+  changes: |
+    0b365305 [advise ./scenarios/docs-sizing-1.yaml] first design's verdicts: plannedHostMaintenance=met-if, unplannedHostFailure=met-if, cpuCompatibility=met, quorum=met-if -> plannedHostMaintenance=met-if, unplannedHostFailure=met-if, cpuCompatibility=met, quorum=met
+    06b16967 [advise ./scenarios/docs-sizing-1.yaml] first design's verdicts: plannedHostMaintenance=met-if, unplannedHostFailure=met-if, cpuCompatibility=met, quorum=met-if -> plannedHostMaintenance=met-if, unplannedHostFailure=met-if, cpuCompatibility=met, quorum=met

@@ -58,6 +58,7 @@ final class Goods {
                     mirrorPercent: 10
                     averageWrites: 1B/s
                     peakDuration: 30m
+                    siteLinkInterval: 15m
                     secondSiteHostCores: 64
                     secondSiteStorage: 100TB
                     backupLink: 10Gbit/s

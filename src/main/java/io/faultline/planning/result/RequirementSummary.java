@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 /// @param figure the result in a few words, such as `RPO 9 min, RTO 45 min`
 /// @param problem why it is not met, or the open question; otherwise empty
 /// @param coverage of the workloads that the title stands for
-
 /// @param verdicts one for each workload, starting with the one whose figures are shown
 public record RequirementSummary(
         Need need,

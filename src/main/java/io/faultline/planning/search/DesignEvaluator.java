@@ -50,7 +50,7 @@ final class DesignEvaluator {
 
     private final Advisor advisor;
     private final Scenario scenario;
-    private final Map<InfrastructureDesign, ArchitectureRating> outlineRatings = new IdentityHashMap<>();
+    private final IdentityHashMap<InfrastructureDesign, ArchitectureRating> outlineRatings = new IdentityHashMap<>();
     private final Map<CheckInput, List<RuleResult>> checks = new HashMap<>();
     private final Map<PlanInput, PlanChecks> withoutPurchases = new HashMap<>();
     private final Map<Scenario, Advice> advice = new HashMap<>();

@@ -3,6 +3,7 @@ package io.faultline.planning.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Need;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.result.Assessment;
@@ -13,10 +14,15 @@ import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.Assessor;
+import io.faultline.planning.workshop.link.Decision;
+import io.faultline.planning.workshop.link.DecisionChanges;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +95,29 @@ class RecordMatchesScreensTest {
         assertThat(AdviceSummary.write(replaced)).doesNotContain("Met if");
         assertThat(replaced.recommended().state()).isEqualTo(VerdictState.MET_IF);
         assertThat(AdviceSummary.write(assess(SCENARIO))).contains("failure: Met if");
+    }
+
+    @Test
+    void aLinkRecordsTheShownVerdictAndAcceptsThatOfAnEarlierRelease() {
+        DesignResult replaced = assess(SCENARIO + "target: replace").recommended();
+        Decision now = Decision.of(replaced, LocalDate.of(2026, 12, 3));
+        Function<VerdictState, List<String>> changesSince = state -> new DecisionChanges(
+                        new Decision(
+                                now.design(),
+                                now.key(),
+                                Map.of(Need.UNPLANNED_HOST_FAILURE, state),
+                                "",
+                                "",
+                                "",
+                                now.on(),
+                                now.review(),
+                                Map.of()),
+                        Optional.of(now))
+                .verdicts(replaced);
+
+        assertThat(now.verdicts()).containsValue(VerdictState.MET).hasSize(1);
+        assertThat(changesSince.apply(VerdictState.MET_IF)).isEmpty();
+        assertThat(changesSince.apply(VerdictState.UNKNOWN)).hasSize(1);
     }
 
     @Test

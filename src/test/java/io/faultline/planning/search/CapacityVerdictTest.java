@@ -162,7 +162,7 @@ class CapacityVerdictTest {
         Option storageReplica = design.advice().option(Technology.STORAGE_REPLICA);
 
         assertThat(storageReplica.fit()).isEqualTo(Option.Fit.BLOCKED);
-        assertThat(storageReplica.blockedBy().getFirst().text())
+        assertThat("Storage Replica: " + storageReplica.blockedBy().getFirst().text())
                 .contains("18 ms", "5 ms")
                 .isIn(reasons(design));
     }

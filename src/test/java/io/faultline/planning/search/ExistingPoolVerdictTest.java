@@ -92,7 +92,12 @@ class ExistingPoolVerdictTest {
         assertThat(clustered.allDesigns()).noneMatch(design -> design.state() == VerdictState.MET);
         assertThat(clustered.recommended().state()).isEqualTo(VerdictState.UNKNOWN);
         assertThat(SoundScenario.objections(clustered.recommended())).containsExactly("DPL-020");
-        assertThat(assess(need, host + "no").recommended().state()).isEqualTo(VerdictState.MET);
+        DesignResult standalone = assess(need, host + "no").recommended();
+        assertThat(standalone.state()).isEqualTo(VerdictState.MET_IF);
+        assertThat(standalone.limits())
+                .extracting(Check::rule)
+                .as("its drives fit only before RAID")
+                .containsExactly("DST-021");
     }
 
     @ParameterizedTest

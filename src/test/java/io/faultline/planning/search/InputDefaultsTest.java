@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Scenario values get their defaults where the inputs of a design are resolved, and nowhere else.
 class InputDefaultsTest {
 
-    private static final Path SOURCES = Path.of("src/main/java/io/faultline");
+    private static final Path SOURCES = Path.of("src/main/java/io/faultline/planning");
 
     /// These turn a missing value into its bounds, its planning value or the zero of a fact.
     private static final Set<String> RESOLVERS = Set.of("Assumptions", "DesignValues", "InputBounds", "PlanningValues");
@@ -33,13 +33,14 @@ class InputDefaultsTest {
     private static final Set<String> ZEROS = Set.of("0", "0L", "false", "Duration.ZERO");
 
     @ParameterizedTest
-    @ValueSource(strings = {"design", "assessment"})
+    @ValueSource(strings = {"design", "assessment", "search", "result"})
     void onlyTheResolversHaveDefaults(String module) throws IOException {
         List<String> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(SOURCES.resolve(module))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String name = file.getFileName().toString().replace(".java", "");
-                if (!RESOLVERS.contains(name)) {
+                // The figures of an environment as it is today are not those of a design.
+                if (!RESOLVERS.contains(name) && !file.getParent().endsWith("current")) {
                     defaults(Files.readString(file)).stream()
                             .filter(value -> !BUILDERS.contains(name) || ZEROS.contains(value))
                             .forEach(value -> found.add(name + ": " + value));

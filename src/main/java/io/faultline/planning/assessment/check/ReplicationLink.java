@@ -141,10 +141,8 @@ public record ReplicationLink(
     /// Returns the bits per second that are required if the writes grow like the VMs. A backlog is calculated at the
     /// shortest frequency unless one is stated, since a setting costs less than bandwidth.
     public long requiredAfterGrowth(CheckContext context) {
-        Duration frequency = context.values
-                .given()
-                .get(REPLICATION_FREQUENCY)
-                .orElse(context.limit(ProductLimit.REPLICA_SHORTEST_FREQUENCY));
+        Duration frequency = new PlanningValues(context.design, context.limits)
+                .given(REPLICATION_FREQUENCY, ProductLimit.REPLICA_SHORTEST_FREQUENCY);
         return averaged.map(load -> load.requiredBitsPerSecond(
                         frequency,
                         PlanningValues.ratio(

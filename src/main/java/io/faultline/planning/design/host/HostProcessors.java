@@ -18,6 +18,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.Told;
 import io.faultline.fabric.CpuVendor;
+import io.faultline.planning.design.InputBounds;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -88,7 +89,8 @@ public final class HostProcessors {
                 && (isProposed(SECOND_SITE)
                         || (isProposed(SECOND_SITE_CAPACITY)
                                 && (!given.has(count) || given.told(SECOND_SITE_CAPACITY) == Told.NO)));
-        return emptySite || (stated.has(count) && inSite >= given.get(count).orElse(0));
+        return emptySite
+                || (stated.has(count) && inSite >= InputBounds.of(given, count).least());
     }
 
     private boolean changesVendor(ActualHost host, int index) {

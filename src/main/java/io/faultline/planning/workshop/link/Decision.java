@@ -100,8 +100,8 @@ public record Decision(
     public static Map<Need, VerdictState> verdictsOf(DesignResult design) {
         Map<Need, VerdictState> worst = new EnumMap<>(Need.class);
         design.requirements()
-                .forEach(verdict ->
-                        worst.merge(verdict.need(), verdict.state(), BinaryOperator.maxBy(Comparator.naturalOrder())));
+                .forEach(verdict -> worst.merge(
+                        verdict.need(), verdict.finalState(), BinaryOperator.maxBy(Comparator.naturalOrder())));
         return worst;
     }
 

@@ -16,7 +16,12 @@ public record DecisionChanges(Decision then, Optional<Decision> measured) {
         List<String> changes = new ArrayList<>();
         measured.ifPresent(now -> then.verdicts().forEach((need, was) -> {
             var state = now.verdicts().getOrDefault(need, was);
-            if (state != was) {
+            // Earlier releases recorded a requested purchase as Met if.
+            boolean requested = was == VerdictState.MET_IF
+                    && state == VerdictState.MET
+                    && design.requirements().stream()
+                            .anyMatch(verdict -> verdict.need() == need && verdict.state() == was);
+            if (state != was && !requested) {
                 changes.add(
                         ScenarioTerms.title(need) + " was “" + was.title() + "” and is now “" + state.title() + "”.");
             }

@@ -26,7 +26,7 @@ class ReplicationEstimateTest {
     void aPeakAboveTheLinkAddsItsBacklog(Duration frequency, Duration rpo, boolean met, long smallestLink) {
         ReplicationEstimate base = of(200, PEAK, 100, frequency);
 
-        assertThat(base.backlogBytes() * 10 >> 30).isEqualTo(54);
+        assertThat((base.backlogBytes() * 10) >> 30).isEqualTo(54);
         assertThat(base.rpo()).contains(rpo);
         assertThat(base.meets(HALF_HOUR)).isEqualTo(met);
         assertThat(base.smallestLinkBitsPerSecond(HALF_HOUR)).hasValue(smallestLink * MBIT);
@@ -65,7 +65,7 @@ class ReplicationEstimateTest {
     void aHighAverageMakesTheLogAfterThePeakTheLongest() {
         // X = 300 s + 3 × 1,800 s, and the next log covers 80% of that.
         assertThat(new ReplicationEstimate(0, 10 * MBIT, 50 * MBIT, HALF_HOUR, 100 * MBIT, USUAL).rpo())
-                .contains(Duration.ofSeconds(5_700 + 4_560));
+                .contains(Duration.ofMinutes(95 + 76));
     }
 
     @Test

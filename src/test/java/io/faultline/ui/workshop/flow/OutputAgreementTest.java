@@ -167,7 +167,7 @@ class OutputAgreementTest extends FlowFixture {
         Map<String, String> worst = new HashMap<>();
         for (String verdict : verdicts) {
             String[] parts = verdict.split(": ", 2);
-            worst.merge(parts[0], parts[1], BinaryOperator.maxBy(Comparator.comparing(VERDICTS::indexOf)));
+            worst.merge(parts[0], parts[1], BinaryOperator.maxBy(Comparator.comparingInt(VERDICTS::indexOf)));
         }
         return worst;
     }
