@@ -1,8 +1,10 @@
 package io.faultline.planning.runbook;
 
+import io.faultline.planning.runbook.ProcedurePlan.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,13 +51,16 @@ public record Runbook(String title, List<String> notes, String blueprint, List<R
                 + (missedTargets() == 0 ? "" : " Missed targets: " + missedTargets() + ".");
     }
 
-    /// Returns the procedures for an overview: all with a problem, then failovers, patching and the first setup.
+    /// Returns the procedures for an overview: all with a problem, then the first of each main kind.
     public List<RunbookProcedure> mainProcedures(int wanted) {
         List<RunbookProcedure> failed =
                 procedures.stream().filter(RunbookProcedure::hasProblem).toList();
-        Stream<RunbookProcedure> byImportance = Stream.of("Failover", "Patch", "Recovery with", "Set up", "")
-                .flatMap(start -> procedures.stream()
-                        .filter(procedure -> procedure.title().startsWith(start)));
+        Stream<RunbookProcedure> byImportance = Stream.concat(
+                Stream.of(Kind.SITE_FAILURE, Kind.HOST_FAILURE, Kind.PLANNED, Kind.MANUAL_RECOVERY, Kind.SETUP)
+                        .flatMap(kind -> procedures.stream()
+                                .filter(procedure -> procedure.kind().equals(Optional.of(kind)))
+                                .limit(1)),
+                procedures.stream());
         return Stream.concat(failed.stream(), byImportance)
                 .distinct()
                 .limit(Math.max(wanted, failed.size()))

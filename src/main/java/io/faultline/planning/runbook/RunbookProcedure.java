@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /// @param preconditions what must be true before the first step
 /// @param sequence its position in the simulation, from 0
 /// @param recording what the automated run did; empty if no script ran
+/// @param kind empty in a runbook that an earlier release stored
 public record RunbookProcedure(
         String title,
         String purpose,
@@ -21,16 +22,18 @@ public record RunbookProcedure(
         List<MeasuredTarget> targets,
         List<String> preconditions,
         Integer sequence,
-        Optional<ProcedureRecording> recording) {
+        Optional<ProcedureRecording> recording,
+        Optional<ProcedurePlan.Kind> kind) {
 
     /// Supplies defaults for the components that the runbooks stored by earlier releases lack.
     public RunbookProcedure {
         preconditions = Objects.requireNonNullElse(preconditions, List.of());
         sequence = Objects.requireNonNullElse(sequence, 0);
+        kind = Objects.requireNonNullElse(kind, Optional.empty());
     }
 
     public RunbookProcedure(String title, String purpose, List<RunbookStep> steps, List<MeasuredTarget> targets) {
-        this(title, purpose, steps, targets, List.of(), 0, Optional.empty());
+        this(title, purpose, steps, targets, List.of(), 0, Optional.empty(), Optional.empty());
     }
 
     /// Returns the worst result of its scripts in the automated run, or `MANUAL` if it has none.

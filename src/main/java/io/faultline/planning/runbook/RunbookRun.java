@@ -104,7 +104,8 @@ public final class RunbookRun implements AutoCloseable {
                     targets(procedure),
                     procedure.preconditions(),
                     procedures.size(),
-                    recorder.finish()));
+                    recorder.finish(),
+                    Optional.of(procedure.kind())));
             console = ScriptExecution.newConsole();
             steps.clear();
             monitor = null;

@@ -23,8 +23,8 @@ public record DesignValueRow(String key, String label, String value, Origin orig
 
     public static List<DesignValueRow> of(DesignResult result) {
         InfrastructureDesign design = result.design();
-        Map<String, SimulationCoverage.Omission> omissions = new LinkedHashMap<>();
-        SimulationCoverage.omissions(design).forEach(omission -> omissions.put(omission.key(), omission));
+        Map<String, OmittedValues.Omission> omissions = new LinkedHashMap<>();
+        OmittedValues.of(design).forEach(omission -> omissions.put(omission.key(), omission));
         Holdings resolved = design.values().resolved();
         List<DesignValueRow> rows = new ArrayList<>();
         for (Origin origin : ORIGINS) {
@@ -37,7 +37,7 @@ public record DesignValueRow(String key, String label, String value, Origin orig
                 if (!resolved.isRelevant(field) || isPlaceholder(field, design)) {
                     omissions.remove(field.key());
                 } else if (design.values().origin(field).equals(Optional.of(origin))) {
-                    SimulationCoverage.Omission omission = omissions.remove(field.key());
+                    OmittedValues.Omission omission = omissions.remove(field.key());
                     String value = resolved.display(field).orElse("");
                     String reason = omission == null ? "" : omission.reason();
                     rows.add(
@@ -62,7 +62,7 @@ public record DesignValueRow(String key, String label, String value, Origin orig
                 }
             }
         }
-        for (SimulationCoverage.Omission omission : omissions.values()) {
+        for (OmittedValues.Omission omission : omissions.values()) {
             rows.add(new DesignValueRow(
                     omission.key(), omission.label(), omission.value(), Origin.GIVEN, omission.reason()));
         }

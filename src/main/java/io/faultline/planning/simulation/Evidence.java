@@ -9,8 +9,4 @@ public record Evidence(Need need, List<Measured> runs) {
     public Evidence {
         runs = List.copyOf(runs);
     }
-
-    public long missed() {
-        return runs.stream().filter(run -> !run.withinTargets()).count();
-    }
 }

@@ -74,7 +74,7 @@ class DesignBlueprintTest {
         InfrastructureDesign design =
                 design("unplannedHostFailure: yes", "hosts: 3, sharedStorage: yes, toAzure: 1Gbit/s");
 
-        assertThat(SimulationCoverage.omissions(design))
+        assertThat(OmittedValues.of(design))
                 .extracting(omission -> omission.key() + ", " + omission.value() + ": " + omission.reason())
                 .containsExactly("toAzure, 1 Gbit/s: The design does not replicate to Azure.");
     }

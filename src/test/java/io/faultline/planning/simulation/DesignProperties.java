@@ -192,8 +192,8 @@ public final class DesignProperties {
         FabricState state =
                 Script.read("export.yaml", fabric.text()).blueprint().state();
         GivenValues values = new GivenValues(state, scenario.have(), fabric.decision());
-        Set<String> omitted = SimulationCoverage.omissions(design).stream()
-                .map(SimulationCoverage.Omission::key)
+        Set<String> omitted = OmittedValues.of(design).stream()
+                .map(OmittedValues.Omission::key)
                 .collect(Collectors.toSet());
         for (ScenarioField<?> field : ScenarioField.all()) {
             if (scenario.have().has(field)) {

@@ -25,6 +25,7 @@ import io.faultline.planning.environment.Tiers;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.report.ReportJson;
 import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.runbook.ProcedurePlan;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.runbook.RunbookProcedure;
 import io.faultline.planning.runbook.RunbookStep;
@@ -303,7 +304,8 @@ class WorkshopsTest {
                 List.of(),
                 List.of(),
                 0,
-                Optional.of(new ProcedureRecording(List.of(), SimTime.ZERO, List.of(), 0))));
+                Optional.of(new ProcedureRecording(List.of(), SimTime.ZERO, List.of(), 0)),
+                Optional.of(ProcedurePlan.Kind.SITE_FAILURE)));
         var runbook = new Runbook("Plan", List.of(), "hosts: [HV01]", procedures);
 
         AttemptId rehearsal =

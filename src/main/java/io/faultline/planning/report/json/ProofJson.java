@@ -4,7 +4,7 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.simulation.DesignProof;
 import io.faultline.planning.simulation.Evidence;
 import io.faultline.planning.simulation.Measured;
-import io.faultline.planning.simulation.SimulationCoverage;
+import io.faultline.planning.simulation.OmittedValues;
 import io.faultline.source.Quantity;
 import java.time.Duration;
 import tools.jackson.databind.node.ArrayNode;
@@ -40,7 +40,7 @@ public final class ProofJson {
 
     private static ArrayNode notSimulated(DesignResult design) {
         ArrayNode omissions = JSON.arrayNode();
-        SimulationCoverage.omissions(design.design())
+        OmittedValues.of(design.design())
                 .forEach(omission -> omissions
                         .addObject()
                         .put("key", omission.key())

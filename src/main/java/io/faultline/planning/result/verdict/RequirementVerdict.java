@@ -187,10 +187,6 @@ public record RequirementVerdict(
         return trace.stream().filter(check -> !presented.contains(check));
     }
 
-    public List<Check> notChecked() {
-        return Check.select(trace.stream(), CheckOutcome.NOT_CHECKED);
-    }
-
     /// Returns the limits on missing figures under which the verdict holds; none for `NOT_MET`.
     public List<Check> limits() {
         return state == VerdictState.NOT_MET
