@@ -68,12 +68,11 @@ class AxeIT extends Journey {
         page.getByLabel("Enable rule FC-001").waitFor();
         page.reload();
         flow.awaitSimulation();
-        flow.button("Menu").click();
-        JoinIT.button(page, "Projector mode").click();
+        flow.toggleProjectorMode();
         assertThat(page.locator("html").getAttribute("data-scale")).isEqualTo("projector");
         picture("advisor-projector");
         check("an answer without a rule, for a room");
-        JoinIT.button(page, "Projector mode").click();
+        flow.toggleProjectorMode();
         JoinIT.button(page, "Share").click();
         page.getByLabel("Link to this scenario").waitFor();
         check("a link to share");

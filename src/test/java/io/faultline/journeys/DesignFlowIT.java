@@ -57,6 +57,32 @@ class DesignFlowIT extends Journey {
     }
 
     @Test
+    void projectorModeEnlargesEachStepOnlyAsFarAsItFits() {
+        var flow = new DesignFlowPage(page);
+        open("/advisor?case=site-disaster");
+        flow.toggleProjectorMode();
+        for (String step : DesignFlowPage.STEPS) {
+            flow.goTo(step);
+            flow.awaitSimulation();
+            assertFits(step, 1280, 720, "16px");
+            assertFits(step, 1440, 900, "18px");
+            assertFits(step, 1600, 900, "20px");
+            assertFits(step, 1920, 1080, "20px");
+        }
+        flow.toggleProjectorMode();
+        assertFits("normal mode", 1920, 1080, "16px");
+    }
+
+    private void assertFits(String where, int width, int height, String fontSize) {
+        page.setViewportSize(width, height);
+        assertThat(page.locator(".flow")).hasCSS("font-size", fontSize);
+        assertEquals(
+                List.of(width, height),
+                page.evaluate("[document.documentElement.scrollWidth, document.documentElement.scrollHeight]"),
+                where);
+    }
+
+    @Test
     void aLargeScenarioFileSurvivesAReloadAndANewScenarioIsEmpty() throws IOException {
         var flow = new DesignFlowPage(page);
         String yaml = new Random(200)

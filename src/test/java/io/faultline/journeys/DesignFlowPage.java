@@ -59,6 +59,14 @@ record DesignFlowPage(Page page) {
                 .waitFor(new Locator.WaitForOptions().setTimeout(SIMULATION_MILLIS));
     }
 
+    void toggleProjectorMode() {
+        Locator menu = page.locator(".flow-menu");
+        menu.click();
+        button("Projector mode").click();
+        assertThat(menu).hasAttribute("aria-expanded", "false");
+        assertThat(menu).isFocused();
+    }
+
     /// Checks that each step fits a projector and the width of a phone, and is accessible in both themes.
     void checkAllSteps(String name) {
         for (String step : STEPS) {

@@ -8,9 +8,12 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
 import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.result.verdict.VmCoverage;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,6 +81,9 @@ public record DesignDrawbacks(DesignResult assessed) {
     List<String> notCovered() {
         InfrastructureDesign design = assessed.design();
         List<String> failures = new ArrayList<>();
+        for (Need need : Need.values()) {
+            partlyCovered(need).ifPresent(failures::add);
+        }
         if (!design.topology().clustered()) {
             // A replica at another site also takes over from one failed host.
             describe(
@@ -97,6 +103,19 @@ public record DesignDrawbacks(DesignResult assessed) {
             failures.add("data corruption");
         }
         return failures;
+    }
+
+    /// Names a failure with the number of VMs that its technology cannot protect.
+    private Optional<String> partlyCovered(Need need) {
+        List<RequirementVerdict> verdicts = assessed.requirements().stream()
+                .filter(verdict -> verdict.need() == need)
+                .toList();
+        VmCoverage coverage = VmCoverage.of(verdicts, assessed.design().vms().size());
+        int unprotected = coverage.vms() - coverage.coveredVms();
+        return unprotected == 0
+                ? Optional.empty()
+                : Optional.of(
+                        Phrases.lowerFirst(ScenarioTerms.title(need)) + " (" + Plural.grouped(unprotected, "VM") + ")");
     }
 
     private Optional<String> unprotected(Need need, String failure) {

@@ -71,6 +71,8 @@ class VerdictCoverageTest {
                 .extracting(RequirementVerdict::finalVerdict)
                 .containsExactly("Met", "Met for 7 of 10 VMs");
         assertThat(design.status()).isEqualTo("2 requirements met for 7 of 10 VMs");
+        assertThat(design.notCovered()).containsExactly("site failure (3 VMs)", "data corruption");
+        assertThat(design.coverage().briefNames()).isEqualTo("NODE1, NODE2 and RAW1");
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
         String record = ReportMarkdown.write(DecisionReport.write(
                 assessment.scenario(),
@@ -97,6 +99,7 @@ class VerdictCoverageTest {
         RequirementVerdict verdict = site(assess(AZURE, "").recommended());
 
         assertThat(verdict.technology()).contains(Technology.AZURE_SITE_RECOVERY);
+        assertThat(verdict.coverage().briefNames()).isEqualTo("NODE1 and 4 other VMs");
         assertThat(verdict.coverage().unprotected())
                 .flatExtracting(UnprotectedVms::names)
                 .containsExactly("NODE1", "NODE2", "RAW1", "OVER", "LINUX2");

@@ -175,7 +175,8 @@ record CapacityFigures(EnvironmentFacts facts, CurrentChecks checks) {
                 resource,
                 detail,
                 format.apply(Math.abs(capacity - demand)) + (demand > capacity ? " short" : " free"),
-                OptionalDouble.of((double) demand / (double) Math.max(1, capacity)),
+                OptionalDouble.of(
+                        demand == 0 ? 0 : capacity <= 0 ? Double.MAX_VALUE : (double) demand / (double) capacity),
                 demand > capacity);
     }
 

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 /// @param unprotected those among them that its technology cannot protect
 /// @param questions   what their names suggest; a guess changes neither the verdict nor the count
 public record VmCoverage(int vms, List<UnprotectedVms> unprotected, List<WorkloadQuestion> questions) {
+    private static final int MOST_BRIEF_NAMES = 3;
+
     /// Some VMs of one group that a rule reports.
     public sealed interface Entry {
         /// Returns the name of their present group.
@@ -101,6 +103,14 @@ public record VmCoverage(int vms, List<UnprotectedVms> unprotected, List<Workloa
     /// Names the first few unprotected VMs, and counts the rest.
     public String unprotectedNames() {
         return Phrases.shortList(names());
+    }
+
+    /// Names up to three unprotected VMs, or else the first one and the number of the others.
+    public String briefNames() {
+        List<String> names = names();
+        return names.size() <= MOST_BRIEF_NAMES
+                ? Phrases.list(names)
+                : names.getFirst() + " and " + Plural.grouped(names.size() - 1, "other VM");
     }
 
     private List<String> names() {

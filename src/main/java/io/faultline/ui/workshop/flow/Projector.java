@@ -2,8 +2,8 @@ package io.faultline.ui.workshop.flow;
 
 import com.vaadin.flow.component.html.NativeButton;
 
-/// Makes the page readable from the back row: everything a quarter larger, controls hidden, one column. It stays
-/// until it is pressed again or another page is opened.
+/// Makes the page readable from the back row: as large as fits, with secondary controls hidden and the menu closed.
+/// It stays until it is pressed again or another page is opened.
 public final class Projector extends NativeButton {
 
     public Projector() {
@@ -15,7 +15,12 @@ public final class Projector extends NativeButton {
                   on ? root.setAttribute('data-scale', 'projector') : root.removeAttribute('data-scale');
                   this.setAttribute('aria-pressed', on);
                 };
-                this.addEventListener('click', () => show(root.dataset.scale !== 'projector'));
+                this.addEventListener('click', () => {
+                    show(root.dataset.scale !== 'projector');
+                    const menu = document.querySelector('.flow-menu[aria-expanded="true"]');
+                    menu?.focus();
+                    menu?.click();
+                });
                 show(false)""");
         addDetachListener(
                 gone -> gone.getUI().getPage().executeJs("document.documentElement.removeAttribute('data-scale')"));

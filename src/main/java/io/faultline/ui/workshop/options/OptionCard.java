@@ -19,11 +19,9 @@ import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
-import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 
@@ -83,12 +81,7 @@ final class OptionCard extends Article {
         }
         purchases.setText(PurchaseSummary.of(design, true));
         drawback.setText(design.isBuilt() ? design.drawback() : "No protection");
-        int unprotected = design.coverage().vms() - design.coverage().coveredVms();
-        String gaps = Stream.of(
-                        unprotected == 0 ? "" : Plural.grouped(unprotected, "VM"),
-                        String.join(", ", design.notCovered()))
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining("; "));
+        String gaps = String.join(", ", design.notCovered());
         notCovered.setText(gaps.isEmpty() ? "Multiple failures at once" : StringUtils.capitalize(gaps));
         showConditions(design.conditions());
         if (design.failed().isEmpty()) {

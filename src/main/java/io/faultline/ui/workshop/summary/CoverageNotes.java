@@ -31,7 +31,7 @@ public final class CoverageNotes {
         List<Component> lines = new ArrayList<>();
         if (!coverage.unprotected().isEmpty()) {
             lines.add(StatusIcon.CONDITION.line(
-                    new Span("Not protected: " + coverage.unprotectedNames() + ". "),
+                    new Span("Not protected: " + coverage.briefNames() + ". "),
                     Controls.link("What to do", () -> open(state, index))));
         }
         if (!coverage.questions().isEmpty()) {

@@ -153,10 +153,9 @@ public final class RecommendationPanel extends Aside {
         return line;
     }
 
-    /// The background of a question stands with the unchecked items.
     private static String problem(RequirementSummary result) {
         return result.state() == VerdictState.UNKNOWN
-                ? result.technology() + ". " + result.problem().replaceFirst("\\? .*", "?")
+                ? result.technology() + ". " + result.problem()
                 : result.problem();
     }
 }
