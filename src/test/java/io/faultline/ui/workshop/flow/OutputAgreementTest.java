@@ -91,10 +91,12 @@ class OutputAgreementTest extends FlowFixture {
                 .zipSatisfy(details, (shown, detail) -> assertThat(shown).startsWith(detail));
 
         // The summary lists work under Changes, in full, and adds the assumptions to the conditions.
+        // It gives the conditions in full if they fit.
         List<String> texts = printed.jsonConditions(0, "text");
         String changes = String.join(" ", printed.summaryList("Changes"));
         List<String> listed = printed.summaryList("Conditions").stream()
                 .filter(text -> !text.startsWith("Assumes "))
+                .map(text -> details.contains(text) ? texts.get(details.indexOf(text)) : text)
                 .toList();
         assertThat(listed)
                 .as("summary")
