@@ -15,6 +15,7 @@ import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DecidingReason;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.DesignRisks;
 import io.faultline.planning.result.TopicSummary;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
@@ -23,7 +24,6 @@ import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VerdictText;
-import io.faultline.planning.result.verdict.VmCoverage;
 import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,11 +33,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the recommendation for a terminal, in 30 lines for an ordinary scenario. It leaves out no change, condition,
-/// question or failure; conditions, warnings and alternatives are shortened if they do not fit.
+/// Writes the recommendation on one page of 40 lines for an ordinary scenario. It leaves out no change, condition,
+/// warning or alternative; conditions and the reasons of alternatives get their short forms if they do not fit.
 public final class AdviceSummary {
-    private static final int MOST_LINES = 30;
-    private static final int NAMED_ALTERNATIVES = 2;
+    private static final int MOST_LINES = 40;
 
     private final DesignResult design;
     private final boolean named;
@@ -62,25 +61,18 @@ public final class AdviceSummary {
                 assessment.designs().size() == 1 && assessment.recommended().finalState() == VerdictState.NOT_MET
                         ? List.of()
                         : ArchitectureText.alternatives(assessment.designs());
-        int warnings = assessment.recommended().checks(CheckOutcome.WARNING).size();
         int explained = alternatives.size();
-        boolean detailed = new AdviceSummary(assessment, true)
-                        .write(alternatives, Math.min(explained, NAMED_ALTERNATIVES), warnings)
-                        .size()
-                <= MOST_LINES;
-        List<String> text = new AdviceSummary(assessment, detailed).write(alternatives, explained, warnings);
-        while (text.size() > MOST_LINES && (explained > 0 || warnings > 1)) {
-            if (explained > 1 || warnings <= 1) {
-                explained--;
-            } else {
-                warnings--;
-            }
-            text = new AdviceSummary(assessment, detailed).write(alternatives, explained, warnings);
+        boolean detailed =
+                new AdviceSummary(assessment, true).write(alternatives, 0).size() <= MOST_LINES;
+        List<String> text = new AdviceSummary(assessment, detailed).write(alternatives, explained);
+        while (text.size() > MOST_LINES && explained > 0) {
+            explained--;
+            text = new AdviceSummary(assessment, detailed).write(alternatives, explained);
         }
         return String.join("\n", text) + "\n";
     }
 
-    private List<String> write(List<Alternative> alternatives, int explained, int shownWarnings) {
+    private List<String> write(List<Alternative> alternatives, int explained) {
         boolean built = design.isBuilt();
         paragraph(
                 built
@@ -105,7 +97,10 @@ public final class AdviceSummary {
         list(
                 "Not protected",
                 design.coverage().unprotected().stream().map(vms -> vms.check().text()));
-        list("Questions from VM names", design.coverage().questions().stream().map(VmCoverage.WorkloadQuestion::text));
+        list(
+                "Questions from VM names",
+                design.coverage().questions().stream()
+                        .map(question -> question.check().text()));
         if (built && design.isRelevant(design.cpuCompatibility())) {
             paragraph("CPU compatibility: " + TopicSummary.describeCpu(design));
         }
@@ -137,17 +132,20 @@ public final class AdviceSummary {
                                         ? condition.detail()
                                         : condition.text()),
                         new DesignAssumptions(design).sentence().stream()));
+        String risks = new DesignRisks(design)
+                .singlePoints().stream().map(DesignRisks.Risk::title).collect(Collectors.joining(". "));
+        list("Risks", Stream.of(risks + ".").filter(_ -> !risks.isEmpty()));
         list("Exceptions", EvidenceText.exceptions(design).stream());
-        List<Check> warnings = design.checks(CheckOutcome.WARNING);
-        list("Warnings", warnings.stream().limit(shownWarnings).map(Check::text));
-        int unnamed = Math.max(0, alternatives.size() - Math.max(explained, NAMED_ALTERNATIVES));
-        String rest = Stream.concat(
-                        alternatives.stream()
-                                .limit(NAMED_ALTERNATIVES)
-                                .skip(explained)
-                                .map(Alternative::name),
-                        Stream.of(unnamed + " more").filter(_ -> unnamed > 0))
-                .collect(Collectors.joining("; "));
+        list("Warnings", design.checks(CheckOutcome.WARNING).stream().map(Check::text));
+        Stream<String> brief = alternatives.stream()
+                .skip(explained)
+                .collect(Collectors.groupingBy(
+                        other -> other.reason().summary(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(Alternative::name, Collectors.joining(" or "))))
+                .entrySet()
+                .stream()
+                .map(entry -> entry.getValue() + ": " + entry.getKey());
         list(
                 "Alternatives",
                 Stream.concat(
@@ -155,14 +153,9 @@ public final class AdviceSummary {
                                 .limit(explained)
                                 .map(other ->
                                         other.name() + ": " + other.reason().text()),
-                        rest.isEmpty()
-                                ? Stream.empty()
-                                : Stream.of((explained > 0 ? "Also considered: " : "") + rest + ".")));
+                        brief));
         int unchecked = design.checks(CheckOutcome.NOT_CHECKED).size();
-        paragraph((warnings.size() > shownWarnings
-                        ? Plural.of(warnings.size() - shownWarnings, "more warning") + ". "
-                        : "")
-                + (unchecked > 0 ? Plural.of(unchecked, "item") + " not checked. " : "")
+        paragraph((unchecked > 0 ? Plural.of(unchecked, "item") + " not checked. " : "")
                 + "For details, use --format text.");
         return lines;
     }

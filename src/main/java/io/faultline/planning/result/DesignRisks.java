@@ -21,56 +21,70 @@ import java.util.stream.Stream;
 
 /// Names the components of which a design has only one, and the recoveries that wait for a person. It describes the
 /// design and decides no verdict.
-record DesignRisks(DesignResult assessed) {
+public record DesignRisks(DesignResult assessed) {
+
+    /// A component of which there is only one, or a failure without a recovery.
+    public record Risk(String title, String explanation) {}
 
     List<String> sentences() {
+        return Stream.concat(
+                        singlePoints().stream().map(risk -> risk.title() + ": " + risk.explanation()),
+                        longInitialReplications())
+                .toList();
+    }
+
+    /// Returns the single points of failure.
+    public List<Risk> singlePoints() {
         InfrastructureDesign design = assessed.design();
-        List<String> risks = new ArrayList<>();
+        List<Risk> risks = new ArrayList<>();
         if (design.technologies().isEmpty()) {
             return risks;
         }
         if (hasOneArray()) {
-            risks.add((design.storage().kind() == StorageLayout.Kind.SAN ? "Single SAN" : "Single file server")
-                    + (design.assumesArray() ? " (assumed)" : "")
-                    + ": the design counts on one storage system for " + vms(design.groups())
-                    + ". If it fails, they stop on every host."
-                    + (new DesignDrawbacks(assessed).withoutReplica().size()
-                                    < design.groups().size()
-                            ? " Replicated VMs can be failed over."
-                            : ""));
+            boolean replicated = new DesignDrawbacks(assessed).withoutReplica().size()
+                    < design.groups().size();
+            risks.add(new Risk(
+                    (design.storage().kind() == StorageLayout.Kind.SAN ? "Single SAN" : "Single file server")
+                            + (design.assumesArray() ? " (assumed)" : ""),
+                    "the design counts on one storage system for " + vms(design.groups())
+                            + ". If it fails, they stop on every host."
+                            + (replicated ? " Replicated VMs can be failed over." : "")));
         }
         if (design.topology().clustered()
                 && design.values().find(ScenarioField.CLUSTER_NETWORKS).equals(Optional.of(1))) {
-            risks.add(
-                    "Single heartbeat network: if it fails, the nodes lose contact although no host has failed. Add a second cluster network.");
+            risks.add(new Risk(
+                    "Single heartbeat network",
+                    "if it fails, the nodes lose contact although no host has failed. Add a second cluster network."));
         }
         if (design.topology().clustered() && design.witness().isEmpty()) {
-            risks.add((design.values().isStated(ScenarioField.WITNESS)
-                            ? "No quorum witness"
-                            : "No quorum witness (assumed)")
-                    + ": quorum rests on the votes of the nodes alone.");
+            risks.add(new Risk(
+                    "No quorum witness" + assumed(ScenarioField.WITNESS),
+                    "quorum rests on the votes of the nodes alone."));
         }
-
         List<VmGroup> atOneSite = without(Need.SITE_DISASTER);
         if (!atOneSite.isEmpty() && !design.topology().stretched()) {
-            risks.add((atOneSite.size() < design.groups().size()
-                            ? "Partial disaster recovery: a site failure stops "
-                            : "Single site: its failure stops ")
-                    + vms(atOneSite) + ", with no recovery planned.");
+            boolean partial = atOneSite.size() < design.groups().size();
+            risks.add(new Risk(
+                    partial ? "Partial disaster recovery" : "Single site",
+                    (partial ? "a site failure" : "its failure") + " stops " + vms(atOneSite)
+                            + ", with no recovery planned."));
         }
         List<VmGroup> onOneHost = without(Need.UNPLANNED_HOST_FAILURE);
         if (!onOneHost.isEmpty() && !design.topology().clustered()) {
-            risks.add("No failover cluster: the design plans no restart after a host failure for " + vms(onOneHost)
-                    + ".");
+            risks.add(new Risk(
+                    "No failover cluster",
+                    "the design plans no restart after a host failure for " + vms(onOneHost) + "."));
         }
         if (design.topology().secondaryHosts() == 1) {
-            risks.add("Single host at the second site"
-                    + (design.values().isStated(ScenarioField.SECOND_SITE_HOSTS) ? "" : " (assumed)")
-                    + ": after a site failure, every recovered VM depends on it.");
+            risks.add(new Risk(
+                    "Single host at the second site" + assumed(ScenarioField.SECOND_SITE_HOSTS),
+                    "after a site failure, every recovered VM depends on it."));
         }
-
-        longInitialReplications().forEach(risks::add);
         return risks;
+    }
+
+    private String assumed(ScenarioField<?> field) {
+        return assessed.design().values().isStated(field) ? "" : " (assumed)";
     }
 
     /// A copy that exceeds its time window has a rule's warning instead.

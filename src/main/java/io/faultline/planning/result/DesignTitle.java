@@ -75,7 +75,7 @@ public final class DesignTitle {
     }
 
     static String recommendation(DesignResult assessed) {
-        int all = assessed.requirements().size();
+        int all = assessed.byNeed().size();
         List<String> parts = parts(assessed.design());
         if (parts.isEmpty() && assessed.state() == VerdictState.UNKNOWN) {
             return assessed.questions().getFirst().text();
@@ -92,9 +92,7 @@ public final class DesignTitle {
         String changes =
                 assessed.changes().isEmpty() ? "" : Plural.of(assessed.changes().size(), "required change");
         String every = all == 1 ? "the requirement" : all == 2 ? "both requirements" : "all " + all + " requirements";
-        long unmet = assessed.requirements().stream()
-                .filter(verdict -> verdict.finalState() == VerdictState.NOT_MET)
-                .count();
+        long unmet = assessed.failed().size();
         int questions = assessed.questions().size();
         return switch (unmet > 0 ? VerdictState.NOT_MET : assessed.state()) {
             case MET -> use + ", which meets " + every + ".";
@@ -105,7 +103,7 @@ public final class DesignTitle {
                 use + (changes.isEmpty() ? "" : " with " + changes) + ", subject to "
                         + Plural.of(questions, "open question") + ".";
             case NOT_MET ->
-                unmet == all
+                assessed.count(VerdictState.NOT_MET) == assessed.requirements().size()
                         ? assessed.title() + " does not meet " + (all == 1 ? "the requirement." : "the requirements.")
                         : use + (changes.isEmpty() ? "" : " with " + changes) + ", but " + unmet + " of " + all
                                 + " requirements " + (unmet == 1 ? "is" : "are") + " not met.";

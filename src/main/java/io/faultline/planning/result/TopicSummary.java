@@ -100,12 +100,7 @@ public record TopicSummary(VerdictState state, String text) {
                 .isPresent();
         for (DesignFact fact : design.facts()) {
             if (holds && fact instanceof QuorumVotes votes) {
-                return title(verdict) + votes.requiredVotes() + " of " + votes.totalVotes() + " votes required, "
-                        + (votes.witness().isEmpty() ? "without the recommended witness" : "with a " + votes.witness())
-                        + (votes.totalVotes()
-                                        < votes.voters() + (votes.witness().isEmpty() ? 0 : 1)
-                                ? " (dynamic quorum removes one vote)"
-                                : "")
+                return title(verdict) + votes(votes)
                         + ". Kept if "
                         + (votes.protectsSite() ? "a site fails" : votes.tolerance()) + "."
                         + (design.design().storage().pool().isPresent()
@@ -116,6 +111,17 @@ public record TopicSummary(VerdictState state, String text) {
             }
         }
         return title(verdict) + verdict.text();
+    }
+
+    /// Dynamic quorum keeps the number of votes odd, by taking the vote of the witness or else that of a node.
+    private static String votes(QuorumVotes votes) {
+        String required = votes.requiredVotes() + " of " + votes.totalVotes() + " votes required, ";
+        if (votes.witness().isEmpty()) {
+            return required + "without the recommended witness"
+                    + (votes.totalVotes() < votes.voters() ? " (one node has no vote)" : "");
+        }
+        return required + "with a " + votes.witness()
+                + (votes.totalVotes() <= votes.voters() ? " that votes once a node is down" : "");
     }
 
     private static String title(TopicVerdict verdict) {

@@ -121,11 +121,11 @@ final class DesignConditions {
     }
 
     private static DesignCondition activeTransfers(int count) {
-        String text = "Set MaximumActiveTransfers to " + count + " on each host.";
+        String text = "Let each host replicate " + count + " VMs at a time (MaximumActiveTransfers).";
         return new DesignCondition(
                 Kind.SETTING,
                 text,
-                text + " Otherwise, VMs wait for their turn to replicate during a write peak, and can miss the RPO.",
+                text + " Otherwise, VMs wait for their turn during a write peak, and can miss the RPO.",
                 "",
                 List.of());
     }

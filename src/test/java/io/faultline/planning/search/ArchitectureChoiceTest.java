@@ -63,7 +63,7 @@ class ArchitectureChoiceTest {
         "small-office, REPLICA_PAIR, 2, 0, MET_IF",
         "no-drives, S2D_CLUSTER, 2, 0, MET_IF"
     })
-    void anOrdinaryCaseGetsItsArchitectureWithHeadroomInThirtyLines(
+    void anOrdinaryCaseGetsItsArchitectureWithHeadroomOnOnePage(
             String name, StandardArchitecture type, int hosts, int secondSiteHosts, VerdictState state)
             throws IOException {
         Assessment assessment = ASSESSOR.assess(file(name, ""));
@@ -82,15 +82,17 @@ class ArchitectureChoiceTest {
             assertThat(checked.state()).isLessThan(VerdictState.UNKNOWN);
         });
         String summary = AdviceSummary.write(assessment);
-        assertThat(summary.lines()).hasSizeLessThanOrEqualTo(30).allMatch(line -> line.length() <= 100);
+        assertThat(summary.lines()).hasSizeLessThanOrEqualTo(40).allMatch(line -> line.length() <= 100);
         assertThat(summary.replaceAll("\\s+", " "))
-                .contains(
-                        "Recommendation: " + design.architecture().text(),
-                        "Why: ",
-                        "RTO ",
-                        "CPU compatibility: ",
-                        "Quorum: ")
+                .contains("Recommendation: " + design.architecture().text(), "Why: ", "RTO ")
                 .satisfies(text -> assertThat(changes(design)).allMatch(text::contains));
+        assertThat(summary.contains("\nQuorum: "))
+                .isEqualTo(design.design().topology().clustered());
+        assertThat(summary.contains("\nCPU compatibility: "))
+                .isEqualTo(!design.cpuCompatibility().state().equals(Optional.of(VerdictState.UNKNOWN)));
+        assertThat(ArchitectureText.alternatives(assessment.designs()))
+                .allSatisfy(other -> assertThat(summary.replaceAll("\\s+", " "))
+                        .containsAnyOf(other.reason().text(), other.reason().summary()));
     }
 
     @ParameterizedTest

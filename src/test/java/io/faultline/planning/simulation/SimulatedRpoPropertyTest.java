@@ -86,7 +86,7 @@ class SimulatedRpoPropertyTest {
 
         assertThat(proof.fabric().text()).contains("maximumActiveTransfers: 7");
         assertThat(proof.simulatedDesign().conditions())
-                .anyMatch(condition -> condition.text().contains("MaximumActiveTransfers to 7"));
+                .anyMatch(condition -> condition.text().contains("7 VMs at a time (MaximumActiveTransfers)"));
         assertThat(proof.evidence().getFirst().runs()).allMatch(Measured::withinEstimate);
         assertThat(simulate("30m", BASE.replace("vmCount: 1,", "vmCount: 6,"), "", 1)
                         .fabric()

@@ -90,6 +90,7 @@ final class PurchaseNotes {
                     "Confirm " + Units.size(total) + " of shared storage at "
                             + (design.topology().stretched() ? "each site." : "the primary site."),
                     "Check that the existing shared storage provides " + Units.size(total)
+                            + (design.topology().stretched() ? " at each site" : "")
                             + " for the volumes, including their free space.");
         }
     }

@@ -61,9 +61,10 @@ public final class PurchaseSummary {
             case STORAGE -> line.ranked() == 0 ? line.specification() : count + " TB of storage" + where;
             case SHARED_STORAGE -> (count > 0 ? count + " TB of " : "") + "shared storage" + where;
             default ->
-                line.disputed()
-                        ? "ask your reseller about the replica hosts"
-                        : line.title() + (count > 0 ? " (" + Plural.of(count, "two-core pack") + ")" : "") + where;
+                line.kind().title()
+                        + (count > 0 ? " (" + Plural.of(count, "two-core pack") + ")" : "")
+                        + where
+                        + (line.disputed() ? ", if your reseller confirms that the replica hosts need licenses" : "");
         };
     }
 

@@ -64,7 +64,8 @@ public record VmCoverage(int vms, List<UnprotectedVms> unprotected, List<Workloa
 
         /// Returns the question with the way to answer it.
         public String text() {
-            return check.text() + " If so, create a group of the type " + ScenarioTerms.kind(kind) + ".";
+            return check.text() + " To have that assessed, create a group of the type " + ScenarioTerms.kind(kind)
+                    + ".";
         }
     }
 
