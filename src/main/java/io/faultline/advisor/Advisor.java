@@ -16,8 +16,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class Advisor {
 
     private final Set<String> customScenarioRules;
     private final Set<String> superseded;
+    private final Map<String, Set<String>> namesByRule = new ConcurrentHashMap<>();
     private final Object compiling = new Object();
     private volatile @Nullable RuleBase base;
 
@@ -211,5 +214,10 @@ public final class Advisor {
             }
             return again;
         }
+    }
+
+    /// Returns whether the conditions or messages of a design rule name a figure.
+    public boolean reads(String rule, String figure) {
+        return namesByRule.computeIfAbsent(rule, library::namesIn).contains(figure);
     }
 }

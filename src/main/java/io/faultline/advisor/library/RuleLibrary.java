@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The rules with their cards and suites, as text. The shipped ones come from the class path by the list in
@@ -274,5 +275,13 @@ public final class RuleLibrary {
                 Problem.at(path, 0, "", "The file does not exist.")
                         .maybe(
                                 "Keep a rule's .drl, .md and .suite.yaml files in the same folder, and check the name in index.txt."));
+    }
+
+    /// Returns the names in the text of a rule, and in that of the shipped rule that it inherits.
+    public Set<String> namesIn(String id) {
+        return Stream.concat(
+                        find(id).stream(), Stream.ofNullable(inheritedRules().get(id)))
+                .flatMap(file -> RuleText.names(file.rule()).stream())
+                .collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -9,7 +9,6 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.RuleResult;
-import io.faultline.advisor.library.RuleText;
 import io.faultline.planning.assessment.architecture.ArchitectureFigures;
 import io.faultline.planning.assessment.architecture.ArchitectureRating;
 import io.faultline.planning.assessment.check.CheckContext;
@@ -28,11 +27,8 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Builds and checks designs for one scenario, running the rules once for each distinct input. Not thread-safe.
 final class DesignEvaluator {
@@ -54,7 +50,7 @@ final class DesignEvaluator {
     private final Map<CheckInput, List<RuleResult>> checks = new HashMap<>();
     private final Map<PlanInput, PlanChecks> withoutPurchases = new HashMap<>();
     private final Map<Scenario, Advice> advice = new HashMap<>();
-    private final Map<String, Set<String>> wordsByRule = new HashMap<>();
+
     private final Map<ReviewInput, DesignReview> reviews = new HashMap<>();
 
     private Runnable beforeTrial = () -> {};
@@ -172,22 +168,7 @@ final class DesignEvaluator {
     }
 
     RemediableCheck toCheck(RuleResult result, Supplier<List<Change>> remedies) {
-        return new RemediableCheck(result, figure -> reads(result.rule(), figure), remedies);
-    }
-
-    /// Returns whether the conditions or messages of a design rule name a figure.
-    private boolean reads(String rule, String figure) {
-        return wordsByRule
-                .computeIfAbsent(
-                        rule,
-                        _ -> Stream.concat(
-                                        advisor.library().find(rule).stream(),
-                                        Stream.ofNullable(advisor.library()
-                                                .inheritedRules()
-                                                .get(rule)))
-                                .flatMap(file -> RuleText.names(file.rule()).stream())
-                                .collect(Collectors.toSet()))
-                .contains(figure);
+        return new RemediableCheck(result, figure -> advisor.reads(result.rule(), figure), remedies);
     }
 
     DesignReview review(Scenario built, List<DesignReview.Selection> selections) {
