@@ -2,25 +2,25 @@ rule: DTG-006
 reports:
   - case: the transfer ends after the RPO
     facts:
-      - BackupTransfer: { uncountedSeconds: 1h }
+      - BackupTransfer: { intervalSeconds: 24h, uncountedSeconds: 1h }
       - DataLossEstimate: { technology: BACKUP, hasTarget: yes, expectedSeconds: 24h, targetSeconds: 24h }
     state: warning
     says: 'at an assumed'
   - case: the link speed is specified
     facts:
-      - BackupTransfer: { uncountedSeconds: 1h, linkBitsPerSecond: 100Mbit/s }
+      - BackupTransfer: { intervalSeconds: 24h, uncountedSeconds: 1h, linkBitsPerSecond: 100Mbit/s }
       - DataLossEstimate: { technology: BACKUP, hasTarget: yes, expectedSeconds: 24h, targetSeconds: 24h }
     state: warning
-    says: 'more, at 100 Mbit/s'
+    says: 'a strict 24 h that includes the transfer (up to 1 h at 100 Mbit/s), back up every 12 h.'
   - case: the transfer ends within the RPO
     facts:
-      - BackupTransfer: { uncountedSeconds: 1h }
+      - BackupTransfer: { intervalSeconds: 24h, uncountedSeconds: 1h }
       - DataLossEstimate: { technology: BACKUP, hasTarget: yes, expectedSeconds: 24h, targetSeconds: 25h }
     state: passed
 silent:
   - case: the RPO is missed anyway
     facts:
-      - BackupTransfer: { uncountedSeconds: 1h }
+      - BackupTransfer: { intervalSeconds: 24h, uncountedSeconds: 1h }
       - DataLossEstimate: { technology: BACKUP, hasTarget: yes, expectedSeconds: 24h, targetSeconds: 23h }
   - case: the transfer counts as data loss
     facts:

@@ -147,6 +147,12 @@ public record ActualEnvironment(
         return new ActualEnvironment(hosts, vms, other, keepsHostFree, layout);
     }
 
+    /// Returns the environment that remembers the processors of the hosts that a design replaces.
+    public ActualEnvironment withReplacedProcessors(List<Processor> processors) {
+        return new ActualEnvironment(
+                hosts, vms, clusterStorage, keepsHostFree, layout.withReplacedProcessors(processors));
+    }
+
     public ActualEnvironment withFreeHost() {
         return new ActualEnvironment(hosts, vms, clusterStorage, true, layout);
     }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /// @param current          whether a design must show the environment as it is, without rearranging it
 /// @param esxi             whether the existing hosts run ESXi
 /// @param datacenterOwned  whether the existing hosts are stated to have Datacenter licenses, whatever replaces them
+/// @param replacedProcessors those of the primary site's hosts, if a design replaces them all
 public record ActualLayout(
         ActualSite primary,
         ActualSite second,
@@ -34,7 +35,8 @@ public record ActualLayout(
         boolean current,
         boolean esxi,
         boolean datacenterOwned,
-        InventoryReadings readings) {
+        InventoryReadings readings,
+        List<Processor> replacedProcessors) {
 
     public static final ActualLayout NONE = new ActualLayout(
             ActualSite.named("Primary"),
@@ -48,6 +50,34 @@ public record ActualLayout(
             false,
             false,
             InventoryReadings.NONE);
+
+    /// Creates a layout in which no host is replaced.
+    public ActualLayout(
+            ActualSite primary,
+            ActualSite second,
+            Map<String, HostDetails> hosts,
+            List<ActualVolume> volumes,
+            long stoppedDiskBytes,
+            Holdings read,
+            Holdings assumed,
+            boolean current,
+            boolean esxi,
+            boolean datacenterOwned,
+            InventoryReadings readings) {
+        this(
+                primary,
+                second,
+                hosts,
+                volumes,
+                stoppedDiskBytes,
+                read,
+                assumed,
+                current,
+                esxi,
+                datacenterOwned,
+                readings,
+                List.of());
+    }
 
     /// A site and the cluster that is based there. Texts other than the name are empty if there is no such thing.
     ///
@@ -151,6 +181,23 @@ public record ActualLayout(
                 current,
                 esxi,
                 datacenterOwned,
-                readings);
+                readings,
+                replacedProcessors);
+    }
+
+    ActualLayout withReplacedProcessors(List<Processor> processors) {
+        return new ActualLayout(
+                primary,
+                second,
+                hosts,
+                volumes,
+                stoppedDiskBytes,
+                read,
+                assumed,
+                current,
+                esxi,
+                datacenterOwned,
+                readings,
+                processors);
     }
 }

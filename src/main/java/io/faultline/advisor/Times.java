@@ -9,10 +9,23 @@ public final class Times {
 
     private Times() {}
 
+    /// Formats a duration. One day is `24 h`, as an RPO is usually stated.
     public static String words(Duration length) {
+        if (length.equals(Duration.ofDays(1))) {
+            return "24 h";
+        }
         return length.toSeconds() == 0 && length.toNanos() % 1_000_000 != 0
                 ? BigDecimal.valueOf(length.toNanos(), 6).stripTrailingZeros().toPlainString() + " ms"
                 : Units.duration(length);
+    }
+
+    /// Formats an estimate, rounded up to whole hours above one day, and to whole days above two.
+    public static String roundedUp(long seconds) {
+        long hours = Math.ceilDiv(seconds, 3_600);
+        if (hours <= 24) {
+            return words(seconds);
+        }
+        return hours <= 48 ? hours + " h" : Units.count(Math.ceilDiv(hours, 24)) + " days";
     }
 
     public static String words(long seconds) {

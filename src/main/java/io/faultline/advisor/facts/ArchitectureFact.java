@@ -62,6 +62,20 @@ public final class ArchitectureFact {
     /// Present if all hosts at the primary site are new.
     public record OrderedHosts(@Figure("New hosts") int orderedHosts) implements DesignFact {}
 
+    /// The move of all VMs to replacement hosts whose processors are from another vendor.
+    ///
+    /// Present unless the VMs are converted from ESXi.
+    public record VendorChange(
+            @Figure("Present vendor") String fromVendor,
+            @Figure("New vendor") String toVendor,
+            @Figure(value = "VMs to move", optional = true) int movedVms)
+            implements DesignFact {}
+
+    /// The groups for which no recovery from a site failure is required.
+    ///
+    /// Present if other groups require it, unless the cluster spans both sites.
+    public record UnprotectedGroups(@Figure("Groups") String groupNames) implements DesignFact {}
+
     /// The processor of hosts that the design buys, or that the scenario plans to buy.
     ///
     /// Present for each known generation among them.

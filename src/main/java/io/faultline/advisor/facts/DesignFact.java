@@ -14,6 +14,8 @@ public sealed interface DesignFact extends DescribedFact
                 ArchitectureFact.DefaultHeadroom,
                 ArchitectureFact.OrderedHosts,
                 ArchitectureFact.OrderedProcessor,
+                ArchitectureFact.UnprotectedGroups,
+                ArchitectureFact.VendorChange,
                 DesignLayout,
                 DesignSites,
                 DesignWindows,

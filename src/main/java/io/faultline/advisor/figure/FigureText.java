@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +24,9 @@ import java.util.stream.Collectors;
 public final class FigureText {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+    /// The figures that estimate how long a full copy takes.
+    private static final Set<String> COPY_TIMES = Set.of("copySeconds", "leastSeconds", "firstCopySeconds");
+
     private static final ClassValue<Map<String, RecordComponent>> COMPONENTS = new ClassValue<>() {
         @Override
         protected Map<String, RecordComponent> computeValue(Class<?> type) {
@@ -98,6 +102,9 @@ public final class FigureText {
             case Long amount when name.endsWith("Bytes") -> Sizes.precise(amount);
             case Long amount when name.endsWith("BytesPerSecond") -> Units.byteRate(amount);
             case Long amount when name.endsWith("BitsPerSecond") -> Units.bitRate(amount);
+            case Long amount when COPY_TIMES.contains(name) -> Times.roundedUp(amount);
+            // The permitted time stands beside a copy time, so it gets the same unit if that is exact.
+            case Long amount when name.equals("windowSeconds") && amount % 86_400 == 0 -> Times.roundedUp(amount);
             case Long amount when name.endsWith("Seconds") -> Times.words(amount);
             case Long amount when name.endsWith("Micros") -> decimal(amount / 1_000.0, 3) + " ms";
             case Number number when name.endsWith("Percent") -> decimal(number.doubleValue(), 1) + "%";

@@ -42,11 +42,15 @@ public final class ScenarioReader {
     }
 
     /// Returns warnings about the notation of a file that [#read] accepts: a write rate such as `80Mb/s` looks like
-    /// bits but is read as bytes, as it always has been, and of `2x25G` one link counts. See also
-    /// [Scenario#warnings].
+    /// bits but is read as bytes, as it always has been, and of `2x25G` one link counts. A group's `no` does not
+    /// cancel a requirement for all VMs. See also [Scenario#warnings].
     public static List<Problem> warnings(String file, String text) {
         YamlNode root = Yaml.read(file, text);
-        return Stream.of(rateWarnings(file, root), speedWarnings(file, root), UnitPricesText.warnings(root))
+        return Stream.of(
+                        rateWarnings(file, root),
+                        speedWarnings(file, root),
+                        WorkloadText.warnings(root),
+                        UnitPricesText.warnings(root))
                 .flatMap(found -> found)
                 .toList();
     }

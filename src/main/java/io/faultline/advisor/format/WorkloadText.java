@@ -1,10 +1,13 @@
 package io.faultline.advisor.format;
 
 import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
 import io.faultline.advisor.FieldType;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
+import io.faultline.source.Problem;
 import io.faultline.source.Quantity;
 import io.faultline.source.YamlNode;
 import java.util.ArrayList;
@@ -34,6 +37,36 @@ final class WorkloadText {
                         node.optional("vms"), ScenarioField.VM_COUNT.type().reader()),
                 ScenarioReader.told(node.optional("applicationReplication")),
                 patterns(node.optional("match")));
+    }
+
+    /// Warns of each group that says no to a requirement for all VMs. It still applies, because a group can only add
+    /// requirements; a cleared checkbox of a group is stored as no.
+    static Stream<Problem> warnings(YamlNode root) {
+        Map<Need, Demand> forAll =
+                root.optional("needs").map(ScenarioReader::demands).orElse(Map.of());
+        return root.optional("workloads").stream()
+                .flatMap(all -> all.list().stream())
+                .flatMap(group -> forAll.values().stream()
+                        .filter(demand -> demand.wanted() == Told.YES)
+                        .flatMap(demand -> ignoredNo(group, demand.need().key()).stream()));
+    }
+
+    private static Optional<Problem> ignoredNo(YamlNode group, String key) {
+        String name = group.required("name").text();
+        return group.optional("needs")
+                .flatMap(needs -> needs.optional(key))
+                .filter(answer -> !answer.isMap() && ScenarioReader.told(Optional.of(answer)) == Told.NO)
+                .map(
+                        answer -> Problem.at(
+                                        group.file(),
+                                        answer.line(),
+                                        answer.text(),
+                                        answer.path() + " '" + answer.text()
+                                                + "' has no effect: the top-level needs apply to every group, so the design includes "
+                                                + name + ".")
+                                .maybe(
+                                        "To leave " + name + " out, move " + key
+                                                + " from the top-level needs to each group that needs it. Put the remaining VMs in a group too, with vms and memory, or with match."));
     }
 
     /// Reads one name or pattern, or a list of them.

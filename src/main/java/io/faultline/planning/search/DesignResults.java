@@ -80,7 +80,9 @@ public final class DesignResults {
                         quorum,
                         facts,
                         Check.select(
-                                requirements.stream().flatMap(verdict -> verdict.limits().stream()),
+                                Stream.concat(
+                                        requirements.stream().flatMap(verdict -> verdict.limits().stream()),
+                                        cpuCompatibility.trace().stream().filter(Check::isLimit)),
                                 CheckOutcome.PASSED)),
                 List.of());
     }

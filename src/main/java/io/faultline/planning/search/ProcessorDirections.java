@@ -7,11 +7,13 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Told;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.ProcessorDirection;
 import io.faultline.planning.result.verdict.ProcessorDirection.Migration;
 import io.faultline.planning.result.verdict.TopicVerdict;
+import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.processor.CpuCompatibility;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,12 +33,14 @@ final class ProcessorDirections {
 
     private final List<ProcessorDirection> directions = new ArrayList<>();
     private final boolean modeEnabled;
+    private final boolean modeEnabledToday;
 
     /// Compares the processors of a design with each other, and with those of the hosts that it replaces.
     ///
     /// @param given the scenario as the user stated it
     ProcessorDirections(Scenario given, InfrastructureDesign design) {
         modeEnabled = design.values().isYes(COMPATIBILITY_MODE);
+        modeEnabledToday = given.have().told(COMPATIBILITY_MODE) == Told.YES;
         // VMs are converted from ESXi, not migrated.
         boolean moved = !design.layout().esxi() && !design.isCurrent();
         Holdings joining =
@@ -70,7 +74,20 @@ final class ProcessorDirections {
 
     /// Returns the verdict with the directions, which come first in its text.
     TopicVerdict addTo(TopicVerdict verdict) {
-        String text = Stream.of(oneWay(), neitherWay(), otherVendor(), Optional.of(verdict.text()))
+        Optional<String> withMode = Stream.of(oneWay(), neitherWay())
+                .flatMap(Optional::stream)
+                .reduce((first, next) -> first + ". " + next)
+                .map(sentences -> sentences
+                        + (modeEnabledToday ? "; it is enabled." : "; enabling it takes one shutdown of the VM."));
+        // A passed check would only repeat that the mode opens these directions.
+        boolean complete = modeEnabled
+                && withMode.isPresent()
+                && verdict.state()
+                        .filter(state -> state == VerdictState.MET || state == VerdictState.MET_IF)
+                        .isPresent()
+                && directions.stream().noneMatch(direction -> direction.migration() == Migration.UNKNOWN);
+        String text = Stream.of(
+                        withMode, otherVendor(), Optional.of(verdict.text()).filter(_ -> !complete))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
         return new TopicVerdict(verdict.state(), text, verdict.trace(), verdict.finalState(), List.copyOf(directions));
@@ -95,14 +112,14 @@ final class ProcessorDirections {
         return pairs(direction ->
                         direction.migration() == Migration.LIVE && needsMode(direction.to(), direction.from()))
                 .map(pairs -> "VMs live-migrate from " + pairs
-                        + ". A VM started on the newer host needs compatibility mode to move back" + shutdown());
+                        + ". A VM started on the newer host needs compatibility mode to move back");
     }
 
     private Optional<String> neitherWay() {
         return pairs(direction -> OLDEST_FIRST.compare(direction.from(), direction.to()) < 0
                         && needsMode(direction.from(), direction.to())
                         && needsMode(direction.to(), direction.from()))
-                .map(pairs -> "From " + pairs + " and back, VMs need compatibility mode" + shutdown());
+                .map(pairs -> "From " + pairs + " and back, VMs need compatibility mode");
     }
 
     private Optional<String> otherVendor() {
@@ -112,11 +129,6 @@ final class ProcessorDirections {
                 .map(direction -> "From " + direction.from().maker() + " to "
                         + direction.to().maker()
                         + " or back, a VM moves only while it is shut down, so the vendors need separate clusters.");
-    }
-
-    /// The change that enables the mode names the shutdown itself.
-    private String shutdown() {
-        return modeEnabled ? "." : "; enabling it takes one shutdown of the VM.";
     }
 
     private static boolean needsMode(Processor from, Processor to) {

@@ -6,6 +6,7 @@ import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.planning.assessment.check.RemediableCheck;
 import io.faultline.planning.assessment.check.RequiredEvidence;
 import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.TopicVerdict;
@@ -69,8 +70,13 @@ final class TopicVerdicts {
                     trace);
         }
         String text = Stream.concat(
-                        changes.stream().map(change -> change.text() + "."),
-                        checks.stream().map(check -> check.check().text()))
+                        changes.stream()
+                                .filter(change -> change.kind() != ChangeKind.PROCESSOR_COMPATIBILITY)
+                                .map(change -> change.text() + "."),
+                        checks.stream()
+                                .map(RemediableCheck::check)
+                                .filter(check -> topic == DesignTopic.QUORUM || !check.isLimit())
+                                .map(Check::text))
                 .collect(Collectors.joining(" "));
         return new TopicVerdict(
                 Optional.of(

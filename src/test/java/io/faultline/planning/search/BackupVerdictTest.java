@@ -47,8 +47,8 @@ class BackupVerdictTest {
 
         assertThat(summary)
                 .contains(
-                        "Met if a test restore takes less than 119 h (61.2 MB/s). RPO 1 d (target 1 d), RTO not measured");
-        assertThat(design.byNeed().getFirst().figure()).isEqualTo("RPO 1 d, RTO not measured");
+                        "Met if a test restore takes less than 119 h (61.2 MB/s). RPO 24 h (target 24 h), RTO not measured");
+        assertThat(design.byNeed().getFirst().figure()).isEqualTo("RPO 24 h, RTO not measured");
         assertThat(json.at("/designs/0/requirements/0/expected/rto").isNull()).isTrue();
         assertThat(json.at("/designs/0/requirements/0/restoreTest/bytesPerSecond")
                         .asLong())
@@ -77,7 +77,7 @@ class BackupVerdictTest {
                 .map(Check::text)
                 .singleElement()
                 .asString()
-                .contains("up to 4 min more, at an assumed 1 Gbit/s");
+                .contains("(up to 4 min at an assumed 1 Gbit/s), back up every 12 h");
         assertThat(assess("siteDisaster: { rpo: 25h, rto: 5d }", have)
                         .recommended()
                         .checks(CheckOutcome.WARNING))

@@ -119,7 +119,8 @@ class ProcessorVerdictTest {
         assertThat(design.cpuCompatibility().text())
                 .startsWith(
                         "VMs live-migrate from Intel Skylake to Ice Lake, and from Intel Skylake and Intel Ice Lake to Sapphire Rapids.")
-                .contains("requires shutting each one down");
+                .containsOnlyOnce("shutdown")
+                .containsOnlyOnce("compatibility mode");
     }
 
     @ParameterizedTest

@@ -1,8 +1,10 @@
 package io.faultline.planning.assessment.figures;
 
+import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.Workload;
 import io.faultline.advisor.coverage.VmLimitation;
+import io.faultline.advisor.facts.ArchitectureFact.UnprotectedGroups;
 import io.faultline.advisor.facts.PrerequisiteFact.DomainControllers;
 import io.faultline.advisor.facts.PrerequisiteFact.SuspectedWorkload;
 import io.faultline.advisor.facts.PrerequisiteFact.UnsupportedVms;
@@ -31,10 +33,28 @@ final class CoverageFigures {
                 addVms(figures, index, groups.get(requirement.group().index()));
             }
         }
+        addUnprotectedGroups(figures);
         if (VmGroup.statedDomainControllers(context.design.groups()) > 1) {
             figures.add(
                     domainControllers(context.design),
                     requirement -> requirement.group().kind() == Workload.Kind.DOMAIN_CONTROLLER);
+        }
+    }
+
+    private static void addUnprotectedGroups(DesignFigures figures) {
+        CheckContext context = figures.context;
+        if (context.topology.stretched() || !context.any(requirement -> requirement.need() == Need.SITE_DISASTER)) {
+            return;
+        }
+        List<String> names = context.design.groups().stream()
+                .filter(group -> !group.usesSecondSite()
+                        && group.demands().stream().noneMatch(demand -> demand.need() == Need.SITE_DISASTER))
+                .map(VmGroup::name)
+                .toList();
+        if (!names.isEmpty()) {
+            figures.add(
+                    new UnprotectedGroups(Phrases.shortList(names)),
+                    requirement -> requirement.need() == Need.SITE_DISASTER);
         }
     }
 

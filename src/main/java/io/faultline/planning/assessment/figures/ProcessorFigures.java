@@ -2,15 +2,18 @@ package io.faultline.planning.assessment.figures;
 
 import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
 import static io.faultline.advisor.ScenarioField.PROCESSORS;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
 
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.facts.ArchitectureFact.OrderedProcessor;
+import io.faultline.advisor.facts.ArchitectureFact.VendorChange;
 import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.design.DesignHost;
+import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.processor.CpuCompatibility;
 import java.util.Collections;
@@ -35,6 +38,8 @@ final class ProcessorFigures {
         var processors = new ProcessorFigures(figures.context);
         figures.add(processors.mix());
         processors.ordered().forEach(figures::add);
+        // The move happens once, so no requirement depends on it.
+        processors.vendorChange().ifPresent(change -> figures.add(change, _ -> false));
     }
 
     /// If an inventory lacks the processors of some hosts, the others can still show an incompatibility.
@@ -63,6 +68,23 @@ final class ProcessorFigures {
                 context.values.isProposed(PROCESSORS)
                         && Collections.disjoint(
                                 stated, context.values.given().processors().or(List.of())));
+    }
+
+    private Optional<VendorChange> vendorChange() {
+        if (stated.isEmpty() || context.design.layout().esxi()) {
+            return Optional.empty();
+        }
+        List<Processor> present = context.design.layout().replacedProcessors();
+        var vendor = stated.getFirst().maker();
+        if (present.isEmpty() || present.stream().anyMatch(processor -> processor.maker() == vendor)) {
+            return Optional.empty();
+        }
+        boolean counted = context.values.isStated(VM_COUNT)
+                || context.design.groups().stream().allMatch(VmGroup::countStated);
+        return Optional.of(new VendorChange(
+                present.getFirst().maker().toString(),
+                vendor.toString(),
+                counted ? context.design.vms().size() : 0));
     }
 
     private static long blockedDirections(List<Processor> sources, List<Processor> destinations) {

@@ -2,7 +2,9 @@ package io.faultline.planning.assessment.purchase;
 
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
 import io.faultline.planning.design.DesignValues;
+import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.HostStorage;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.InputBounds;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Asks for room on each owned host of a site. A scenario does not state the usable capacity of a host.
+/// Asks for room on each owned host of a site. It does not ask for storage that is stated or already in use.
 record LocalStorageNote(StoragePurchases storage) {
 
     Optional<PurchaseNote> create() {
@@ -22,12 +24,13 @@ record LocalStorageNote(StoragePurchases storage) {
         boolean primary = storage.site().primary();
         List<HostStorage> hosts = storage.hosts()
                 .filter(host -> host.known() && (host.statedBytes() > 0 || !storage.isOrdered(host)))
+                .filter(host -> !primary || !hasRoomToday(host))
                 .toList();
         if (hosts.isEmpty()
                 || (!primary
                         && (design.technologies().contains(Technology.STORAGE_REPLICA)
                                 || !design.layout().second().cluster().isEmpty()
-                                || hasAmpleRoom(hosts)))) {
+                                || isStatedForEach(hosts)))) {
             return Optional.empty();
         }
         List<String> amounts = new ArrayList<>();
@@ -39,6 +42,12 @@ record LocalStorageNote(StoragePurchases storage) {
                 .forEach((size, alike) -> amounts.add(size + " on " + storage.names(alike)));
         String detail = "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."
                 + (primary ? "" : equalShares());
+        if (!primary && hosts.stream().allMatch(host -> host.statedBytes() > 0)) {
+            return Optional.of(new PurchaseNote(
+                    PurchaseNote.Kind.EQUIPMENT,
+                    "Check how the second site's storage is divided among its hosts.",
+                    detail));
+        }
         String total =
                 Units.size(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
         if (!primary && design.layout().stoppedDiskBytes() > 0) {
@@ -65,13 +74,29 @@ record LocalStorageNote(StoragePurchases storage) {
                 : "";
     }
 
-    /// Returns whether an equal share of the stated storage holds twice what any host needs.
-    private boolean hasAmpleRoom(List<HostStorage> hosts) {
-        long share = hosts.stream().mapToLong(HostStorage::statedBytes).sum()
-                / (storage.site().owned().isEmpty()
-                                ? storage.site().all()
-                                : storage.site().owned())
-                        .size();
-        return hosts.stream().allMatch(host -> host.requiredBytes() <= share / 2);
+    /// Returns whether a host needs no more than the disks of the VMs that already run on it.
+    private boolean hasRoomToday(HostStorage host) {
+        InfrastructureDesign design = storage.site().design();
+        long disks = design.vms().stream()
+                .filter(vm -> vm.host() == host.host())
+                .mapToLong(DesignVm::diskBytes)
+                .sum();
+        return !design.layout().esxi()
+                && !design.hosts().get(host.host()).isNew()
+                && design.values().given().told(ScenarioField.SHARED_STORAGE) != Told.YES
+                && host.requiredBytes()
+                        <= disks
+                                + design.layout().stoppedDiskBytes()
+                                        / storage.site().all().size();
+    }
+
+    /// Returns whether the stated storage of the site is that of one host, or an equal share of it suffices for each.
+    private boolean isStatedForEach(List<HostStorage> hosts) {
+        int owners = (storage.site().owned().isEmpty()
+                        ? storage.site().all()
+                        : storage.site().owned())
+                .size();
+        long share = hosts.stream().mapToLong(HostStorage::statedBytes).sum() / owners;
+        return (owners == 1 && share > 0) || hosts.stream().allMatch(host -> host.requiredBytes() <= share);
     }
 }

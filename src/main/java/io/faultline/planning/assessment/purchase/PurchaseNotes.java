@@ -1,12 +1,16 @@
 package io.faultline.planning.assessment.purchase;
 
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.InitialReplication;
 import io.faultline.advisor.facts.PrerequisiteFact.LinkGrowth;
 import io.faultline.planning.design.HostStorage;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.StorageDemand;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VendorUnits;
@@ -85,7 +89,7 @@ final class PurchaseNotes {
                 && design.storage().kind() != StorageLayout.Kind.POOL
                 && !demand.hasNewArray()
                 && (design.topology().stretched()
-                        || total > design.layout().readings().sharedBytes())) {
+                        || (total > design.layout().readings().sharedBytes() && !holdsTheVmsToday(demand)))) {
             add(
                     "Confirm " + Units.size(total) + " of shared storage at "
                             + (design.topology().stretched() ? "each site." : "the primary site."),
@@ -93,6 +97,18 @@ final class PurchaseNotes {
                             + (design.topology().stretched() ? " at each site" : "")
                             + " for the volumes, including their free space.");
         }
+    }
+
+    /// Returns whether the VMs already run on the shared storage, and will need no more of it.
+    private boolean holdsTheVmsToday(StorageDemand demand) {
+        Holdings given = design.values().given();
+        long disks = demand.diskBytes(_ -> true);
+        return given.told(ScenarioField.SHARED_STORAGE) == Told.YES
+                && given.told(ScenarioField.ONE_CLUSTER) == Told.YES
+                && !design.layout().esxi()
+                && design.values().stated().grown(disks) == disks
+                && demand.recoveryPointBytes(ReplicaTarget.SECONDARY_SITE) == 0
+                && !design.technologies().contains(Technology.STORAGE_REPLICA);
     }
 
     private void addLicenses(SiteHosts site) {

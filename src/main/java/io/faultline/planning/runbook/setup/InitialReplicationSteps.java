@@ -184,7 +184,7 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                         copy -> step.note(
                                 "Copying all VMs over the " + copy.name() + " takes "
                                         + (copy.complete() ? "up to " : "at least ")
-                                        + Times.words(copy.copySeconds())
+                                        + Times.roundedUp(copy.copySeconds())
                                         + (seeded
                                                 ? ", so these steps use media."
                                                 : ". Plan with this time, not the simulated one, and with more if the disks are slower than the network.")));

@@ -147,8 +147,8 @@ public record HardwareOrder(HardwareTrial trial, Holdings hardware) {
         changed(SECOND_SITE_STORAGE)
                 .ifPresent(bytes -> changes.add(Change.of(
                         Piece.DRIVES,
-                        "Provide the storage on the bill for the second site (at least "
-                                + Phrases.size(bytes).replace("B", "iB") + " usable)",
+                        "Provide at least " + Phrases.size(bytes).replace("B", "iB")
+                                + " of usable storage at the second site",
                         SECOND_SITE_STORAGE,
                         bytes)));
         return changes;

@@ -189,6 +189,8 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
         }
         return scenario.withHoldings(have.only(field -> !HostReplacement.describesHosts(field)))
                 .withActual(scenario.actual()
+                        .withReplacedProcessors(
+                                have.processors().or(scenario.actual().processors()))
                         .withoutHostsAt(true)
                         .without(FailoverRestriction.POSSIBLE_OWNERS)
                         .without(FailoverRestriction.NOT_CLUSTERED))

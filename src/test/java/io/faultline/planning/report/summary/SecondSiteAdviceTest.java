@@ -49,9 +49,8 @@ class SecondSiteAdviceTest {
         assertThat(bill(enough))
                 .filteredOn(line -> line.contains("RAID"))
                 .containsExactly("3 TB usable, local RAID, in DR03");
-        assertThat(conditions(enough))
-                .contains("5.3 TB on DR01; 4.2 TB on DR02")
-                .doesNotContain("lacks");
+        assertThat(conditions(enough)).doesNotContain("local storage", "lacks");
+        assertThat(conditions(MAIL)).contains("divided among its hosts", "on DR01");
     }
 
     @Test

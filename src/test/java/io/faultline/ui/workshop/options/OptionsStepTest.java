@@ -63,7 +63,7 @@ class OptionsStepTest extends FlowFixture {
                 """), FlowStep.OPTIONS);
 
         assertThat(browser.texts(".recovery-bars").getFirst())
-                .contains("RPO", "1 d", "Not measured", "less than 119 h (61.2 MB/s)");
+                .contains("RPO", "24 h", "Not measured", "less than 119 h (61.2 MB/s)");
         assertThat(browser.texts(".option-card").getFirst())
                 .contains("Live to newer CPUs, back only in compatibility mode");
     }

@@ -1,0 +1,106 @@
+package io.faultline.planning.search;
+
+import static io.faultline.planning.search.Assessments.ASSESSOR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Times;
+import io.faultline.advisor.format.ScenarioReader;
+import io.faultline.planning.report.AdviceSummary;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A summary names what a customer must know, and does not ask for what the scenario states.
+@NullMarked
+class CustomerSummaryTest {
+    private static final String FORMAT = "format: faultline/scenario/1\n";
+    private static final String SITE = "siteDisaster: {rpo: 15m, rto: 4h}";
+    private static final String CLUSTER = """
+            have: {windows: 2022, datacenterEdition: yes, domain: yes, hosts: 4, hostMemory: 512GB, hostCores: 32,
+              processors: ['Xeon Gold 6326'], sharedStorage: yes, oneCluster: yes, witness: yes, vmCount: 40,
+              vcpus: 120, vmMemory: 600GB, vmStorage: 9TB, writes: 10MB/s, %s}
+            """;
+    private static final String SECOND_SITE = "secondSite: yes, secondSiteHosts: 1, secondSiteHostMemory: 512GB,"
+            + " secondSiteHostCores: 32, secondSiteWindows: 2022, betweenSites: 500Mbit/s, azure: no";
+
+    private static String scenario(String needs, String have, String more) {
+        return FORMAT + "needs: {plannedHostMaintenance: yes, unplannedHostFailure: yes, " + needs + "}\n"
+                + CLUSTER.formatted(have) + more;
+    }
+
+    private static String summary(String text) {
+        return AdviceSummary.write(ASSESSOR.assess(Scenario.of("test.yaml", text)))
+                .replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void aGroupCannotCancelARequirementForAllVms() {
+        String group = "workloads:\n  - {name: Test, vms: 15, memory: 200GB, needs: {siteDisaster: no}}\n";
+        String text = scenario(SITE, SECOND_SITE, group);
+
+        assertThat(ScenarioReader.warnings("test.yaml", text))
+                .singleElement()
+                .asString()
+                .contains("has no effect", "To leave Test out, move siteDisaster");
+        assertThat(ScenarioReader.warnings("test.yaml", text).getFirst().line()).isEqualTo(7);
+        assertThat(summary(text)).contains("second site to 768 GB").doesNotContain("Not protected against");
+    }
+
+    @Test
+    void aGroupWithoutTheRequirementIsNamedAndNeedsNoMemory() {
+        String text = scenario("siteDisaster: no", SECOND_SITE, """
+                workloads:
+                  - {name: Test, vms: 15, memory: 200GB, needs: {siteDisaster: no}}
+                  - {name: Production, vms: 25, memory: 400GB, needs: {siteDisaster: {rpo: 15m, rto: 4h}}}
+                """);
+
+        assertThat(ScenarioReader.warnings("test.yaml", text)).isEmpty();
+        assertThat(summary(text)).contains("no requirement asks for it: Test.").doesNotContain("768 GB");
+    }
+
+    @Test
+    void onlyAnotherVendorShutsDownEveryVm() {
+        assertThat(summary(scenario("", "", "target: {strategy: replace, processor: 'EPYC 9354'}")))
+                .contains("Host maintenance: Met.", "CPU compatibility: Met if")
+                .containsOnlyOnce("40 VMs can be shut down for the move from Intel to AMD");
+        assertThat(summary(scenario("", "", "target: replace")))
+                .contains("CPU compatibility: Met.")
+                .doesNotContain("can be shut down");
+    }
+
+    @Test
+    void storageInUseIsConfirmedOnlyForGrowth() {
+        assertThat(summary(scenario("", "", ""))).doesNotContain("shared storage provides", "TB of shared storage");
+        assertThat(summary(scenario("", "growthPercent: 10, growthYears: 3", "")))
+                .contains("shared storage provides");
+    }
+
+    @Test
+    void storageAtTheSecondSiteIsConfirmedOnlyIfNotStated() {
+        String larger = SECOND_SITE.replace("512GB", "768GB");
+
+        assertThat(summary(scenario(SITE, larger + ", secondSiteStorage: 12TB", "")))
+                .doesNotContain("local storage");
+        assertThat(summary(scenario(SITE, larger, ""))).contains("local storage");
+    }
+
+    @Test
+    void theLocalDisksOfAnOwnedHostAreConfirmedOnlyForGrowth() {
+        String host = FORMAT + """
+                needs: {siteDisaster: {rpo: 24h, rto: 48h}}
+                have: {hosts: 1, hostMemory: 128GB, sharedStorage: no, vmCount: 4, vmMemory: 48GB, vmStorage: 2TB,
+                  secondSite: no, azure: no, %s}
+                """;
+
+        assertThat(summary(host.formatted(""))).doesNotContain("local storage");
+        assertThat(summary(host.formatted("growthPercent: 10, growthYears: 3"))).contains("local storage");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3420, 57 min", "86400, 24 h", "86401, 25 h", "172800, 48 h", "172801, 3 days", "4250340, 50 days"})
+    void longEstimatesAreRoundedUp(long seconds, String text) {
+        assertThat(Times.roundedUp(seconds)).isEqualTo(text);
+    }
+}
