@@ -96,7 +96,7 @@ public record DesignRisks(DesignResult assessed) {
                         && copy.copySeconds() >= Duration.ofDays(1).toSeconds()
                         && copy.copySeconds() <= copy.windowSeconds())
                 .map(copy -> "Initial replication takes " + (copy.complete() ? "up to " : "at least ")
-                        + Times.words(copy.copySeconds()) + " on the " + copy.name()
+                        + Times.roundedUp(copy.copySeconds()) + " on the " + copy.name()
                         + ". A VM cannot fail over until its copy has finished.");
     }
 

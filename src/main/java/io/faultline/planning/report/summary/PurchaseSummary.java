@@ -81,7 +81,7 @@ public final class PurchaseSummary {
         return switch (line.kind()) {
             case HOST -> counted + (withSizes ? hostSizes(alike) : "");
             case CAPACITY_DRIVE, CACHE_DRIVE -> counted;
-            case MEMORY -> (sum > 0 ? Units.count(sum) + " GB " : "") + noun;
+            case MEMORY -> (sum > 0 ? Units.count(sum) + " GB more " : "") + noun;
             case WAN_LINK -> speed > 0 ? LinkSizing.format(speed) + " link" : noun;
             default -> noun;
         };
