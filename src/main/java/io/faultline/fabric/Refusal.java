@@ -4,6 +4,7 @@ import io.faultline.kernel.Aside;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /// Why a command was not carried out: a fact, not an exception.
 ///
@@ -41,5 +42,16 @@ public record Refusal(
 
     public Refusal with(SortedMap<String, Number> values) {
         return new Refusal(code, reason, text, values, parts);
+    }
+
+    /// Returns this refusal with its text and each of its parts changed alike, such as to show other names.
+    public Refusal reworded(UnaryOperator<String> change) {
+        return new Refusal(
+                code,
+                reason,
+                change.apply(text),
+                figures,
+                new RefusalParts(
+                        change.apply(parts.message()), change.apply(parts.cause()), change.apply(parts.fix())));
     }
 }

@@ -40,7 +40,7 @@ class InputDefaultsTest {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String name = file.getFileName().toString().replace(".java", "");
                 // The figures of an environment as it is today are not those of a design.
-                if (!RESOLVERS.contains(name) && !file.getParent().endsWith("current")) {
+                if (!RESOLVERS.contains(name) && !file.startsWith(SOURCES.resolve("assessment/current"))) {
                     defaults(Files.readString(file)).stream()
                             .filter(value -> !BUILDERS.contains(name) || ZEROS.contains(value))
                             .forEach(value -> found.add(name + ": " + value));

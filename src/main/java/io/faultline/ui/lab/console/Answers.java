@@ -65,14 +65,11 @@ final class Answers {
                         no.code().equals("NotModelled")
                                 ? EntryView.absent(text, nothing)
                                 : error(
-                                        new ShellError(
-                                                        ShellError.Kind.CLUSTER,
-                                                        no.code(),
-                                                        no.reason(),
-                                                        text,
-                                                        "",
-                                                        accepted.source())
-                                                .with(no.figures()),
+                                        ShellError.of(
+                                                ShellError.Kind.CLUSTER,
+                                                no.reworded(names::withPlainVmTitles),
+                                                "",
+                                                accepted.source()),
                                         nothing));
             }
         }
