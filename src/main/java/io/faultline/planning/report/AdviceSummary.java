@@ -17,6 +17,8 @@ import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.DesignRisks;
 import io.faultline.planning.result.TopicSummary;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.Phrases;
@@ -24,7 +26,6 @@ import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VerdictText;
-import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,7 +117,7 @@ public final class AdviceSummary {
                 "Changes",
                 design.changes().stream()
                         .sorted(Comparator.comparing(change -> !change.values().has(SECOND_SITE)))
-                        .map(change -> change.text() + "."));
+                        .map(AdviceSummary::change));
         String further = PurchaseSummary.implied(design);
         if (!further.isEmpty()) {
             paragraph("Also buy: " + further + ".");
@@ -134,7 +135,11 @@ public final class AdviceSummary {
                         new DesignAssumptions(design).sentence().stream()));
         String risks = new DesignRisks(design)
                 .singlePoints().stream().map(DesignRisks.Risk::title).collect(Collectors.joining(". "));
-        list("Risks", Stream.of(risks + ".").filter(_ -> !risks.isEmpty()));
+        list(
+                "Risks",
+                Stream.concat(
+                        Stream.of(risks + ".").filter(_ -> !risks.isEmpty()),
+                        new DesignRisks(design).longInitialReplications()));
         list("Exceptions", EvidenceText.exceptions(design).stream());
         list("Warnings", design.checks(CheckOutcome.WARNING).stream().map(Check::text));
         Stream<String> brief = alternatives.stream()
@@ -154,10 +159,15 @@ public final class AdviceSummary {
                                 .map(other ->
                                         other.name() + ": " + other.reason().text()),
                         brief));
-        int unchecked = design.checks(CheckOutcome.NOT_CHECKED).size();
-        paragraph((unchecked > 0 ? Plural.of(unchecked, "item") + " not checked. " : "")
-                + "For details, use --format text.");
+        String unchecked = EvidenceText.subjects(design.unchecked());
+        paragraph((unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". ") + "For details, use --format text.");
         return lines;
+    }
+
+    /// An upgrade of something that the customer owns needs its reason.
+    private static String change(Change change) {
+        boolean upgrade = change.kind() == ChangeKind.LINK || change.kind() == ChangeKind.HOST_PARTS;
+        return change.text() + "." + (upgrade && !change.reason().isEmpty() ? " Reason: " + change.reason() : "");
     }
 
     /// Workloads with the same result share a line.
@@ -177,7 +187,7 @@ public final class AdviceSummary {
         return verdict.finalVerdict() + (state == VerdictState.MET_IF ? " " + VerdictText.proviso(verdict) : "") + ". "
                 + verdict.expected()
                         .map(expected -> expected.phases().isEmpty()
-                                ? "No interruption."
+                                ? (state == VerdictState.UNKNOWN ? "See the questions below." : "No interruption.")
                                 : against("RPO " + Times.words(expected.rpo()), demand.rpo()) + ", "
                                         + against(
                                                 expected.knownRto()

@@ -87,8 +87,8 @@ public record DesignRisks(DesignResult assessed) {
         return assessed.design().values().isStated(field) ? "" : " (assumed)";
     }
 
-    /// A copy that exceeds its time window has a rule's warning instead.
-    private Stream<String> longInitialReplications() {
+    /// Describes each copy that takes a day or more. One that exceeds its time window has a rule's warning instead.
+    public Stream<String> longInitialReplications() {
         return assessed.facts().stream()
                 .filter(InitialReplication.class::isInstance)
                 .map(InitialReplication.class::cast)

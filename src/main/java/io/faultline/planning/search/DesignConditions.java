@@ -58,6 +58,7 @@ final class DesignConditions {
                                         advice.text(),
                                         advice.rule(),
                                         advice.fields())),
+                        unsizedHosts(design),
                         conversion(design),
                         bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
                 .flatMap(Function.identity())
@@ -128,6 +129,23 @@ final class DesignConditions {
                 text + " Otherwise, VMs wait for their turn during a write peak, and can miss the RPO.",
                 "",
                 List.of());
+    }
+
+    /// Without a target, the advisor proposes only the fewest hosts that the technologies allow.
+    private static Stream<DesignCondition> unsizedHosts(InfrastructureDesign design) {
+        boolean unsized = design.values().isProposed(ScenarioField.HOSTS)
+                && !design.values().given().has(ScenarioField.HOSTS)
+                && !design.values().isStated(ScenarioField.HOST_MEMORY)
+                && design.scenario().target().strategy().isEmpty();
+        String text = "The hosts are not sized, so their number and licenses are minimums.";
+        return unsized
+                ? Stream.of(new DesignCondition(
+                        Kind.EQUIPMENT,
+                        text,
+                        text + " To size new hosts, select Replace under Hardware (target: replace).",
+                        "",
+                        List.of()))
+                : Stream.empty();
     }
 
     private static Stream<DesignCondition> conversion(InfrastructureDesign design) {

@@ -20,14 +20,13 @@ class CustomerSummaryTest {
     private static final String CLUSTER = """
             have: {windows: 2022, datacenterEdition: yes, domain: yes, hosts: 4, hostMemory: 512GB, hostCores: 32,
               processors: ['Xeon Gold 6326'], sharedStorage: yes, oneCluster: yes, witness: yes, vmCount: 40,
-              vcpus: 120, vmMemory: 600GB, vmStorage: 9TB, writes: 10MB/s, %s}
-            """;
+              vcpus: 120, vmMemory: 600GB, vmStorage: 9TB, writes: 10MB/s,\s""";
     private static final String SECOND_SITE = "secondSite: yes, secondSiteHosts: 1, secondSiteHostMemory: 512GB,"
             + " secondSiteHostCores: 32, secondSiteWindows: 2022, betweenSites: 500Mbit/s, azure: no";
 
     private static String scenario(String needs, String have, String more) {
-        return FORMAT + "needs: {plannedHostMaintenance: yes, unplannedHostFailure: yes, " + needs + "}\n"
-                + CLUSTER.formatted(have) + more;
+        return FORMAT + "needs: {plannedHostMaintenance: yes, unplannedHostFailure: yes, " + needs + "}\n" + CLUSTER
+                + have + "}\n" + more;
     }
 
     private static String summary(String text) {
@@ -102,5 +101,28 @@ class CustomerSummaryTest {
     @CsvSource({"3420, 57 min", "86400, 24 h", "86401, 25 h", "172800, 48 h", "172801, 3 days", "4250340, 50 days"})
     void longEstimatesAreRoundedUp(long seconds, String text) {
         assertThat(Times.roundedUp(seconds)).isEqualTo(text);
+    }
+
+    @Test
+    void hostsThatNobodySizedAreCalledAMinimum() {
+        String needs = FORMAT
+                + "needs: {unplannedHostFailure: {rto: 10m}, noExternalSan: yes}\nhave: {vmMemory: 900GB, vmStorage: 20TB, processors: ['Xeon Gold 6326']}\n";
+
+        assertThat(flatSummary(needs))
+                .contains("The hosts are not sized", "No external SAN: Unknown. See the questions");
+        assertThat(flatSummary(needs + "target: replace")).doesNotContain("The hosts are not sized");
+    }
+
+    @Test
+    void aFasterLinkHasItsReasonAndUncheckedSubjectsAreNamed() {
+        assertThat(flatSummary(scenario(SITE, SECOND_SITE.replace("500Mbit/s", "50Mbit/s"), "")))
+                .containsPattern("Provide a WAN link of [^.]+[.] Reason: .*50 Mbit/s")
+                .contains("Not checked: ");
+        assertThat(flatSummary(scenario(SITE, SECOND_SITE, ""))).doesNotContain("Provide a WAN link");
+    }
+
+    private static String flatSummary(String yaml) {
+        return AdviceSummary.write(Assessments.ASSESSOR.assess(Scenario.of("test.yaml", yaml)))
+                .replaceAll("\\s+", " ");
     }
 }

@@ -39,7 +39,7 @@ record LocalStorageNote(StoragePurchases storage) {
                         host -> HostStorage.formatRequired(host.requiredBytes()),
                         LinkedHashMap::new,
                         Collectors.toList()))
-                .forEach((size, alike) -> amounts.add(size + " on " + storage.names(alike)));
+                .forEach((size, alike) -> amounts.add(size + " on " + names(alike)));
         String detail = "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."
                 + (primary ? "" : equalShares());
         if (!primary && hosts.stream().allMatch(host -> host.statedBytes() > 0)) {
@@ -60,6 +60,16 @@ record LocalStorageNote(StoragePurchases storage) {
                 PurchaseNote.Kind.EQUIPMENT,
                 "Confirm " + total + " of local storage at the " + (primary ? "primary" : "second") + " site.",
                 detail));
+    }
+
+    /// Without an inventory, the names of the hosts are placeholders that the customer does not know.
+    private String names(List<HostStorage> hosts) {
+        SiteHosts site = storage.site();
+        return hosts.size() == site.all().size()
+                        && !site.design().scenario().actual().hasHostsAt(site.primary())
+                ? (hosts.size() == 1 ? "the host" : "each host") + " at the " + (site.primary() ? "primary" : "second")
+                        + " site"
+                : storage.names(hosts);
     }
 
     /// The scenario states only the total of the site, so an order assumes that its hosts are alike.

@@ -45,7 +45,7 @@ final class PurchaseNotes {
         result.notes.addAll(HostPurchaseNotes.of(design, changes));
         result.addSeedingMedia(facts);
 
-        result.addVolumes();
+        result.addVolumes(lines);
         sites.forEach(site -> new LocalStorageNote(new StoragePurchases(site, storage))
                 .create()
                 .ifPresent(result.notes::add));
@@ -79,7 +79,9 @@ final class PurchaseNotes {
                 .forEach(text -> add("Provide encrypted media for seeding.", text));
     }
 
-    private void addVolumes() {
+    private void addVolumes(List<BillLine> lines) {
+        boolean atBothSites = design.topology().stretched()
+                && lines.stream().noneMatch(line -> line.kind() == PurchaseKind.SHARED_STORAGE && !line.primarySite());
         var demand = new StorageDemand(design);
         long total = demand.sharedBytes();
         if (total == 0) {
@@ -92,9 +94,9 @@ final class PurchaseNotes {
                         || (total > design.layout().readings().sharedBytes() && !holdsTheVmsToday(demand)))) {
             add(
                     "Confirm " + Units.size(total) + " of shared storage at "
-                            + (design.topology().stretched() ? "each site." : "the primary site."),
+                            + (atBothSites ? "each site." : "the primary site."),
                     "Check that the existing shared storage provides " + Units.size(total)
-                            + (design.topology().stretched() ? " at each site" : "")
+                            + (atBothSites ? " at each site" : "")
                             + " for the volumes, including their free space.");
         }
     }

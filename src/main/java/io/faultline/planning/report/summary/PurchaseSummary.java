@@ -57,7 +57,8 @@ public final class PurchaseSummary {
         long count = line.quantity();
         return switch (line.kind()) {
             case AZURE_PROTECTION ->
-                "Site Recovery" + (count > 0 ? " for " + Plural.of(count, "VM") : "") + ", monthly";
+                "Site Recovery" + (count > 0 ? " for " + Plural.of(count, "VM") : "")
+                        + ", monthly, with its Azure storage and the Azure VMs during a failover";
             case STORAGE -> line.ranked() == 0 ? line.specification() : count + " TB of storage" + where;
             case SHARED_STORAGE -> (count > 0 ? count + " TB of " : "") + "shared storage" + where;
             default ->
