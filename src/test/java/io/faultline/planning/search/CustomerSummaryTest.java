@@ -106,7 +106,7 @@ class CustomerSummaryTest {
     @Test
     void hostsThatNobodySizedAreCalledAMinimum() {
         String needs = FORMAT
-                + "needs: {unplannedHostFailure: {rto: 10m}, noExternalSan: yes}\nhave: {vmMemory: 900GB, vmStorage: 20TB, processors: ['Xeon Gold 6326']}\n";
+                + "needs: {unplannedHostFailure: {rto: 10m}, noExternalSan: yes}\nhave: {vmMemory: 900GB, vmStorage: 20TB, processors: ['Xeon Gold 6326']}\npolicy: {spareHosts: 2}\n";
 
         assertThat(flatSummary(needs))
                 .contains("The hosts are not sized", "No external SAN: Unknown. See the questions");
