@@ -4,6 +4,7 @@ import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.report.summary.PurchaseSummary;
@@ -140,6 +141,7 @@ public final class AdviceSummary {
                 Stream.concat(
                         Stream.of(risks + ".").filter(_ -> !risks.isEmpty()),
                         new DesignRisks(design).longInitialReplications()));
+        list("Growth", Stream.of(new DesignAssumptions(design).growthSentence()).filter(text -> !text.isEmpty()));
         list("Exceptions", EvidenceText.exceptions(design).stream());
         list("Warnings", design.checks(CheckOutcome.WARNING).stream().map(Check::text));
         Stream<String> brief = alternatives.stream()
@@ -187,7 +189,12 @@ public final class AdviceSummary {
         return verdict.finalVerdict() + (state == VerdictState.MET_IF ? " " + VerdictText.proviso(verdict) : "") + ". "
                 + verdict.expected()
                         .map(expected -> expected.phases().isEmpty()
-                                ? (state == VerdictState.UNKNOWN ? "See the questions below." : "No interruption.")
+                                ? (state == VerdictState.UNKNOWN
+                                        ? "See the questions below."
+                                        : "No interruption"
+                                                + (verdict.need() == Need.NO_EXTERNAL_SAN
+                                                        ? " when a drive fails."
+                                                        : "."))
                                 : against("RPO " + Times.words(expected.rpo()), demand.rpo()) + ", "
                                         + against(
                                                 expected.knownRto()

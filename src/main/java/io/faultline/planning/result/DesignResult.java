@@ -31,7 +31,6 @@ import io.faultline.planning.result.verdict.VerdictAdvice;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VmCoverage;
 import io.faultline.units.Plural;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -87,12 +86,11 @@ public record DesignResult(
         return design.storage().pool().isPresent();
     }
 
-    /// Returns whether a verdict on CPU compatibility or quorum says more than that no requirement needs one.
+    /// Returns whether a verdict on CPU compatibility or quorum says anything. An open question is listed by itself.
     public boolean isRelevant(TopicVerdict topic) {
         return topic.state()
-                .filter(state -> state != VerdictState.UNKNOWN
-                        || !topic.directions().isEmpty()
-                        || !Collections.disjoint(topic.trace(), questions()))
+                .filter(state ->
+                        state != VerdictState.UNKNOWN || !topic.directions().isEmpty())
                 .isPresent();
     }
 

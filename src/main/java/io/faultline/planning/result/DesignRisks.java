@@ -3,6 +3,7 @@ package io.faultline.planning.result;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.InitialReplication;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
@@ -63,10 +64,13 @@ public record DesignRisks(DesignResult assessed) {
         }
         List<VmGroup> atOneSite = without(Need.SITE_DISASTER);
         if (!atOneSite.isEmpty() && !design.topology().stretched()) {
+            boolean unused = design.values().given().secondSite() == Told.YES;
             boolean partial = atOneSite.size() < design.groups().size();
             risks.add(new Risk(
-                    partial ? "Partial disaster recovery" : "Single site",
-                    (partial ? "a site failure" : "its failure") + " stops " + vms(atOneSite)
+                    partial
+                            ? "Partial disaster recovery"
+                            : unused ? "Nothing is replicated to the second site" : "Single site",
+                    (partial || unused ? "a site failure" : "its failure") + " stops " + vms(atOneSite)
                             + ", with no recovery planned."));
         }
         List<VmGroup> onOneHost = without(Need.UNPLANNED_HOST_FAILURE);

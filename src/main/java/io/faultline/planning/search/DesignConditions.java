@@ -1,6 +1,7 @@
 package io.faultline.planning.search;
 
 import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.BackupTransfer;
@@ -58,7 +59,7 @@ final class DesignConditions {
                                         advice.text(),
                                         advice.rule(),
                                         advice.fields())),
-                        unsizedHosts(design),
+                        unsizedHosts(design, changes),
                         conversion(design),
                         bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
                 .flatMap(Function.identity())
@@ -132,13 +133,19 @@ final class DesignConditions {
     }
 
     /// Without a target, the advisor proposes only the fewest hosts that the technologies allow.
-    private static Stream<DesignCondition> unsizedHosts(InfrastructureDesign design) {
+    private static Stream<DesignCondition> unsizedHosts(InfrastructureDesign design, List<Change> changes) {
         boolean unsized = design.values().isProposed(ScenarioField.HOSTS)
                 && !design.values().given().has(ScenarioField.HOSTS)
                 && !design.values().isStated(ScenarioField.HOST_MEMORY)
                 && design.scenario().target().strategy().isEmpty();
-        String text = "The hosts are not sized, so their number and licenses are minimums.";
-        return unsized
+        boolean copied = design.scenario().target().strategy().isEmpty()
+                && changes.stream()
+                        .anyMatch(change -> change.piece() == Piece.PROCESSORS
+                                && change.values().has(ScenarioField.NEW_HOSTS));
+        String text = unsized
+                ? "The hosts are not sized, so their number and licenses are minimums."
+                : "The new hosts copy the number, sockets and Windows Server version of the old ones.";
+        return unsized || copied
                 ? Stream.of(new DesignCondition(
                         Kind.EQUIPMENT,
                         text,

@@ -125,4 +125,33 @@ class CustomerSummaryTest {
         return AdviceSummary.write(Assessments.ASSESSOR.assess(Scenario.of("test.yaml", yaml)))
                 .replaceAll("\\s+", " ");
     }
+
+    @Test
+    void aRefreshToAnotherVendorNamesTheHostsThatItBuys() {
+        assertThat(flatSummary(scenario("noExternalSan: no", "newHosts: EPYC 9354", "")))
+                .contains("Also buy: 4 hosts", "The new hosts copy the number");
+        assertThat(flatSummary(scenario("noExternalSan: no", "azure: no", "")))
+                .doesNotContain("Also buy", "new hosts copy");
+        assertThat(flatSummary(scenario("noExternalSan: no", "azure: no", "target: replace")))
+                .contains("Order ")
+                .doesNotContainPattern("Also buy: \\d+ hosts");
+    }
+
+    @Test
+    void aLinkBelowThePeakSaysThatPeaksMustBeShort() {
+        String thin = SECOND_SITE.replace("500Mbit/s", "10Mbit/s") + ", averageWrites: 3MB/s";
+
+        assertThat(flatSummary(scenario(SITE, thin, ""))).contains("if write peaks are short, and otherwise");
+        assertThat(flatSummary(scenario(SITE, thin + ", peakDuration: 10m", "")))
+                .contains("Provide a WAN link")
+                .doesNotContain("peaks are short");
+    }
+
+    @Test
+    void anUnusedSecondSiteIsNotCalledASingleSite() {
+        assertThat(flatSummary(scenario("noExternalSan: no", SECOND_SITE, "")))
+                .contains("Nothing is replicated to the second site");
+        assertThat(flatSummary(scenario("noExternalSan: no", "secondSite: no", "")))
+                .contains("Single site");
+    }
 }

@@ -158,6 +158,15 @@ public record ReplicationLink(
         }
         Piece piece = field.equals(BETWEEN_SITES) && context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.LINE;
         long sold = VendorUnits.linkSpeed(Math.max(speed, requiredAfterGrowth(context)));
-        return List.of(Change.of(piece, "Provide a " + name + " of " + LinkSizing.format(sold), field, sold));
+        boolean shortPeaks = !context.values.isStated(ScenarioField.PEAK_DURATION)
+                && averaged.filter(load ->
+                                load.traffic().peakKnown() && load.traffic().peak() * Byte.SIZE > sold)
+                        .isPresent();
+        String text = "Provide a " + name + " of " + LinkSizing.format(sold)
+                + (shortPeaks
+                        ? " if write peaks are short, and otherwise "
+                                + LinkSizing.format(VendorUnits.linkSpeed(forPeak))
+                        : "");
+        return List.of(Change.of(piece, text, field, sold));
     }
 }

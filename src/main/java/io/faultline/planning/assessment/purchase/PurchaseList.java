@@ -1,6 +1,7 @@
 package io.faultline.planning.assessment.purchase;
 
 import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.DesignFact;
@@ -14,6 +15,7 @@ import io.faultline.planning.result.bill.BillLine.Sizes;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.bill.PurchaseNote;
 import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.ChangeSite;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +38,7 @@ public final class PurchaseList {
     public static Bill bill(
             InfrastructureDesign design, List<Change> changes, List<DesignFact> facts, List<PurchaseNote> savings) {
         List<BillLine> lines = of(design, changes).stream()
-                .map(line -> isImplied(line, design) ? line.with(BillLine.Flag.IMPLIED) : line)
+                .map(line -> isImplied(line, design, changes) ? line.with(BillLine.Flag.IMPLIED) : line)
                 .toList();
         return new Bill(
                 lines,
@@ -44,10 +46,16 @@ public final class PurchaseList {
                         .toList());
     }
 
-    private static boolean isImplied(BillLine line, InfrastructureDesign design) {
+    private static boolean isImplied(BillLine line, InfrastructureDesign design, List<Change> changes) {
         boolean named = !line.primarySite() && design.values().isProposed(ScenarioField.SECOND_SITE_STORAGE);
         return switch (line.kind()) {
-            case DATACENTER_LICENSE, STANDARD_LICENSE, AZURE_PROTECTION -> true;
+            case DATACENTER_LICENSE, STANDARD_LICENSE, AZURE_PROTECTION, SWITCH, CONVERSION_STORAGE -> true;
+            // Hosts of another vendor are ordered by a change of their processor.
+            case HOST ->
+                line.primarySite()
+                        && changes.stream()
+                                .noneMatch(change -> change.piece() == Piece.HOSTS
+                                        && change.subject().site() == ChangeSite.PRIMARY);
             case STORAGE -> line.isQuantified() && !named;
             case SHARED_STORAGE -> !line.primarySite() && !named;
             default -> false;

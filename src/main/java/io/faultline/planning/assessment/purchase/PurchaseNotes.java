@@ -46,6 +46,7 @@ final class PurchaseNotes {
         result.addSeedingMedia(facts);
 
         result.addVolumes(lines);
+        result.addStatedSecondSiteStorage(lines);
         sites.forEach(site -> new LocalStorageNote(new StoragePurchases(site, storage))
                 .create()
                 .ifPresent(result.notes::add));
@@ -111,6 +112,21 @@ final class PurchaseNotes {
                 && design.values().stated().grown(disks) == disks
                 && demand.recoveryPointBytes(ReplicaTarget.SECONDARY_SITE) == 0
                 && !design.technologies().contains(Technology.STORAGE_REPLICA);
+    }
+
+    /// The scenario does not say whether the storage of the second site is shared, so the bill assumes that it is not.
+    private void addStatedSecondSiteStorage(List<BillLine> lines) {
+        boolean bought = design.topology().stretched()
+                && lines.stream().anyMatch(line -> line.kind() == PurchaseKind.SHARED_STORAGE && !line.primarySite());
+        design.values()
+                .given()
+                .display(ScenarioField.SECOND_SITE_STORAGE)
+                .filter(_ -> bought)
+                .ifPresent(
+                        size -> add(
+                                "Check whether the second site's storage is shared.",
+                                "If the " + size
+                                        + " at the second site are shared storage with room for log volumes, buy only what is missing."));
     }
 
     private void addLicenses(SiteHosts site) {

@@ -60,6 +60,9 @@ public final class PurchaseSummary {
                 "Site Recovery" + (count > 0 ? " for " + Plural.of(count, "VM") : "")
                         + ", monthly, with its Azure storage and the Azure VMs during a failover";
             case STORAGE -> line.ranked() == 0 ? line.specification() : count + " TB of storage" + where;
+            case HOST -> describe(line, List.of(line), true) + where;
+            case SWITCH -> (count > 0 ? Plural.of(count, "switch", "switches") : "switches") + where;
+            case CONVERSION_STORAGE -> (count > 0 ? count + " TB of " : "") + "temporary storage for the conversion";
             case SHARED_STORAGE -> (count > 0 ? count + " TB of " : "") + "shared storage" + where;
             default ->
                 line.kind().title()
