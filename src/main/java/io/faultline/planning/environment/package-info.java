@@ -8,7 +8,6 @@
             "planning.result",
             "planning.result :: *",
             "planning.inventory",
-            "assessment::*",
             "advisor",
             "advisor::*",
             "blueprint",
