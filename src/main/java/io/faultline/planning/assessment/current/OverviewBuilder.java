@@ -220,7 +220,7 @@ public final class OverviewBuilder {
         }
         Need need = unmet.getFirst().need();
         return unmet.size() == 1 && need != Need.UNPLANNED_HOST_FAILURE && need != Need.NO_EXTERNAL_SAN
-                ? ", but the " + Phrases.lowerFirst(ScenarioTerms.title(need)) + " requirement is not met."
+                ? ", but " + Phrases.lowerFirst(ScenarioTerms.title(need)) + " is not met."
                 : ", but " + Plural.of(unmet.size(), "requirement is", "requirements are") + " not met.";
     }
 

@@ -105,7 +105,7 @@ class EnvironmentOverviewTest {
         var slowDrain = judged(cluster(3, 9), yaml.formatted("yes", "1m"));
 
         assertThat(slowDrain.headline())
-                .endsWith("every VM restarts after a host failure, but the host maintenance requirement is not met.");
+                .endsWith("every VM restarts after a host failure, but host maintenance is not met.");
         assertThat(titles(slowDrain)).startsWith("Not met: Host maintenance");
         assertThat(judged(cluster(3, 9), yaml.formatted("{rto: 5s}", "1m")).headline())
                 .endsWith(", but 2 requirements are not met.");

@@ -53,9 +53,6 @@ class TodayAndOptionsTest extends TodayFixture {
         var inventory = TestInventories.of(
                 List.of(TestInventories.host("a", "C", 64), amd), List.of(TestInventories.vm("app", "a", 8)));
 
-        awaitText(
-                workshop(inventory, FlowStep.TODAY),
-                "CPU vendors are mixed",
-                ", but the host maintenance requirement is not met.");
+        awaitText(workshop(inventory, FlowStep.TODAY), "CPU vendors are mixed", ", but host maintenance is not met.");
     }
 }
