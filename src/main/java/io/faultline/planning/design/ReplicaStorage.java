@@ -55,7 +55,7 @@ public record ReplicaStorage(InfrastructureDesign design, List<Integer> owners, 
                 .toList();
     }
 
-    /// Places the replicas of the owned hosts anew if one of them lacks storage: the largest first, each on the host
+    /// Redistributes the replicas of the owned hosts if one of them lacks storage: the largest first, each on the host
     /// with the most free storage that can also start it.
     ///
     /// @param placed the host of each VM, by memory

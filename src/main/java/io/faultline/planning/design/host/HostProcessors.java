@@ -71,7 +71,7 @@ public final class HostProcessors {
                 .orElse(present.get(actual.hosts().isEmpty() ? index % present.size() : 0));
     }
 
-    /// Returns the processor of a new host. VMs boot anew on a recovery host, so it need not match the others; for a
+    /// Returns the processor of a new host. VMs restart on a recovery host, so it need not match the others; for a
     /// host that runs production VMs, a rule decides.
     public Processor ordered(Processor planned, boolean runsProduction) {
         return named.or(() -> discontinued.successorOf(planned).filter(_ -> !runsProduction && !decided))
