@@ -1,4 +1,6 @@
 package io.faultline.planning.result;
+import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.result.failure.FailureImpact;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
@@ -52,6 +54,7 @@ import java.util.stream.Stream;
 /// @param configuration the hardware and its utilization, if the design was sized for a target
 /// @param assumedHeadroom the default percentage, if new hardware was sized with it
 /// @param failures its simulated single failures; empty without an inventory
+/// @param impacts  the kinds of failure that are simulated so far; see [#impact]
 public record DesignResult(
         String name,
         List<DesignAim> aims,
@@ -70,7 +73,8 @@ public record DesignResult(
         DesignSizing figures,
         Optional<Integer> assumedHeadroom,
         List<DesignCondition> conditions,
-        List<FailureResult> failures) {
+        List<FailureResult> failures,
+        List<FailureImpact> impacts) {
 
     /// Returns the scenario as it is after the changes.
     public Scenario scenario() {
@@ -332,7 +336,8 @@ public record DesignResult(
                 IntStream.range(0, requirements.size())
                         .mapToObj(index -> requirements.get(index).with(results.get(index)))
                         .toList(),
-                failures);
+                failures,
+                impacts);
     }
 
     /// Returns the design with the results of its failure sweep, which can be worse than those of the random runs.
@@ -342,14 +347,26 @@ public record DesignResult(
                 requirements.stream()
                         .map(verdict -> verdict.withSweep(FailureResult.worstFor(verdict, sweep)))
                         .toList(),
-                sweep);
+                sweep,
+                impacts);
+    }
+
+    /// Returns what a kind of failure does; empty until it is simulated, and if the design has no such component.
+    public Optional<FailureImpact> impact(SingleFailure.Kind kind) {
+        return impacts.stream().filter(one -> one.failure().kind() == kind).findFirst();
+    }
+
+    /// Returns the design with the kinds of failure that are simulated so far.
+    public DesignResult withImpacts(List<FailureImpact> simulated) {
+        return copy(name, requirements, failures, simulated);
     }
 
     public DesignResult withName(String other) {
-        return copy(other, requirements, failures);
+        return copy(other, requirements, failures, impacts);
     }
 
-    private DesignResult copy(String newName, List<RequirementVerdict> verdicts, List<FailureResult> sweep) {
+    private DesignResult copy(
+            String newName, List<RequirementVerdict> verdicts, List<FailureResult> sweep, List<FailureImpact> kinds) {
         return new DesignResult(
                 newName,
                 aims,
@@ -368,7 +385,8 @@ public record DesignResult(
                 figures,
                 assumedHeadroom,
                 conditions,
-                sweep);
+                sweep,
+                kinds);
     }
     /// Returns a short name. It promises no purchases only if there are hosts to keep.
     public String label() {

@@ -114,7 +114,7 @@ public record DesignRisks(DesignResult assessed) {
         return !assessed.design().technologies().isEmpty()
                 && switch (result.failure().kind()) {
                     case HOST -> false;
-                    case STORAGE -> hasOneArray();
+                    case STORAGE, WITNESS, WAN_LINK -> hasOneArray();
                     case SITE ->
                         result.missedTargets() == 0
                                 && !without(Need.SITE_DISASTER).isEmpty()

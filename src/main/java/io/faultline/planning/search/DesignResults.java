@@ -84,6 +84,7 @@ public final class DesignResults {
                                         requirements.stream().flatMap(verdict -> verdict.limits().stream()),
                                         cpuCompatibility.trace().stream().filter(Check::isLimit)),
                                 CheckOutcome.PASSED)),
+                List.of(),
                 List.of());
     }
 

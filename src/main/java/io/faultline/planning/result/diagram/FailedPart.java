@@ -1,4 +1,5 @@
 package io.faultline.planning.result.diagram;
+import io.faultline.planning.result.failure.SingleFailure;
 
 import io.faultline.advisor.Need;
 import io.faultline.planning.design.InfrastructureDesign;
@@ -37,6 +38,18 @@ public enum FailedPart {
             case HOST -> Optional.of(Need.UNPLANNED_HOST_FAILURE);
             case SITE -> Optional.of(Need.SITE_DISASTER);
             case NONE, STORAGE, WITNESS, WAN_LINK -> Optional.empty();
+        };
+    }
+
+    /// Returns the kind of failure under which a [DesignResult] has its impact; empty for [#NONE].
+    public Optional<SingleFailure.Kind> kind() {
+        return switch (this) {
+            case NONE -> Optional.empty();
+            case HOST -> Optional.of(SingleFailure.Kind.HOST);
+            case STORAGE -> Optional.of(SingleFailure.Kind.STORAGE);
+            case WITNESS -> Optional.of(SingleFailure.Kind.WITNESS);
+            case WAN_LINK -> Optional.of(SingleFailure.Kind.WAN_LINK);
+            case SITE -> Optional.of(SingleFailure.Kind.SITE);
         };
     }
 

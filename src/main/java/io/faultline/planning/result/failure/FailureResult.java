@@ -65,7 +65,7 @@ public record FailureResult(
                 .filter(result -> switch (result.failure.kind()) {
                     case HOST -> verdict.need() == Need.UNPLANNED_HOST_FAILURE;
                     case SITE -> verdict.need() == Need.SITE_DISASTER;
-                    case STORAGE -> false;
+                    case STORAGE, WITNESS, WAN_LINK -> false;
                 })
                 .flatMap(result -> result.interrupted.stream())
                 .filter(vm -> vm.simulated() && vm.tier().equals(verdict.workload()))

@@ -2,13 +2,15 @@ package io.faultline.planning.result.failure;
 
 /// The loss of one component.
 ///
-/// @param component the name of the host, array, drive or site
+/// @param component the name of the host, array, drive, site, witness or link
 public record SingleFailure(Kind kind, String component) {
 
     public enum Kind {
         HOST("Host"),
         STORAGE("Storage"),
-        SITE("Site");
+        SITE("Site"),
+        WITNESS("Witness"),
+        WAN_LINK("WAN link");
 
         private final String title;
 

@@ -121,6 +121,8 @@ public final class AnalysisSubject {
         return switch (failure.kind()) {
             case HOST -> "Has no host " + failure.component() + ".";
             case SITE -> "Has no such site.";
+            case WITNESS -> "Has no witness.";
+            case WAN_LINK -> "Has no WAN link.";
             case STORAGE ->
                 hasStandInStorage()
                         ? "Not simulated: one array stands in for its redundant storage."

@@ -119,6 +119,7 @@ record Tier(
             case HOST -> host;
             case STORAGE -> site.or(() -> host);
             case SITE -> site;
+            case WITNESS, WAN_LINK -> Optional.empty();
         };
     }
 }
