@@ -30,11 +30,14 @@ import java.util.stream.Stream;
 /// @param strategy empty if the scenario has no target
 /// @param values the fixed values among [#FIELDS]; drive sizes are decimal
 /// @param architecture the architecture to judge instead of the preferred one; needs no strategy
+/// @param compared the architectures to assess beside the preferred one, in the order in which they were added;
+///     needs no strategy
 public record TargetHardware(
         Optional<Strategy> strategy,
         Optional<Storage> storage,
         Holdings values,
-        Optional<StandardArchitecture> architecture) {
+        Optional<StandardArchitecture> architecture,
+        List<StandardArchitecture> compared) {
 
     /// What becomes of the existing hosts.
     public enum Strategy {
@@ -90,6 +93,15 @@ public record TargetHardware(
 
     public TargetHardware {
         values = values.overriddenBy(Holdings.NEW);
+        compared = compared.stream().distinct().toList();
+    }
+
+    public TargetHardware(
+            Optional<Strategy> strategy,
+            Optional<Storage> storage,
+            Holdings values,
+            Optional<StandardArchitecture> architecture) {
+        this(strategy, storage, values, architecture, List.of());
     }
 
     public TargetHardware(Optional<Strategy> strategy, Optional<Storage> storage, Holdings values) {
@@ -106,11 +118,15 @@ public record TargetHardware(
     }
 
     public TargetHardware withValues(Holdings other) {
-        return new TargetHardware(strategy, storage, other, architecture);
+        return new TargetHardware(strategy, storage, other, architecture, compared);
     }
 
     public TargetHardware withArchitecture(Optional<StandardArchitecture> other) {
-        return new TargetHardware(strategy, storage, values, other);
+        return new TargetHardware(strategy, storage, values, other, compared);
+    }
+
+    public TargetHardware withCompared(List<StandardArchitecture> other) {
+        return new TargetHardware(strategy, storage, values, architecture, other);
     }
 
     /// Returns whether a field can be fixed with this strategy and storage.

@@ -222,8 +222,8 @@ final class AdviseCommand implements Callable<Integer> {
 
     private ObjectNode json(Assessment assessment, List<DesignProof> proofs, Assessor assessor) {
         ObjectNode answer = AssessmentJson.of(assessment);
-        for (int index = 0; index < answer.path("designs").size(); index++) {
-            answer.withObject("/designs/" + index)
+        for (int index = 0; index < assessment.designs().size(); index++) {
+            AssessmentJson.designAt(answer, index)
                     .set(
                             "billOfMaterials",
                             BillOfMaterialsJson.write(

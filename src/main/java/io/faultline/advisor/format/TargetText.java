@@ -1,4 +1,5 @@
 package io.faultline.advisor.format;
+import java.util.stream.Collectors;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
@@ -22,13 +23,18 @@ public final class TargetText {
                     Optional.of(node.oneOf(TargetHardware.Strategy.class)), Optional.empty(), Holdings.NEW);
         }
         node.onlyKeys(Stream.concat(
-                        Stream.of("strategy", "architecture", "storage"),
+                        Stream.of("strategy", "architecture", "compare", "storage"),
                         TargetHardware.FIELDS.stream().map(TargetHardware::keyOf))
                 .toList());
         Optional<StandardArchitecture> architecture =
                 node.optional("architecture").map(value -> value.oneOf(StandardArchitecture.class));
-        if (node.has("architecture") && node.entries().size() == 1) {
-            return TargetHardware.NONE.withArchitecture(architecture);
+        List<StandardArchitecture> compared = node.optional("compare").stream()
+                .flatMap(value -> value.isText() ? Stream.of(value) : value.list().stream())
+                .map(value -> value.oneOf(StandardArchitecture.class))
+                .toList();
+        long choices = Stream.of("architecture", "compare").filter(node::has).count();
+        if (choices > 0 && choices == node.entries().size()) {
+            return TargetHardware.NONE.withArchitecture(architecture).withCompared(compared);
         }
         TargetHardware.Strategy strategy = node.optional("strategy")
                 .map(value -> value.oneOf(TargetHardware.Strategy.class))
@@ -37,7 +43,8 @@ public final class TargetText {
                 Optional.of(strategy),
                 node.optional("storage").map(value -> value.oneOf(TargetHardware.Storage.class)),
                 Holdings.NEW,
-                architecture);
+                architecture,
+                compared);
         node.check(); // a misspelled strategy would make valid keys look wrong
         for (ScenarioField<?> field : TargetHardware.FIELDS) {
             target = read(target, field, node);
@@ -69,6 +76,11 @@ public final class TargetText {
         List<String> entries = new ArrayList<>();
         target.strategy().ifPresent(strategy -> entries.add("strategy: " + ScenarioText.camel(strategy)));
         target.architecture().ifPresent(named -> entries.add("architecture: " + ScenarioText.camel(named)));
+        if (!target.compared().isEmpty()) {
+            entries.add(target.compared().stream()
+                    .map(TargetText::key)
+                    .collect(Collectors.joining(", ", "compare: [", "]")));
+        }
         target.storage().ifPresent(storage -> entries.add("storage: " + ScenarioText.camel(storage)));
         for (ScenarioField<?> field : TargetHardware.FIELDS) {
             target.values().text(field).ifPresent(value -> entries.add(TargetHardware.keyOf(field) + ": " + value));

@@ -1,4 +1,6 @@
 package io.faultline.planning.report;
+import java.util.Optional;
+import io.faultline.planning.result.ConfirmedAlternative;
 
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 
@@ -41,6 +43,7 @@ public final class AdviceSummary {
     private static final int MOST_LINES = 40;
 
     private final DesignResult design;
+    private final Optional<ConfirmedAlternative> confirmed;
     private final boolean named;
     private final boolean detailed;
     private final List<String> lines = new ArrayList<>();
@@ -48,6 +51,7 @@ public final class AdviceSummary {
     private AdviceSummary(Assessment assessment, boolean detailed) {
         this.detailed = detailed;
         design = assessment.recommended();
+        confirmed = ConfirmedAlternative.of(assessment.designs());
         named = assessment
                 .scenario()
                 .target()
@@ -91,6 +95,7 @@ public final class AdviceSummary {
                         + DecidingReason.of(design)
                                 .map(clause -> Phrases.upperFirst(clause) + ". ")
                                 .orElse("") + choice.reason().text()));
+        confirmed.map(ConfirmedAlternative::text).ifPresent(this::paragraph);
         design.requirements().stream()
                 .collect(Collectors.groupingBy(
                         verdict -> List.of(verdict.need(), result(verdict)), LinkedHashMap::new, Collectors.toList()))

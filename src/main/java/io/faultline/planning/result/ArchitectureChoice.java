@@ -15,7 +15,21 @@ import java.util.Optional;
 /// @param trace what the architecture rules report about the design
 /// @param others for the recommendation, the architectures that have no design in the assessment; otherwise empty
 public record ArchitectureChoice(
-        String name, String qualifier, Check reason, List<Check> trace, List<OtherArchitecture> others) {
+        String name, String qualifier, Check reason, List<Check> trace, List<OtherArchitecture> others,
+        Role role) {
+
+    /// Why a design is in the assessment.
+    public enum Role {
+        /// The rules prefer it. It is the first design, unless the scenario names another architecture.
+        RECOMMENDED,
+        /// The scenario lists its architecture under `compare`.
+        ADDED,
+        OTHER;
+
+        public boolean isOf(DesignResult design) {
+            return design.choice().filter(choice -> choice.role() == this).isPresent();
+        }
+    }
 
     public String label() {
         return name + qualifier;
@@ -32,6 +46,6 @@ public record ArchitectureChoice(
     public record OtherArchitecture(
             ArchitectureName name, Check reason, List<Check> trace, Optional<BestDesign> best) {}
 
-    /// The outline of a design that is not assessed in full. Naming its architecture in the scenario does that.
+    /// The outline of a design that is not assessed in full. Listing its architecture under `compare` does that.
     public record BestDesign(String title, Cost cost, List<Change> changes) {}
 }

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /// The advisor's answer to a scenario.
 ///
 /// @param withoutPurchases the best design that needs only settings and the purchases which `buy` lists
-/// @param designs          one to three designs, the recommended one first
+/// @param designs          the recommended one first; those after the third meet everything while others are
+///                         Unknown, or were added by the user
 /// @param screening        the ratings of the scenario rules, from which the candidates come and which links remember
 public record Assessment(
         Scenario scenario, DesignResult withoutPurchases, List<DesignResult> designs, Advice screening) {

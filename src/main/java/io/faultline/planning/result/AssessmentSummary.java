@@ -37,6 +37,16 @@ public record AssessmentSummary(List<DesignResult> designs) {
         return hasRequirements() && new RecommendationText(designs).isRecommended();
     }
 
+    /// Returns whether a design is the recommendation, which follows an architecture that the scenario names.
+    public boolean isRecommended(int index) {
+        if (index == 0) {
+            return !isArchitectureNamed() && hasRecommendation();
+        }
+        return ArchitectureChoice.Role.RECOMMENDED.isOf(designs.get(index))
+                && new RecommendationText(designs.subList(index, designs.size())).isRecommended()
+                && designs.get(index).failed().size() <= designs.getFirst().failed().size();
+    }
+
     /// Returns the answer and its reason.
     public String headline() {
         return hasRequirements() ? new RecommendationText(designs).headline() : reason();

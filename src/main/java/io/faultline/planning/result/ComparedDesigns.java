@@ -1,14 +1,23 @@
 package io.faultline.planning.result;
 
+import io.faultline.planning.result.ArchitectureChoice.Role;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Decides which designs of an assessment are compared side by side. All lists hold indexes, in ascending order.
+///
+/// The first design and the recommendation always have a card, and so has the [ConfirmedAlternative]. The remaining
+/// cards go to the selected design, then to the added ones from the latest, and then to those that meet everything.
 ///
 /// @param cards at most three, always with the first and the selected design
 /// @param lines the designs that fail more requirements than the first, or for which there is no room
 /// @param otherSizes the designs that differ from an earlier one only in size, except the selected one
-public record ComparedDesigns(List<Integer> cards, List<Integer> lines, List<Integer> otherSizes) {
+/// @param nextReplaced the card that gives way to an added design; empty while there is room
+public record ComparedDesigns(
+        List<Integer> cards, List<Integer> lines, List<Integer> otherSizes, Optional<Integer> nextReplaced) {
 
     private static final int MOST_CARDS = 3;
 
@@ -16,35 +25,56 @@ public record ComparedDesigns(List<Integer> cards, List<Integer> lines, List<Int
     ///
     /// @param withSizes whether the other sizes were requested
     public static ComparedDesigns of(List<DesignResult> designs, int selected, boolean withSizes) {
+        List<Integer> all = IntStream.range(0, designs.size()).boxed().toList();
+        List<Integer> preferred = Stream.of(
+                        permanent(designs),
+                        Stream.of(selected),
+                        all.reversed().stream().filter(index -> Role.ADDED.isOf(designs.get(index))))
+                .flatMap(indexes -> indexes)
+                .distinct()
+                .toList();
         List<List<?>> outlines =
                 designs.stream().<List<?>>map(ComparedDesigns::outline).toList();
-        List<Integer> sizes = IntStream.range(0, designs.size())
-                .filter(index -> index != selected && outlines.indexOf(outlines.get(index)) < index)
-                .boxed()
+        List<Integer> sizes = all.stream()
+                .filter(index -> !preferred.contains(index) && outlines.indexOf(outlines.get(index)) < index)
                 .toList();
-        List<Integer> offered = IntStream.concat(IntStream.of(selected), IntStream.range(0, designs.size()))
-                .distinct()
-                .filter(index -> withSizes || !sizes.contains(index))
-                .boxed()
-                .toList();
+        List<Integer> offered =
+                all.stream().filter(index -> withSizes || !sizes.contains(index)).toList();
         int failed = designs.getFirst().failed().size();
-        List<Integer> cards = offered.stream()
-                .filter(index ->
-                        index == selected || designs.get(index).failed().size() <= failed)
+        Stream<Integer> others = offered.stream()
+                .filter(index -> designs.get(index).failed().size() <= failed)
+                .sorted(Comparator.comparing(index -> !ConfirmedAlternative.meetsEverything(designs.get(index))));
+        List<Integer> cards = Stream.concat(preferred.stream(), others)
+                .distinct()
                 .limit(MOST_CARDS)
-                .sorted()
                 .toList();
         return new ComparedDesigns(
-                cards, offered.stream().filter(index -> !cards.contains(index)).toList(), sizes);
+                cards.stream().sorted().toList(),
+                offered.stream().filter(index -> !cards.contains(index)).toList(),
+                sizes,
+                cards.stream().skip(MOST_CARDS - 1L).findFirst());
+    }
+
+    /// Returns the designs that never give way. One card remains for the user's choice.
+    private static Stream<Integer> permanent(List<DesignResult> designs) {
+        return Stream.of(
+                        Stream.of(0),
+                        IntStream.range(0, designs.size())
+                                .filter(index -> Role.RECOMMENDED.isOf(designs.get(index)))
+                                .limit(1)
+                                .boxed(),
+                        ConfirmedAlternative.of(designs).map(ConfirmedAlternative::index).stream())
+                .flatMap(indexes -> indexes)
+                .distinct()
+                .limit(MOST_CARDS - 1L);
     }
 
     /// A size with another verdict is a different answer, and so is the design without purchases.
-    private static List<?> outline(DesignResult summary) {
-        DesignResult assessed = summary;
+    private static List<?> outline(DesignResult design) {
         return List.of(
-                assessed.design().technologies(),
-                assessed.design().storage().kind(),
-                assessed.choice().isEmpty(),
-                summary.finalState());
+                design.design().technologies(),
+                design.design().storage().kind(),
+                design.choice().isEmpty(),
+                design.finalState());
     }
 }

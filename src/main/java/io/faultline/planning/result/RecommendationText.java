@@ -1,4 +1,5 @@
 package io.faultline.planning.result;
+import io.faultline.advisor.ScenarioField;
 
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.result.hardware.ArchitectureName;
@@ -30,11 +31,11 @@ record RecommendationText(List<DesignResult> designs) {
         }
         boolean advised =
                 !isNamed() && (first.finalState() == VerdictState.MET || first.finalState() == VerdictState.MET_IF);
-        return (advised ? "Use " + withArticle(first) : first.name()) + ": " + clause() + ".";
+        return (advised ? "Use " + withArticle(first) : first.name()) + ": " + endSentence(clause());
     }
 
     String reason() {
-        return Phrases.upperFirst(decidingReason().orElseGet(this::clause)) + ".";
+        return endSentence(Phrases.upperFirst(decidingReason().orElseGet(this::clause)));
     }
 
     private String clause() {
@@ -49,9 +50,21 @@ record RecommendationText(List<DesignResult> designs) {
         return advantage(first) + openQuestions(first);
     }
 
-    /// Gives no count, because one question can take several fields, and the form also offers optional ones.
+    /// Names the first missing answer. It gives no count, because one answer can make others unnecessary.
     private static String openQuestions(DesignResult design) {
-        return design.questions().isEmpty() ? "" : "; answers are missing";
+        if (design.questions().isEmpty()) {
+            return "";
+        }
+        List<ScenarioField<?>> missing = QuestionFields.missing(design);
+        if (missing.isEmpty()) {
+            return ". " + design.questions().getFirst().text().replaceFirst("\\.$", "");
+        }
+        return "; no answer yet for “" + missing.getFirst().label() + (missing.size() > 1 ? "” and others" : "”");
+    }
+
+    /// A clause can end with a rule's question.
+    private static String endSentence(String clause) {
+        return clause.endsWith("?") ? clause : clause + ".";
     }
 
     private Optional<String> decidingReason() {

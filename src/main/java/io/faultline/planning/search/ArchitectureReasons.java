@@ -173,6 +173,17 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                 evaluator.rate(outline).unsuitable().ifPresent(reason -> others.add(unfit(outline, reason)));
             }
         }
+        for (StandardArchitecture type : evaluator.scenario().target().compared()) {
+            if (!shown.contains(type)
+                    && others.stream().noneMatch(other -> other.name().type() == type)) {
+                Check reason = statement(
+                        CheckOutcome.WARNING,
+                        "It is no candidate for these requirements and this hardware.",
+                        "No candidate.");
+                others.add(new OtherArchitecture(
+                        new ArchitectureName(type, "", type.title()), reason, List.of(reason), Optional.empty()));
+            }
+        }
         return others;
     }
 

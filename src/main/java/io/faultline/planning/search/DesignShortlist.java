@@ -1,4 +1,8 @@
 package io.faultline.planning.search;
+import io.faultline.planning.result.verdict.VerdictState;
+import java.util.stream.Stream;
+import java.util.EnumSet;
+import io.faultline.planning.result.ArchitectureChoice.Role;
 
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
@@ -32,7 +36,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Selects the designs that are assessed in full: the recommendation, another size of it, and the alternatives that are
-/// best at something.
+/// best at something. Designs without open questions and the architectures that the user has added follow them, and
+/// displace none, so that links and positions keep their designs.
 final class DesignShortlist {
     private static final int MOST_DESIGNS = 3;
 
@@ -80,6 +85,75 @@ final class DesignShortlist {
                             || other.rank().unknown() <= first.rank().unknown())
                     .ifPresent(this::offer);
         }
+    }
+
+    /// Lists architectures that meet everything: one beside an Unknown first design, and as many as fill the cards
+    /// that Unknown alternatives would otherwise get.
+    private void addConfirmed() {
+        DesignPlan first = listed.getFirst().plan();
+        int open = isUnknown(first) ? 1 : 0;
+        boolean openAlternative = listed.stream()
+                .map(Listed::plan)
+                .anyMatch(plan -> plan.type() != first.type() && isUnknown(plan));
+        Set<StandardArchitecture> confirmed = listed.stream()
+                .map(Listed::plan)
+                .filter(DesignShortlist::meetsEverything)
+                .map(DesignPlan::type)
+                .collect(Collectors.toSet());
+        int wanted = openAlternative ? MOST_DESIGNS - open : open;
+        bestOfEachArchitecture()
+                .filter(plan -> meetsEverything(plan) && !confirmed.contains(plan.type()))
+                .limit(Math.max(0, wanted - confirmed.size()))
+                .forEach(this::add);
+    }
+
+    private static boolean isUnknown(DesignPlan plan) {
+        return plan.unmet() == 0 && plan.count(VerdictState.UNKNOWN) > 0;
+    }
+
+    private static boolean meetsEverything(DesignPlan plan) {
+        return plan.unmet() == 0 && plan.count(VerdictState.UNKNOWN) == 0;
+    }
+
+    private void addCompared() {
+        for (StandardArchitecture type : evaluator.scenario().target().compared()) {
+            if (!shownArchitectures().contains(type)) {
+                bestOfEachArchitecture().filter(plan -> plan.type() == type).forEach(this::add);
+            }
+        }
+    }
+
+    /// Returns the plans that are offered for assessment, in the order of preference.
+    private Stream<DesignPlan> bestOfEachArchitecture() {
+        Set<StandardArchitecture> seen = EnumSet.noneOf(StandardArchitecture.class);
+        return plans.stream().filter(plan -> seen.add(plan.type()) && reasons.fits(plan));
+    }
+
+    private Set<StandardArchitecture> shownArchitectures() {
+        return listed.stream()
+                .map(Listed::plan)
+                .filter(plan -> plan.isNamed() || !plan.design().technologies().isEmpty())
+                .map(plan -> plan.isNamed()
+                        ? plan.type()
+                        : ArchitectureName.of(plan.design()).type())
+                .collect(Collectors.toSet());
+    }
+
+    private Role role(Listed entry) {
+        DesignPlan plan = entry.plan();
+        Listed first = listed.getFirst();
+        if (entry.equals(first)) {
+            return plan.isNamed() ? Role.OTHER : Role.RECOMMENDED;
+        }
+        if (plan.type() == first.plan().type() || !entry.qualifier().isEmpty()) {
+            return Role.OTHER;
+        }
+        if (plan.equals(plans.getFirst()) && reasons.fits(plan)) {
+            return Role.RECOMMENDED;
+        }
+        return evaluator.scenario().target().compared().contains(plan.type()) && reasons.fits(plan)
+                ? Role.ADDED
+                : Role.OTHER;
     }
 
     private void listRecommendation(DesignPlan first) {
@@ -193,7 +267,13 @@ final class DesignShortlist {
     }
 
     private void offer(DesignPlan other) {
-        if (listed.size() < MOST_DESIGNS && listed.stream().noneMatch(entry -> isSame(entry.plan(), other))) {
+        if (listed.size() < MOST_DESIGNS) {
+            add(other);
+        }
+    }
+
+    private void add(DesignPlan other) {
+        if (listed.stream().noneMatch(entry -> isSame(entry.plan(), other))) {
             List<DesignAim> aims = aims(other);
             boolean repeated = listed.stream()
                     .anyMatch(
@@ -266,13 +346,8 @@ final class DesignShortlist {
     /// Returns the designs with their verdicts, the recommendation first.
     List<DesignResult> assess(AssessedOptions options) {
         select();
-        Set<StandardArchitecture> shown = listed.stream()
-                .map(Listed::plan)
-                .filter(plan -> plan.isNamed() || !plan.design().technologies().isEmpty())
-                .map(plan -> plan.isNamed()
-                        ? plan.type()
-                        : ArchitectureName.of(plan.design()).type())
-                .collect(Collectors.toSet());
+        addConfirmed();
+        addCompared();
         List<Architecture> architectures =
                 outlines.stream().map(InfrastructureDesign::architecture).toList();
         List<DesignPlan> tried = plans.stream()
@@ -288,7 +363,8 @@ final class DesignShortlist {
                     entry.qualifier(),
                     entry.reason(),
                     plan.rating().checks(),
-                    designs.isEmpty() ? reasons.others(shown) : List.of());
+                    designs.isEmpty() ? reasons.others(shownArchitectures()) : List.of(),
+                    role(entry));
             designs.add(new VerdictBuilder(options, evaluator, given, plan.isNamed() ? List.of(plan) : tried)
                     .build(PlanCompletion.complete(plan), false, entry.aims(), Optional.of(choice)));
         }

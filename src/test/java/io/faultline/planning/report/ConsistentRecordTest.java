@@ -1,4 +1,5 @@
 package io.faultline.planning.report;
+import io.faultline.planning.environment.migration.MigrationPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -147,6 +148,24 @@ class ConsistentRecordTest {
     void onlyUnsupportedGuestsAreARisk() {
         assertThat(summaryWithGuest("Microsoft Windows Server 2003")).contains("Unsupported guests", "1 guest ");
         assertThat(summaryWithGuest("Microsoft Windows Server 2022")).doesNotContain("Unsupported guests");
+    }
+
+    @Test
+    void todayJudgesTheGuestsForTheVersionThatTheDesignOrders() {
+        var vm = TestInventories.vm("App", "esx1", 8);
+        var inventory = TestInventories.of(List.of(TestInventories.host("esx1", "Prod", 256)), List.of(vm));
+        for (String target : List.of("replace", "keep", "{strategy: replace, windows: 2022}")) {
+            var environment = TestInventories.environment(
+                    inventory, "needs: {unplannedHostFailure: yes}\nhave: {windows: 2019}\ntarget: " + target);
+            var design = new Assessor(Advisor.shipped())
+                    .assess(environment.scenario())
+                    .recommended()
+                    .design();
+
+            assertThat(MigrationPlan.of(environment).orElseThrow().windows())
+                    .as(target)
+                    .isEqualTo(MigrationPlan.of(environment, design).orElseThrow().windows());
+        }
     }
 
     private static String summaryWithGuest(String system) {

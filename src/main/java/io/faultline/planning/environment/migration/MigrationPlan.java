@@ -1,4 +1,5 @@
 package io.faultline.planning.environment.migration;
+import io.faultline.advisor.TargetHardware;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
@@ -25,7 +26,10 @@ public record MigrationPlan(WindowsVersion windows, String summary, List<Migrati
         WindowsVersion windows = scenario.target()
                 .values()
                 .get(ScenarioField.WINDOWS)
-                .or(() -> scenario.have().get(ScenarioField.WINDOWS))
+                // Replacement hosts do not get the version of the old ones.
+                .or(() -> scenario.have()
+                        .get(ScenarioField.WINDOWS)
+                        .filter(_ -> !scenario.target().is(TargetHardware.Strategy.REPLACE)))
                 .orElse(WindowsVersion.WS2025);
         boolean ordered = Stream.of(
                         ScenarioField.SECOND_SITE_HOSTS,

@@ -41,7 +41,16 @@ public final class AssessmentJson {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
+    /// The limit of `designs` in the released schema.
+    private static final int MOST_DESIGNS = 3;
+
     private AssessmentJson() {}
+
+    /// Returns the node of the design at an index of [Assessment#designs()].
+    public static ObjectNode designAt(ObjectNode root, int index) {
+        return root.withObject(
+                index < MOST_DESIGNS ? "/designs/" + index : "/furtherDesigns/" + (index - MOST_DESIGNS));
+    }
 
     public static ObjectNode of(Assessment assessment) {
         DesignResult current = assessment.withoutPurchases();
@@ -54,8 +63,10 @@ public final class AssessmentJson {
         EvidenceJson.addTo(root, assessment);
         ArrayNode warnings = root.putArray("warnings");
         assessment.scenario().warnings().forEach(warnings::add);
-        ArrayNode designs = root.putArray("designs");
-        assessment.designs().forEach(design -> designs.add(design(design)));
+        for (int index = 0; index < assessment.designs().size(); index++) {
+            root.withArray(index < MOST_DESIGNS ? "/designs" : "/furtherDesigns")
+                    .add(design(assessment.designs().get(index)));
+        }
         root.set("otherArchitectures", ArchitectureJson.others(assessment.recommended()));
         return root;
     }

@@ -74,6 +74,7 @@ public record HostConfigurationBuilder(
         // The same hosts at two sites can form several architectures.
         return design.scenario()
                 .target()
+                .withCompared(List.of())
                 .withArchitecture(Optional.of(type)
                         .filter(_ ->
                                 design.topology().secondaryHosts() > 0 || type == StandardArchitecture.SITE_RECOVERY));

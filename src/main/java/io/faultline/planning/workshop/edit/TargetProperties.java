@@ -27,7 +27,9 @@ public final class TargetProperties {
         return TARGET.part("strategy", TargetHardware::strategy, (before, strategy) -> {
             earlier.put(before.strategy(), before);
             var empty = new TargetHardware(strategy, strategy.flatMap(_ -> before.storage()), Holdings.NEW);
-            return earlier.getOrDefault(strategy, empty).withArchitecture(before.architecture());
+            return earlier.getOrDefault(strategy, empty)
+                    .withArchitecture(before.architecture())
+                    .withCompared(before.compared());
         });
     }
 
@@ -66,6 +68,7 @@ public final class TargetProperties {
                 Optional.of(target.strategy().orElse(Strategy.REPLACE)),
                 storage,
                 target.values(),
-                target.architecture());
+                target.architecture(),
+                target.compared());
     }
 }

@@ -1,4 +1,6 @@
 package io.faultline.ui.workshop.options;
+import java.util.function.IntConsumer;
+import io.faultline.planning.result.ArchitectureChoice;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Article;
@@ -51,10 +53,15 @@ final class OptionCard extends Article {
     private final Div total = Pieces.div("option-total");
     private final Div totalRow = row("Total", total);
     private final NativeButton select;
+    private final NativeButton remove;
 
-    OptionCard(FlowState state, int index) {
+    /// Creates the card of the design at an index.
+    ///
+    /// @param removal removes a design that the user has added
+    OptionCard(FlowState state, int index, IntConsumer removal) {
         this.state = state;
         this.index = index;
+        remove = Controls.link("Remove", () -> removal.accept(index));
         select = Controls.button("Select", "", () -> state.select(index));
         conditions = Controls.link("", () -> ConditionsDialog.open(state, index));
         cpu = whatIfLink("", WhatIfTopic.CPU);
@@ -66,7 +73,7 @@ final class OptionCard extends Article {
                 new Div(effectText, whatIfLink(WhatIfTopic.RECOVERY.title(), WhatIfTopic.RECOVERY)));
         addClassName("option-card");
         add(
-                Pieces.div("option-name", name, badge),
+                Pieces.div("option-name", name, badge, remove),
                 diagram,
                 Pieces.div(
                         "option-row option-recovery",
@@ -90,6 +97,8 @@ final class OptionCard extends Article {
         name.setText(design.name());
         getElement().setAttribute("aria-label", design.name());
         badge.setVisible(recommended);
+        remove.setVisible(state.canEdit() && ArchitectureChoice.Role.ADDED.isOf(design));
+        remove.setAriaLabel("Remove: " + design.name());
         Stream.of(verdict, total).forEach(Div::removeAll);
         showTopic(cpu, design.cpuSummary());
         showTopic(quorum, design.quorumSummary());
@@ -124,6 +133,10 @@ final class OptionCard extends Article {
     /// Selects the design from its line, which disappears together with the focus.
     void selectAndFocus() {
         state.select(index);
+        focus();
+    }
+
+    void focus() {
         select.focus();
     }
 

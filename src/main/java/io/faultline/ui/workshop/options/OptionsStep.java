@@ -49,11 +49,13 @@ public final class OptionsStep extends StepPane {
     private final NativeButton sizes = Controls.link("", this::toggleSizes);
     private final NativeButton reset;
     private final NativeButton requirements;
+    private final AddedOptions added;
     private boolean withSizes;
 
     public OptionsStep(FlowState state) {
         super(state);
         addClassName("options-step");
+        added = new AddedOptions(state);
         selector = new SegmentedControl<>("Failure", FailedPart::title, part -> state.selectFailure(part.name()));
         toolbar = Pieces.div(
                 "options-toolbar",
@@ -61,7 +63,7 @@ public final class OptionsStep extends StepPane {
                 selector,
                 Controls.link("Failure details", () -> FailureDetails.open(state)),
                 legend);
-        reset = Controls.link("Return to the recommendation", () -> OtherOptionsList.assess(state, Optional.empty()));
+        reset = Controls.link("Return to the recommendation", this::returnToRecommendation);
         requirements = Controls.link("Go to Requirements", () -> state.goTo(FlowStep.REQUIREMENTS));
         headline.addClassName("flow-result");
         grid.add(others);
@@ -136,27 +138,24 @@ public final class OptionsStep extends StepPane {
                 .ifPresent(worst -> problem.add(ProblemLine.of(state, selected, worst)));
         problem.add(CoverageNotes.lines(state, selected, state::selectedIndex));
         for (int index = cards.size(); index < designs.size(); index++) {
-            cards.add(new OptionCard(state, index));
+            cards.add(new OptionCard(state, index, added::remove));
             grid.addComponentAtIndex(index, cards.getLast());
         }
         for (int index = 0; index < cards.size(); index++) {
             cards.get(index).setVisible(compared.cards().contains(index));
         }
-        boolean named = summary.isArchitectureNamed();
+        
         boolean priced = designs.stream()
                 .anyMatch(design ->
                         PriceTotal.of(design, state.inputs().given().prices()).isPresent());
         compared.cards()
                 .forEach(index -> cards.get(index)
-                        .show(designs.get(index), index == 0 && !named && summary.hasRecommendation(), priced));
+                        .show(designs.get(index), summary.isRecommended(index), priced));
         grid.getElement()
                 .setAttribute("data-cards", String.valueOf(compared.cards().size()));
-        var lines = new OtherOptionsList(
-                state,
-                compared.lines(),
-                compared.cards().size() > 1,
-                index -> cards.get(index).selectAndFocus());
-        if (changed("others", compared.lines(), lines.getElement().getTextRecursively())) {
+        added.takeFocusTarget().filter(compared.cards()::contains).ifPresent(index -> cards.get(index).focus());
+        var lines = new OtherOptionsList(state, compared, added, index -> cards.get(index).selectAndFocus());
+        if (changed("others", compared, lines.getElement().getTextRecursively())) {
             otherLines.removeAll();
             otherLines.add(
                     lines.getChildren().findAny().isPresent()
@@ -179,6 +178,11 @@ public final class OptionsStep extends StepPane {
         bases.forEach(basis -> legend.add(basis.legend()));
         legend.add(Pieces.span("recovery-key is-target", "Target"));
         legend.setVisible(!bases.isEmpty());
+    }
+
+    private void returnToRecommendation() {
+        state.select(0);
+        added.editTarget(target -> target.withArchitecture(Optional.empty()));
     }
 
     private void toggleSizes() {

@@ -1,65 +1,70 @@
 package io.faultline.ui.workshop.options;
+import com.vaadin.flow.component.Text;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.result.ConfirmedAlternative;
+import io.faultline.planning.result.ComparedDesigns;
 
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
-import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.planning.result.ArchitectureChoice;
-import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
-import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /// The designs and architectures that have no card, each with the reason why it is not recommended.
 final class OtherOptionsList extends UnorderedList {
 
-    /// Creates the list.
-    ///
-    /// @param designs the indexes of the designs without a card
-    /// @param brief whether to give the reasons in a few words
-    OtherOptionsList(FlowState state, List<Integer> designs, boolean brief, IntConsumer select) {
-        AssessmentSummary summary = state.summary();
-        for (int index : designs) {
-            DesignResult design = summary.designs().get(index);
-            String reason = design.failed().isEmpty()
-                    ? design.choice()
-                            .map(choice -> text(choice.reason(), brief))
-                            .orElse(design.status() + ".")
-                    : Phrases.list(design.failed().stream()
-                                    .map(RequirementSummary::title)
-                                    .toList()) + " not met.";
-            addLine(design.name(), reason).add(link("Select", design.name(), () -> select.accept(index)));
+    OtherOptionsList(FlowState state, ComparedDesigns compared, AddedOptions added, IntConsumer select) {
+        List<DesignResult> designs = state.summary().designs();
+        boolean brief = compared.cards().size() > 1;
+        boolean open = compared.cards().stream()
+                .anyMatch(index -> designs.get(index).finalState() == VerdictState.UNKNOWN);
+        for (int index : compared.lines()) {
+            DesignResult design = designs.get(index);
+            ListItem line = addLine(design.name(), reason(design, brief, open));
+            line.add(link("Select", design.name(), () -> select.accept(index)));
+            if (state.canEdit() && ArchitectureChoice.Role.ADDED.isOf(design)) {
+                line.add(new Text(" "), link("Remove", design.name(), () -> added.remove(index)));
+            }
         }
-        for (var other : summary.designs()
-                .getFirst()
-                .choice()
-                .map(ArchitectureChoice::others)
-                .orElse(List.of())) {
+        var others = designs.getFirst().choice().map(ArchitectureChoice::others).orElse(List.of());
+        for (var other : others) {
             ListItem line = addLine(other.name().text(), text(other.reason(), brief));
             if (state.canEdit() && other.best().isPresent()) {
                 line.add(link(
-                        "Assess",
-                        other.name().text(),
-                        () -> assess(state, Optional.of(other.name().type()))));
+                        "Assess", other.name().text(), () -> added.add(other.name().type(), compared.nextReplaced())));
             }
+        }
+        if (state.canEdit() && others.stream().anyMatch(other -> other.best().isPresent())) {
+            compared.nextReplaced()
+                    .ifPresent(index -> add(Pieces.in(
+                            new ListItem("Assess moves “" + designs.get(index).name() + "” to this list."),
+                            "other-options-note")));
         }
     }
 
-    /// Names the architecture of the first design, or leaves that choice to the rules again.
-    static void assess(FlowState state, Optional<StandardArchitecture> architecture) {
-        state.select(0);
-        state.edit(scenario -> scenario.withTarget(scenario.target().withArchitecture(architecture)))
-                .ifPresent(refusal -> new FlowDialog("Not changed", new Paragraph(refusal)).open());
+    /// Returns why a design is not recommended.
+    ///
+    /// @param open whether a card is Unknown, so that a design which meets everything must say so
+    private static String reason(DesignResult design, boolean brief, boolean open) {
+        if (!design.failed().isEmpty()) {
+            return Phrases.list(design.failed().stream()
+                            .map(RequirementSummary::title)
+                            .toList()) + " not met.";
+        }
+        String status = design.status() + ".";
+        return design.choice()
+                .map(choice -> (open && ConfirmedAlternative.meetsEverything(design) ? status + " " : "")
+                        + text(choice.reason(), brief))
+                .orElse(status);
     }
 
     private static String text(Check reason, boolean brief) {

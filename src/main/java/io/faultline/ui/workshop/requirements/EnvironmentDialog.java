@@ -1,4 +1,5 @@
 package io.faultline.ui.workshop.requirements;
+import io.faultline.planning.result.QuestionFields;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
@@ -11,7 +12,6 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.workshop.edit.DemandProperties;
-import io.faultline.planning.workshop.edit.OpenQuestions;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
@@ -58,7 +58,7 @@ public final class EnvironmentDialog {
                 state.observe(
                         input,
                         () -> input.setVisible(state.inputs().given().have().has(field)
-                                || !OpenQuestions.isRuledOut(
+                                || !QuestionFields.isRuledOut(
                                         field, state.inputs().given())));
                 fields.add(input);
             }

@@ -57,7 +57,8 @@ public final class HardwareDialog {
         NativeButton copy = Controls.link(
                 "Fill in from the selected design",
                 () -> selected.get()
-                        .flatMap(hosts -> state.edit(latest -> latest.withTarget(hosts.asTarget())))
+                        .flatMap(hosts -> state.edit(latest -> latest.withTarget(
+                                hosts.asTarget().withCompared(latest.target().compared()))))
                         .ifPresent(status::fail));
         state.observe(hint, () -> {
             // Stays in place during a calculation, so that it keeps the focus.

@@ -1,4 +1,5 @@
 package io.faultline.ui.workshop.requirements;
+import io.faultline.planning.result.QuestionFields;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
@@ -97,7 +98,7 @@ final class KeyQuestions extends Div {
     private boolean applies(ScenarioField<?> field) {
         Scenario scenario = state.inputs().scenario();
         return !askedElsewhere.test(field)
-                && !OpenQuestions.isRuledOut(field, scenario)
+                && !QuestionFields.isRuledOut(field, scenario)
                 && !OpenQuestions.isForNewHosts(field, scenario);
     }
 

@@ -1,4 +1,5 @@
 package io.faultline.ui.workshop.requirements;
+import io.faultline.planning.result.QuestionFields;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -87,7 +88,7 @@ public final class QuestionDialog {
         Scenario given = state.inputs().given();
         return isForNewHosts(field)
                 ? TargetHardware.FIELDS.contains(field)
-                : given.have().has(field) || !(inputs.isImported(field) || OpenQuestions.isRuledOut(field, given));
+                : given.have().has(field) || !(inputs.isImported(field) || QuestionFields.isRuledOut(field, given));
     }
 
     private boolean isForNewHosts(ScenarioField<?> field) {

@@ -1,4 +1,5 @@
 package io.faultline.ui.workshop.summary;
+import io.faultline.planning.result.ConfirmedAlternative;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.dependency.StyleSheet;
@@ -83,7 +84,10 @@ public final class RecommendationPanel extends Aside {
         selected.setVisible(answered && state.selectedIndex() > 0);
         if (answered) {
             name.setText(summary.designs().getFirst().name());
-            reason.setText(summary.reason());
+            reason.setText(summary.reason()
+                    + ConfirmedAlternative.of(summary.designs())
+                            .map(other -> " " + other.text())
+                            .orElse(""));
             selected.setText("Selected instead: "
                     + summary.designs().get(state.selectedIndex()).name());
         } else if (state.inputs().problem().isEmpty()

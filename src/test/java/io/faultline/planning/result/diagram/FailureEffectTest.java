@@ -1,4 +1,5 @@
 package io.faultline.planning.result.diagram;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,10 +94,10 @@ class FailureEffectTest {
                 Collections.nCopies(4, designs(Founding.NO_SAN.scenario()).getFirst());
 
         assertThat(ComparedDesigns.of(sizes, 0, false))
-                .isEqualTo(new ComparedDesigns(List.of(0), List.of(), List.of(1, 2, 3)));
+                .isEqualTo(new ComparedDesigns(List.of(0), List.of(), List.of(1, 2, 3), Optional.empty()));
         assertThat(ComparedDesigns.of(sizes, 2, false).cards()).containsExactly(0, 2);
         assertThat(ComparedDesigns.of(sizes, 3, true))
-                .isEqualTo(new ComparedDesigns(List.of(0, 1, 3), List.of(2), List.of(1, 2)));
+                .isEqualTo(new ComparedDesigns(List.of(0, 1, 3), List.of(2), List.of(1, 2), Optional.of(1)));
     }
 
     private static List<DesignResult> designs(Scenario scenario) {

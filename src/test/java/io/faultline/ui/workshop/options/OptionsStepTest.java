@@ -69,19 +69,6 @@ class OptionsStepTest extends FlowFixture {
     }
 
     @Test
-    void anotherArchitectureCanBeAssessedAndDroppedAgain() {
-        SimulatedBrowser browser = advisor(newHosts(), FlowStep.OPTIONS);
-        List<String> recommended = browser.texts(".selected h2");
-
-        awaitDesigns(browser.press("Assess: Stretch cluster"));
-        assertThat(browser.texts(".selected h2")).containsExactly("Stretch cluster");
-        assertThat(browser.text()).contains("your choice").doesNotContain("Recommended");
-
-        awaitDesigns(browser.press("Return to the recommendation"));
-        assertThat(browser.texts(".selected h2")).isEqualTo(recommended);
-    }
-
-    @Test
     void participantsFollowTheFailureAndItsPlaybackOnNewHosts() {
         SimulatedBrowser facilitator = workshop(TestInventories.cluster(3, 6), FlowStep.OPTIONS);
 

@@ -1,0 +1,139 @@
+package io.faultline.planning.result;
+import io.faultline.advisor.TargetHardware;
+import io.faultline.advisor.Holdings;
+
+import static io.faultline.advisor.ScenarioField.AZURE;
+import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
+import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
+import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
+import static io.faultline.advisor.ScenarioField.DRAIN_WINDOW;
+import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
+import static io.faultline.advisor.ScenarioField.GROWTH_YEARS;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.HOST_CORE_RESERVE;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.HOST_MEMORY_RESERVE;
+import static io.faultline.advisor.ScenarioField.INITIAL_REPLICATION_WINDOW;
+import static io.faultline.advisor.ScenarioField.LOCAL_DRIVES;
+import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
+import static io.faultline.advisor.ScenarioField.PROCESSORS;
+import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
+import static io.faultline.advisor.ScenarioField.RESILIENCY;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
+import static io.faultline.advisor.ScenarioField.SECOND_VOLUME;
+import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
+import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
+import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
+import static io.faultline.advisor.ScenarioField.TO_AZURE;
+import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
+import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import static io.faultline.advisor.ScenarioField.WINDOWS;
+import static io.faultline.advisor.ScenarioField.WITNESS;
+import static io.faultline.advisor.ScenarioField.WITNESS_APART;
+import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
+import static io.faultline.advisor.ScenarioField.WRITES;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
+import io.faultline.planning.design.ReplicaTarget;
+import io.faultline.planning.result.verdict.Check;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds the scenario values that the open questions of the design rules ask for.
+public final class QuestionFields {
+
+    /// Settings that have a default, and answers that only stand in for figures.
+    public static final Set<ScenarioField<?>> OPTIONAL = Set.of(
+            GROWTH_PERCENT,
+            GROWTH_YEARS,
+            HOST_MEMORY_RESERVE,
+            HOST_CORE_RESERVE,
+            DRAIN_WINDOW,
+            INITIAL_REPLICATION_WINDOW,
+            RECOVERY_POINTS,
+            RESILIENCY,
+            COMPATIBILITY_MODE,
+            NEW_HOSTS,
+            USABLE_CAPACITY,
+            SPARE_MEMORY_FOR_ONE_HOST,
+            SECOND_SITE_CAPACITY);
+
+    private static final Set<ScenarioField<?>> AT_SECOND_SITE = Set.of(
+            SECOND_SITE_HOSTS,
+            SECOND_SITE_HOST_MEMORY,
+            SECOND_SITE_HOST_CORES,
+            SECOND_SITE_STORAGE,
+            SECOND_SITE_WINDOWS,
+            SECOND_SITE_CAPACITY,
+            BETWEEN_SITES);
+
+    private QuestionFields() {}
+
+    /// Returns the values whose absence leaves a verdict of a design Unknown, in the order of the form's questions.
+    static List<ScenarioField<?>> missing(DesignResult design) {
+        Holdings known = design.scenario().together().have();
+        // New hosts are sized from the other answers.
+        boolean replaced = design.scenario().target().is(TargetHardware.Strategy.REPLACE);
+        Stream<ScenarioField<?>> fields = design.questions().stream()
+                .sorted(Comparator.comparing(Check::topic))
+                .flatMap(QuestionFields::named);
+        return relevant(fields, design, design.scenario())
+                .filter(field -> !OPTIONAL.contains(field) && !design.design().values().isStated(field))
+                .filter(field -> !known.has(field) && !(replaced && TargetHardware.HOST_FIELDS.contains(field)))
+                .distinct()
+                .toList();
+    }
+
+    /// Returns whether the policy or another answer makes a question pointless.
+    public static boolean isRuledOut(ScenarioField<?> field, Scenario scenario) {
+        if (field.equals(AZURE) || field.equals(TO_AZURE)) {
+            return !scenario.policy().allowCloudServices();
+        }
+        return AT_SECOND_SITE.contains(field) && scenario.have().secondSite() == Told.NO;
+    }
+
+    /// Leaves out the fields that do not apply to a design.
+    public static Stream<ScenarioField<?>> relevant(
+            Stream<ScenarioField<?>> fields, DesignResult design, Scenario assessed) {
+        return fields.filter(field -> !isRuledOut(field, assessed))
+                .filter(field -> !field.equals(TO_AZURE) || design.design().replicatesTo(ReplicaTarget.AZURE_REGION));
+    }
+
+    /// Returns the fields that a check depends on.
+    public static Stream<ScenarioField<?>> named(Check check) {
+        return (check.fields().isEmpty() ? about(check.piece()) : check.fields()).stream();
+    }
+
+    /// Returns the likely fields for a rule that names none.
+    private static List<ScenarioField<?>> about(Piece piece) {
+        return switch (piece) {
+            case WITNESS -> List.of(WITNESS, WITNESS_KIND, WITNESS_APART);
+            case MEMORY -> List.of(HOST_MEMORY, VM_MEMORY, SECOND_SITE_HOST_MEMORY);
+            case VOLUME -> List.of(SECOND_VOLUME);
+            case DRIVES -> List.of(LOCAL_DRIVES, CAPACITY_DRIVES, CAPACITY_DRIVE_SIZE, CACHE_DRIVES);
+            case NETWORK -> List.of(STORAGE_NETWORK);
+            case LINE -> List.of(WRITES, BETWEEN_SITES, TO_AZURE);
+            case WINDOWS -> List.of(WINDOWS);
+            case HOSTS -> List.of(HOSTS);
+            case SHARED_STORAGE -> List.of(SHARED_STORAGE);
+            case DATACENTER -> List.of(DATACENTER_EDITION);
+            case PROCESSORS -> List.of(PROCESSORS);
+            case AZURE -> List.of(AZURE);
+            case SECOND_SITE -> List.of(SECOND_SITE, SECOND_SITE_HOSTS);
+            case SETTING, OTHER -> List.of();
+        };
+    }
+}

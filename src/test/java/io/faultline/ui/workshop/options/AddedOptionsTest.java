@@ -1,0 +1,90 @@
+package io.faultline.ui.workshop.options;
+import io.faultline.ui.flows.SimulatedBrowser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Scenario;
+import io.faultline.ui.advisor.AnswerFixture;
+import io.faultline.ui.workshop.flow.FlowFixture;
+import io.faultline.ui.workshop.flow.FlowStep;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+
+@NullMarked
+class AddedOptionsTest extends FlowFixture {
+
+    private static final String AZURE = "Cluster with Site Recovery";
+    private static final String REPLICA = "Cluster with Replica";
+    private static final String STRETCH = "Stretch cluster";
+    private static final String VOLUMES = "Cluster with Storage Replica";
+
+    @Autowired
+    AddedOptionsTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @Test
+    void assessAddsACardThatTheLinkKeepsUntilItIsRemoved() {
+        SimulatedBrowser browser = advisor(scenario(""), FlowStep.OPTIONS);
+        assertThat(cards(browser)).containsExactly(AZURE, REPLICA);
+        assertThat(browser.texts(".other-options-note")).isEmpty();
+
+        awaitDesigns(browser.press("Assess: " + STRETCH));
+        assertThat(cards(browser)).containsExactly(AZURE, REPLICA, STRETCH);
+        assertThat(browser.texts(".selected .option-name")).singleElement().asString().contains(AZURE, "Recommended");
+        assertThat(browser.texts(".other-options-note")).containsExactly("Assess moves “Stretch cluster” to this list.");
+
+        browser.press("Select: " + STRETCH);
+        SimulatedBrowser reopened = advisor(state(browser).linkQuery(), FlowStep.OPTIONS);
+        assertThat(cards(reopened)).containsExactly(AZURE, REPLICA, STRETCH);
+        assertThat(reopened.texts(".selected h2")).containsExactly(STRETCH);
+
+        awaitDesigns(browser.press("Assess: " + VOLUMES));
+        assertThat(cards(browser)).containsExactly(AZURE, REPLICA, VOLUMES);
+        awaitDesigns(browser.press("Remove: " + VOLUMES));
+        assertThat(cards(browser)).containsExactly(AZURE, REPLICA, STRETCH);
+        awaitDesigns(browser.press("Remove: " + STRETCH));
+        assertThat(state(browser).inputs().given()).isEqualTo(scenario(""));
+        assertThat(goTo(browser, FlowStep.REQUIREMENTS).text()).contains(REPLICA + " has no open question");
+    }
+
+    @Test
+    void participantsSeeTheCardAndCannotRemoveIt() {
+        SimulatedBrowser facilitator = workshop(scenario(""), FlowStep.OPTIONS);
+        SimulatedBrowser participant = participant(facilitator, "Ines", FlowStep.OPTIONS);
+
+        awaitDesigns(facilitator.press("Assess: " + STRETCH));
+
+        participant.await(() -> assertThat(cards(participant)).containsExactly(AZURE, REPLICA, STRETCH));
+        assertThat(participant.texts(".option-name")).noneMatch(text -> text.contains("Remove"));
+        assertThat(participant.texts(".other-options").getFirst()).doesNotContain("Assess");
+    }
+
+    @Test
+    void aNamedArchitectureIsStillJudgedFirst() {
+        SimulatedBrowser browser = advisor(scenario(", architecture: stretchCluster"), FlowStep.OPTIONS);
+        assertThat(browser.texts(".selected h2")).containsExactly(STRETCH);
+        assertThat(browser.text()).contains("your choice");
+        assertThat(browser.texts(".option-name").get(1)).contains(AZURE, "Recommended");
+
+        awaitDesigns(browser.press("Return to the recommendation"));
+        assertThat(browser.texts(".selected h2")).containsExactly(AZURE);
+    }
+
+    private static List<String> cards(SimulatedBrowser browser) {
+        return browser.texts(".option-name h2");
+    }
+
+    /// Returns a scenario whose recommendation is Unknown, because the link to Azure is not stated.
+    private static Scenario scenario(String target) {
+        return AnswerFixture.scenario("""
+            needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
+            have: {sharedStorage: yes, secondSite: no, azure: yes, writes: 5MB/s, vmMemory: 48GB, vmCount: 4,
+              vmStorage: 1TB}
+            target: {strategy: replace%s}
+            """.formatted(target));
+    }
+}
