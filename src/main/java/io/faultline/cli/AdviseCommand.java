@@ -82,6 +82,12 @@ final class AdviseCommand implements Callable<Integer> {
     private String format = "json";
 
     @Option(
+            names = "--as-printed",
+            description = "with --format text or markdown: leave out the rule IDs, lists of VMs, sources and "
+                    + "scenario file, as the printed record does")
+    private boolean asPrinted;
+
+    @Option(
             names = "--fail-on",
             paramLabel = "VERDICT",
             description = "not-met, unknown or met-if: exit with code 3 if the recommended design has that verdict "
@@ -240,7 +246,7 @@ final class AdviseCommand implements Callable<Integer> {
     private Report report(
             Assessment assessment, List<DesignProof> proofs, Assessor assessor, Optional<InventoryAdvice> imported) {
         Optional<DesignProof> proof = proofs.stream().findFirst();
-        return DecisionReport.write(
+        Report report = DecisionReport.write(
                 assessment.scenario(),
                 assessment.allDesigns(),
                 0,
@@ -249,6 +255,7 @@ final class AdviseCommand implements Callable<Integer> {
                 imported.map(advice -> advice.findings(assessment.recommended(), prove)),
                 DecisionNotes.NONE,
                 seed);
+        return asPrinted ? report.asPrinted() : report;
     }
 
     private static List<Threshold> thresholds(Assessor assessor, DesignProof proof) {

@@ -4,6 +4,7 @@ import io.faultline.advisor.Sentence;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.environment.migration.VmReadiness;
 import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.VmCoverage;
 import io.faultline.units.Units;
 import java.util.LinkedHashMap;
@@ -26,20 +27,23 @@ record AppendixSections(SectionWriter out) {
                         && section.blocks().stream().noneMatch(ReportBlock.ScenarioFile.class::isInstance))
                 .map(ReportSection::title)
                 .collect(Collectors.joining("; ", "Contents: ", "."));
+        String omitted = out.isFull()
+                ? ""
+                : " The Markdown download of this record adds the rule IDs, the lists of VMs, the sources and the"
+                        + " scenario file.";
         return Stream.concat(
-                        Stream.of(new ReportSection(2, "Appendix", List.of(new ReportBlock.Prose(contents)))),
+                        Stream.of(new ReportSection(2, "Appendix", List.of(new ReportBlock.Prose(contents + omitted)))),
                         sections.stream())
                 .toList();
     }
 
     void participation(DecisionNotes notes) {
-        out.section("Objections");
-        out.quote(notes.objections());
         out.section("Positions");
         out.table(
-                List.of("Participant", "Preferred design", "Reason"),
+                List.of("Participant", "Position", "Reason"),
                 notes.positions().stream()
-                        .map(position -> TableRow.of(position.participant(), position.design(), position.reason()))
+                        .map(position -> TableRow.of(
+                                position.participant(), Phrases.upperFirst(position.stance()), position.reason()))
                         .toList());
         out.section("Actions");
         out.table(
@@ -52,12 +56,12 @@ record AppendixSections(SectionWriter out) {
                         .toList());
     }
 
-    /// Lists every VM of which the signed part names the first few.
+    /// In the full appendix, lists every VM of which the signed part names the first few.
     void coverage(VmCoverage coverage, Function<Sentence, String> cite) {
         out.section("VMs to review");
         out.nestedBullets(coverage.entries().stream()
                 .map(entry ->
-                        new ReportBlock.Bullet(cite.apply(entry.check()), List.of(String.join(", ", entry.names()))))
+                        new ReportBlock.Bullet(cite.apply(entry.check()), names(entry.names())))
                 .toList());
     }
 
@@ -67,7 +71,7 @@ record AppendixSections(SectionWriter out) {
         out.nestedBullets(plan.work().stream()
                 .map(task -> new ReportBlock.Bullet(
                         task.title() + ". " + task.detail(),
-                        task.vms().isEmpty() ? List.of() : List.of(String.join(", ", task.vms()))))
+                        names(task.vms())))
                 .toList());
         out.subsection("Guest readiness");
         out.prose(MigrationPlan.NOTICE);
@@ -76,11 +80,16 @@ record AppendixSections(SectionWriter out) {
                         vm -> List.of(vm.operatingSystem(), vm.reason()), LinkedHashMap::new, Collectors.toList()));
         out.table(
                 List.of("Operating system", "VMs", "On Hyper-V"),
-                alike.values().stream().map(AppendixSections::readiness).toList());
+                alike.values().stream().map(this::readiness).toList());
     }
 
-    private static TableRow readiness(List<VmReadiness> vms) {
+    private List<String> names(List<String> vms) {
+        return out.isFull() && !vms.isEmpty() ? List.of(String.join(", ", vms)) : List.of();
+    }
+
+    private TableRow readiness(List<VmReadiness> vms) {
         VmReadiness first = vms.getFirst();
+        String names = vms.stream().map(VmReadiness::name).collect(Collectors.joining(", ", " VMs: ", "."));
         return new TableRow(
                 List.of(
                         first.operatingSystem().isEmpty() ? DecisionReport.UNKNOWN : first.operatingSystem(),
@@ -89,7 +98,6 @@ record AppendixSections(SectionWriter out) {
                 Optional.empty(),
                 first.support() == VmReadiness.Support.SUPPORTED
                         ? ""
-                        : first.reason()
-                                + vms.stream().map(VmReadiness::name).collect(Collectors.joining(", ", " VMs: ", ".")));
+                        : first.reason() + (out.isFull() ? names : ""));
     }
 }

@@ -36,7 +36,7 @@ record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings)
                         + (open + design.checks(CheckOutcome.NOT_CHECKED).size()) + " items are not checked. ";
     }
 
-    /// Names the rules by their titles. The appendix has their IDs.
+    /// Names the rules by their titles. The full appendix has their IDs.
     private List<String> exceptions() {
         return Stream.concat(
                         design.scenario().exemptions().stream().map(this::exception),

@@ -23,10 +23,10 @@ public record DecisionNotes(
     public static final DecisionNotes NONE =
             new DecisionNotes("", Optional.empty(), "", "", "", Optional.empty(), List.of(), List.of());
 
-    /// The choice of one participant.
+    /// The revealed position of one participant.
     ///
-    /// @param design the title of the design that the participant prefers
-    public record Position(String participant, String design, String reason) {}
+    /// @param stance follows the name, such as `agrees` or `prefers Stretch cluster`
+    public record Position(String participant, boolean agrees, String stance, String reason) {}
 
     public record Action(String text, String owner, Optional<LocalDate> due) {}
 

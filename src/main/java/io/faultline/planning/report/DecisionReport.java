@@ -12,9 +12,9 @@ import io.faultline.planning.design.Origin;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.report.text.AdviceText;
-import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.report.text.EvidenceText;
 import io.faultline.planning.result.AssessmentSummary;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignFindings;
 import io.faultline.planning.result.DesignResult;
@@ -22,7 +22,6 @@ import io.faultline.planning.result.TechnologyReasons;
 import io.faultline.planning.result.WeakPoints;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.verdict.DesignFinding;
-import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.Threshold;
@@ -43,8 +42,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the record of a decision: a summary to sign, then an appendix. It ends with the scenario file, which
-/// reproduces the recommendation.
+/// Writes the record of a decision: a summary to sign, then an appendix. The appendix is written twice: as it is
+/// printed, and in full with rule IDs, lists of VMs, sources and the scenario file, which reproduces the
+/// recommendation.
 public final class DecisionReport {
 
     static final String UNKNOWN = "Unknown";
@@ -55,15 +55,27 @@ public final class DecisionReport {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.UK);
 
     private final Scenario scenario;
+    private final DecisionReasons reasons;
     private final DesignResult design;
     private final Advice advice;
     private final List<DesignValueRow> values;
-    private final SectionWriter out = new SectionWriter();
+    private final SectionWriter out;
     private final Set<String> sources = new LinkedHashSet<>();
 
-    private DecisionReport(Scenario scenario, DesignResult design) {
+    private record Evidence(
+            List<DesignResult> designs,
+            BillOfMaterials bill,
+            Optional<DesignProof> proof,
+            long seed,
+            WeakPoints weakPoints,
+            Optional<EnvironmentFindings> findings,
+            Optional<MigrationPlan> migration) {}
+
+    private DecisionReport(Scenario scenario, DecisionReasons reasons, boolean full) {
         this.scenario = scenario;
-        this.design = design;
+        this.reasons = reasons;
+        this.design = reasons.chosen();
+        this.out = new SectionWriter(full);
         this.advice = design.advice();
         this.values = DesignValueRow.of(design);
     }
@@ -105,34 +117,12 @@ public final class DecisionReport {
                         .orElse(designs.get(index).failures()));
         DesignResult design = screens.designs().get(selected);
         WeakPoints weakPoints = new WeakPoints(design, thresholds);
-        DecisionReport report = new DecisionReport(scenario, design);
-        AppendixSections appendix = new AppendixSections(report.out);
+        var reasons = new DecisionReasons(screens, selected);
         BillOfMaterials bill = BillOfMaterials.of(design, scenario.prices());
-        String name = notes.title().isBlank() ? scenario.name() : notes.title();
-        appendix.participation(notes);
-        report.design();
-        new PurchaseSections(bill, report.out).notes();
-
-        report.requirements(proof, seed);
-        appendix.coverage(design.coverage(), report::cite);
-        findings.ifPresent(found -> {
-            EnvironmentSections.write(found, design, report.out);
-            FailureSections.write(found, report.out);
-        });
         Optional<MigrationPlan> migration =
                 findings.flatMap(found -> MigrationPlan.of(found.environment(), design.design()));
-        migration.ifPresent(plan -> {
-            appendix.leavingVmware(plan);
-            report.sources.addAll(plan.sources());
-        });
-        report.sizing(designs);
-        report.assumptions();
-        report.weakestPoints(
-                weakPoints, findings.map(EnvironmentFindings::currentFailures).orElse(List.of()));
-
-        new OptionSections(report.out, report.advice, report::cite).write(screens.designs(), selected);
-        new RuleTrace(design, report.out, report::cite).write();
-        report.appendix();
+        var evidence = new Evidence(designs, bill, proof, seed, weakPoints, findings, migration);
+        String name = notes.title().isBlank() ? scenario.name() : notes.title();
         String subject = (name.isBlank() ? "" : name.strip() + " · ") + "Decision record, "
                 + (notes.version() > 0 ? "version " + notes.version() : "unversioned")
                 + notes.date().map(date -> " · " + day(date)).orElse("");
@@ -140,9 +130,10 @@ public final class DecisionReport {
                 screens.recordTitle(selected),
                 subject,
                 "",
-                new SummaryPages(design, weakPoints, bill, findings, migration, notes)
+                new SummaryPages(reasons, design, weakPoints, bill, findings, migration, notes)
                         .write(subject + " · " + design.name()),
-                appendix.finish(),
+                new DecisionReport(scenario, reasons, false).appendix(evidence, notes),
+                new DecisionReport(scenario, reasons, true).appendix(evidence, notes),
                 findings.map(VmTableBuilder::build),
                 Optional.of(bill));
     }
@@ -152,15 +143,50 @@ public final class DecisionReport {
         return DAY.format(day);
     }
 
+    private List<ReportSection> appendix(Evidence evidence, DecisionNotes notes) {
+        var appendix = new AppendixSections(out);
+        appendix.participation(notes);
+        design();
+        new PurchaseSections(evidence.bill(), out).notes();
+        requirements(evidence.proof(), evidence.seed());
+        appendix.coverage(design.coverage(), this::cite);
+        evidence.findings().ifPresent(found -> {
+            EnvironmentSections.write(found, design, out);
+            FailureSections.write(found, out);
+        });
+        evidence.migration().ifPresent(plan -> {
+            appendix.leavingVmware(plan);
+            sources.addAll(plan.sources());
+        });
+        sizing(evidence.designs());
+        assumptions();
+        weakestPoints(
+                evidence.weakPoints(),
+                evidence.findings().map(EnvironmentFindings::currentFailures).orElse(List.of()));
+        new OptionSections(out, advice, this::cite).write(reasons);
+        if (out.isFull()) {
+            new RuleTrace(design, out, this::cite).write();
+            references();
+        }
+        return appendix.finish();
+    }
+
+    /// The rules' reason for any design but the first says why it is not recommended.
     private void reasons() {
+        Optional<String> ranking =
+                design.choice().filter(_ -> design.isBuilt()).map(choice -> out.cite(choice.reason()));
+        boolean first = reasons.selected() == 0;
         out.subsection("Reasons");
-        ArchitectureText.reason(design).ifPresent(out::prose);
-        List<String> quoted = TechnologyReasons.quoted(design);
+        ranking.filter(_ -> first).ifPresent(reason -> out.prose(design.label() + ": " + reason));
+        out.prose(first ? "" : reasons.inFavor());
+        List<String> quoted = TechnologyReasons.quoted(design, out::cite);
         Stream<String> further =
                 advice.design().because().stream().map(this::cite).filter(line -> !quoted.contains(line));
         out.bullets(
-                Stream.concat(TechnologyReasons.of(design).stream(), further).toList());
+                Stream.concat(TechnologyReasons.of(design, out::cite).stream(), further).toList());
         lines("Trade-offs", advice.design().despite());
+        ranking.filter(_ -> !first && !reasons.followsRecommendation())
+                .ifPresent(reason -> out.prose("Why the advisor did not rank it first: " + reason));
     }
 
     static List<String> topics(DesignResult design, String qualifier) {
@@ -255,7 +281,7 @@ public final class DecisionReport {
                 design.checks(CheckOutcome.NOT_CHECKED).stream().map(this::cite).toList());
 
         out.subsection("Values not specified");
-        out.prose(String.join("; ", EvidenceText.missingValues(design)));
+        out.prose(out.isFull() ? String.join("; ", EvidenceText.missingValues(design)) : "");
         out.subsection("Assumed values");
         out.bullets(values.stream()
                 .filter(row -> row.origin() == Origin.ASSUMED)
@@ -281,6 +307,13 @@ public final class DecisionReport {
                 .stream()
                 .map(entry -> entry.getValue() + ": " + entry.getKey())
                 .toList());
+        // The signed part names the exceptions by the titles of their rules.
+        if (out.isFull()) {
+            exceptions();
+        }
+    }
+
+    private void exceptions() {
         out.subsection("Disabled rules");
 
         out.bullets(advice.silenced().stream()
@@ -308,7 +341,7 @@ public final class DecisionReport {
         lines("Does not protect against", advice.design().doesNotProtect());
     }
 
-    private void appendix() {
+    private void references() {
         out.section("Sources");
         sources.remove("");
         List<String> internal = sources.stream()
@@ -338,9 +371,9 @@ public final class DecisionReport {
                 .toList());
     }
 
-    /// Returns the sentence with the ID of its rule, and adds its source to the list of sources.
+    /// Returns the sentence as the writer cites it, and adds its source to the list of sources.
     private String cite(Sentence sentence) {
         sources.add(sentence.source());
-        return Phrases.cite(sentence);
+        return out.cite(sentence);
     }
 }

@@ -35,8 +35,9 @@ public final class EarlierDesignReport {
             out.section("Objections");
             out.quote(notes.objections());
         }
-        out.section("Scenario file");
-        out.add(new ReportBlock.ScenarioFile(ScenarioText.of(scenario)));
-        return new Report(title, "Decision record", "", out.finish(), List.of(), Optional.empty());
+        var file = new ReportSection(
+                2, "Scenario file", List.of(new ReportBlock.ScenarioFile(ScenarioText.of(scenario))));
+        return new Report(
+                title, "Decision record", "", out.finish(), List.of(), List.of(file), Optional.empty(), Optional.empty());
     }
 }

@@ -10,6 +10,7 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.current.MigrationMatrix;
 import io.faultline.planning.result.current.PlacedVm;
 import io.faultline.planning.result.current.SizingFigure;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class EnvironmentSections {
                         .toList());
         findings.current().ifPresent(today -> {
             out.subsection("Verdicts on the current state");
-            RequirementRows.write(today, false, EvidenceText::details, out);
+            RequirementRows.write(today, false, verdict -> EvidenceText.details(verdict, out::cite), out);
             out.bullets(DecisionReport.topics(today, " today"));
         });
         out.subsection("Import warnings");
@@ -56,8 +57,9 @@ final class EnvironmentSections {
                 .collect(Collectors.groupingBy(
                         Environment.OmittedVm::reason,
                         TreeMap::new,
-                        Collectors.mapping(Environment.OmittedVm::name, Collectors.joining(", "))))
-                .forEach((reason, names) -> out.prose(reason + ": " + names + "."));
+                        Collectors.mapping(Environment.OmittedVm::name, Collectors.toList())))
+                .forEach((reason, names) -> out.prose(reason + ": "
+                        + (out.isFull() ? String.join(", ", names) : Plural.grouped(names.size(), "VM")) + "."));
         out.subsection(InventoryText.listsHosts(environment) ? "Hosts and their VMs" : "Assumed hosts and their VMs");
         Map<Integer, List<PlacedVm>> vms =
                 environment.placedVms().stream().collect(Collectors.groupingBy(PlacedVm::host));

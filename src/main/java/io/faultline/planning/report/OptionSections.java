@@ -7,6 +7,7 @@ import io.faultline.planning.report.ReportBlock.Bullet;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.report.text.AdviceText;
 import io.faultline.planning.report.text.ArchitectureText;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.units.Plural;
@@ -15,24 +16,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Writes the designs, architectures and technologies that were considered.
 ///
 /// @param cite returns a sentence with its rule, and records its source
 record OptionSections(SectionWriter out, Advice advice, Function<Sentence, String> cite) {
-    void write(List<DesignResult> designs, int selected) {
+    void write(DecisionReasons reasons) {
+        List<DesignResult> designs = out.isFull() ? reasons.summary().designs() : reasons.considered();
+        DesignResult chosen = reasons.chosen();
         out.section("Options");
         out.table(
                 List.of("Design", "Best for", "Requirements"),
-                IntStream.range(0, designs.size())
-                        .mapToObj(index -> option(designs.get(index), designs.get(selected), index == selected))
+                designs.stream()
+                        .map(design -> option(design, chosen, design.name().equals(chosen.name())))
                         .toList());
-        out.subsection("Alternatives to the recommendation");
-        out.bullets(ArchitectureText.alternatives(designs).stream()
-                .map(other -> other.name() + ": " + cite.apply(other.reason()))
-                .toList());
+        if (out.isFull()) {
+            out.subsection("Alternatives to the recommendation");
+            out.bullets(ArchitectureText.alternatives(designs).stream()
+                    .map(other -> other.name() + ": " + cite.apply(other.reason()))
+                    .toList());
+        }
         List<Option> unused = Stream.concat(
                         advice.options().stream(),
                         advice.further().stream().filter(option -> option.fit() == Option.Fit.BLOCKED))

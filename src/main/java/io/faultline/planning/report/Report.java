@@ -2,6 +2,7 @@ package io.faultline.planning.report;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A finished decision record. All text in it is plain text; each format escapes it as needed.
 ///
@@ -9,6 +10,9 @@ import java.util.Optional;
 /// @param subject what the record is about, shown with the title
 /// @param byline  who decided and when, in the head of a record of an earlier release; otherwise empty
 /// @param summary the sections before the appendix, which are signed
+/// @param details the appendix as it is shown and printed
+/// @param fullDetails replaces `details` in Markdown and text, and adds rule IDs, lists of VMs, sources and the
+///     scenario file; empty in a record of an earlier release, whose `details` have all that
 /// @param vmTable present if the record is about an inventory
 /// @param billOfMaterials empty in a record of an earlier release
 public record Report(
@@ -17,6 +21,7 @@ public record Report(
         String byline,
         List<ReportSection> summary,
         List<ReportSection> details,
+        List<ReportSection> fullDetails,
         Optional<VmTable> vmTable,
         Optional<BillOfMaterials> billOfMaterials) {
 
@@ -27,12 +32,24 @@ public record Report(
             List<ReportSection> summary,
             List<ReportSection> details,
             Optional<VmTable> vmTable) {
-        this(title, subject, byline, summary, details, vmTable, Optional.empty());
+        this(title, subject, byline, summary, details, List.of(), vmTable, Optional.empty());
     }
 
     public Report {
         summary = List.copyOf(summary);
         details = List.copyOf(details);
+        fullDetails = List.copyOf(fullDetails);
+    }
+
+    /// Returns the sections that Markdown and text have.
+    public List<ReportSection> allSections() {
+        return Stream.concat(summary.stream(), (fullDetails.isEmpty() ? details : fullDetails).stream())
+                .toList();
+    }
+
+    /// Returns the record with only what is shown and printed.
+    public Report asPrinted() {
+        return new Report(title, subject, byline, summary, details, List.of(), vmTable, billOfMaterials);
     }
 
     /// Omits the content, which may come from a confidential inventory.

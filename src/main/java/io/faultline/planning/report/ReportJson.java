@@ -36,6 +36,9 @@ public final class ReportJson {
                 .put("byline", report.byline());
         putObjects(root, "summary", report.summary(), ReportJson::writeSection);
         putObjects(root, "details", report.details(), ReportJson::writeSection);
+        if (!report.fullDetails().isEmpty()) {
+            putObjects(root, "fullDetails", report.fullDetails(), ReportJson::writeSection);
+        }
         report.vmTable().ifPresent(table -> writeVmTable(table, root.putObject("vmTable")));
         report.billOfMaterials().ifPresent(bill -> root.set("billOfMaterials", BillOfMaterialsJson.write(bill)));
         return JSON.writeValueAsString(root);
@@ -59,6 +62,7 @@ public final class ReportJson {
                     text(root, "byline"),
                     list(root.path("summary"), ReportJson::readSection),
                     list(root.path("details"), ReportJson::readSection),
+                    list(root.path("fullDetails"), ReportJson::readSection),
                     Optional.ofNullable(root.get("vmTable")).map(ReportJson::readVmTable),
                     Optional.ofNullable(root.get("billOfMaterials")).map(BillOfMaterialsJson::read));
         } catch (JacksonException _) {

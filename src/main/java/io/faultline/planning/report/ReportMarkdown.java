@@ -43,7 +43,7 @@ public final class ReportMarkdown {
                     .append(address)
                     .append("): the link reassesses the scenario and reports any changes.\n");
         }
-        Stream.concat(report.summary().stream(), report.details().stream()).forEach(section -> {
+        report.allSections().forEach(section -> {
             text.append('\n')
                     .append("#".repeat(section.level()))
                     .append(' ')

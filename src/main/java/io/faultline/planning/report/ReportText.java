@@ -30,7 +30,7 @@ public final class ReportText {
         ReportText out = new ReportText();
         out.paragraph("", "", report.title());
         out.paragraph("", "", report.subject());
-        Stream.concat(report.summary().stream(), report.details().stream())
+        report.allSections().stream()
                 .filter(section -> section.blocks().stream().noneMatch(ReportBlock.ScenarioFile.class::isInstance))
                 .forEach(out::section);
         return out.text.toString();

@@ -1,7 +1,9 @@
 package io.faultline.planning.report;
 
+import io.faultline.advisor.Sentence;
 import io.faultline.planning.report.ReportBlock.Bullet;
 import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.result.verdict.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +13,29 @@ final class SectionWriter {
     private record Draft(int level, String title, List<ReportBlock> blocks) {}
 
     private final List<Draft> drafts = new ArrayList<>();
+    private final boolean full;
+
+    /// Creates a writer for sections that are printed.
+    SectionWriter() {
+        this(false);
+    }
+
+    /// Creates a writer.
+    ///
+    /// @param full whether the sections are for [Report#fullDetails()]
+    SectionWriter(boolean full) {
+        this.full = full;
+    }
+
+    /// Returns whether rule IDs, lists of VMs and other reference material belong in these sections.
+    boolean isFull() {
+        return full;
+    }
+
+    /// Returns a statement, in the full appendix with the ID of its rule.
+    String cite(Sentence sentence) {
+        return full ? Phrases.cite(sentence) : sentence.text();
+    }
 
     void section(String title) {
         drafts.add(new Draft(2, title, new ArrayList<>()));

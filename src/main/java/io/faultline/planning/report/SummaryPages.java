@@ -3,6 +3,7 @@ package io.faultline.planning.report;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.environment.migration.VmReadiness;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.WeakPoints;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 
 /// Writes the part of a record that is signed. It is never shortened: a larger design takes more pages.
 record SummaryPages(
+        DecisionReasons reasons,
         DesignResult design,
         WeakPoints weakPoints,
         BillOfMaterials bill,
@@ -34,6 +36,7 @@ record SummaryPages(
     List<ReportSection> write(String subject) {
         var out = new SectionWriter();
         decision(out);
+        new ChoiceSections(reasons, notes).write(out);
         out.section("Results");
         new WorstCaseTable(design, findings, out).write();
         out.bullets(design.coverage().notes());
@@ -76,7 +79,6 @@ record SummaryPages(
                             .orElse("") + ".");
         }
         notes.review().ifPresent(date -> out.prose("Review on " + DecisionReport.day(date) + "."));
-        out.prose(notes.objections().isBlank() ? "" : "Objections were raised; see the appendix.");
         if (built) {
             out.add(ReportBlock.Diagram.of(DesignDiagram.of(design)));
         }

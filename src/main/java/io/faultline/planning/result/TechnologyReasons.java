@@ -1,6 +1,7 @@
 package io.faultline.planning.result;
 
 import io.faultline.advisor.Need;
+import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.planning.design.InfrastructureDesign;
@@ -12,16 +13,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Says for each technology of a design which requirements it serves, and the reason that the rules give.
+/// Says for each technology of a design which requirements it serves, and the reason that the rules give. The
+/// parameter `cite` words the statement of a rule.
 public final class TechnologyReasons {
 
     private TechnologyReasons() {}
 
-    public static List<String> of(DesignResult design) {
+    public static List<String> of(DesignResult design, Function<Sentence, String> cite) {
         List<String> reasons = new ArrayList<>();
-        design.design().technologies().forEach(technology -> reasons.add(reason(design, technology)));
+        design.design().technologies().forEach(technology -> reasons.add(reason(design, technology, cite)));
         if (!reasons.isEmpty()
                 && design.design().storage().kind() == StorageLayout.Kind.POOL
                 && !design.design().technologies().contains(Technology.STORAGE_SPACES_DIRECT)) {
@@ -32,13 +35,13 @@ public final class TechnologyReasons {
     }
 
     /// Returns the statements of rules that the reasons quote.
-    public static List<String> quoted(DesignResult design) {
+    public static List<String> quoted(DesignResult design, Function<Sentence, String> cite) {
         return design.design().technologies().stream()
-                .flatMap(technology -> statement(design, technology).stream())
+                .flatMap(technology -> statement(design, technology, cite).stream())
                 .toList();
     }
 
-    private static String reason(DesignResult design, Technology technology) {
+    private static String reason(DesignResult design, Technology technology, Function<Sentence, String> cite) {
         List<String> purposes = served(design, technology)
                 .map(verdict -> Phrases.lowerFirst(ScenarioTerms.title(verdict.need())))
                 .distinct()
@@ -48,10 +51,11 @@ public final class TechnologyReasons {
                 + (technology == Technology.HYPER_V_REPLICA && hasCluster(design.design())
                         ? " (each cluster requires the Hyper-V Replica Broker role)"
                         : "")
-                + statement(design, technology).map(text -> ": " + text).orElse(".");
+                + statement(design, technology, cite).map(text -> ": " + text).orElse(".");
     }
 
-    private static Optional<String> statement(DesignResult design, Technology technology) {
+    private static Optional<String> statement(
+            DesignResult design, Technology technology, Function<Sentence, String> cite) {
         List<Need> needs =
                 served(design, technology).map(RequirementVerdict::need).toList();
         Stream<String> stated = Stream.concat(design.advice().options().stream(), design.advice().further().stream())
@@ -59,12 +63,12 @@ public final class TechnologyReasons {
                 .flatMap(option -> option.because().stream())
                 .filter(line -> line.need().map(needs::contains).orElse(true))
                 .sorted(Comparator.comparing(line -> line.kind()))
-                .map(Phrases::cite);
+                .map(cite);
         // The scenario rules can be silent about a technology that only some workloads use.
         Stream<String> checked = served(design, technology)
                 .flatMap(verdict -> verdict.trace().stream())
                 .filter(check -> check.topic() == DesignTopic.RPO || check.topic() == DesignTopic.RTO)
-                .map(Phrases::cite);
+                .map(cite);
         return Stream.concat(stated, checked).findFirst();
     }
 

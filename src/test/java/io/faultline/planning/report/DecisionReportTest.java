@@ -22,8 +22,10 @@ class DecisionReportTest {
     }
 
     private static <T> Stream<T> blocks(Report report, String title, Class<T> type) {
-        return Stream.concat(report.summary().stream(), report.details().stream())
-                .filter(section -> section.title().startsWith(title))
+        return report.allSections().stream()
+                .filter(section -> title.equals("Options")
+                        ? section.title().equals(title)
+                        : section.title().startsWith(title))
                 .flatMap(section -> section.blocks().stream())
                 .filter(type::isInstance)
                 .map(type::cast);
@@ -60,6 +62,8 @@ class DecisionReportTest {
                 .containsSubsequence(
                         "## Decision",
                         "```mermaid",
+                        "## Options considered",
+                        "## Objections",
                         "## Results",
                         "## Conditions",
                         "## Risks",
@@ -69,7 +73,6 @@ class DecisionReportTest {
                         "Not checked: ",
                         "| Role | Name | Date | Signature |",
                         "## Appendix",
-                        "## Objections",
                         "## Positions",
                         "| Order memory | Linus | 15 January 2027 |",
                         "## Design",

@@ -107,7 +107,7 @@ class ReportFormatsTest {
                 .filteredOn(line -> line.startsWith("Decided by"))
                 .containsExactly("Decided by Ada on 3 December 2026.");
         assertThat(lines)
-                .contains("| Grace | Backup | \\> =1+1 \\<b\\>\\*x\\*\\</b\\> \\| \"y\" second line |")
+                .contains("| Grace | Prefers Backup | \\> =1+1 \\<b\\>\\*x\\*\\</b\\> \\| \"y\" second line |")
                 .containsOnlyOnce("## Decision", "## Objections", "```yaml");
     }
 
@@ -216,5 +216,15 @@ class ReportFormatsTest {
     private static Report frozen(String items) {
         return ReportJson.read(
                 "{\"version\": 1, \"billOfMaterials\": {\"currency\": \"EUR\", \"items\": [" + items + "]}}");
+    }
+
+    @Test
+    void aFrozenReportKeepsItsListsOfVmsAndItsScenarioForTheDownloadOnly() {
+        Report frozen = ReportJson.read(ReportJson.write(REPORT));
+
+        assertThat(ReportMarkdown.write(frozen)).contains("Template: Golden.", "(FC-001)", "## Sources", "```yaml");
+        assertThat(ReportMarkdown.write(frozen.asPrinted()))
+                .contains("Template: 1 VM.", "The Markdown download of this record adds")
+                .doesNotContain("Golden", "FC-001", "## Sources", "```yaml");
     }
 }

@@ -61,7 +61,12 @@ class SignedPartPropertiesTest {
             assertConditions(signed, design, bill);
             assertThat(ReportMarkdown.write(signed))
                     .doesNotContain("…")
-                    .doesNotContainPattern("\\b[A-Z]{2,3}-\\d{3}\\b");
+                    .contains("| Chosen | ");
+            assertThat(ReportMarkdown.write(full.asPrinted()))
+                    .doesNotContainPattern("\\b[A-Z]{2,3}-\\d{3}\\b")
+                    .doesNotContain("```yaml", "https://", "Values not specified", "Rule trace");
+            assertThat(DecisionReportTest.rows(signed, "Options considered"))
+                    .allSatisfy(row -> assertThat(row.cells().getLast()).containsPattern("[.?]$"));
         }
     }
 

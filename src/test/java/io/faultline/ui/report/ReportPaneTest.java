@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 class ReportPaneTest extends BrowserlessTest {
 
     @Test
-    void aWorkshopRecordOffersItsVmTableAndLinksOnlyToSources() {
+    void aWorkshopRecordOffersItsVmTableAndShowsNoReferenceMaterial() {
         ReportPane pane = new ReportPane(TestReports.WORKSHOP);
         assertThat(Screens.text(pane))
-                .contains("Print", "Save as Markdown", "Save VM table", "Leaving VMware", "<b>*x*</b>");
+                .contains("Print", "Save as Markdown", "Save VM table", "Leaving VMware", "<b>*x*</b>")
+                .doesNotContain("FC-001", "faultline/scenario/1", "Golden");
         assertThat(Screens.all(Screens.all(pane, ReportArticle.class).getFirst(), Anchor.class))
-                .isNotEmpty()
-                .allMatch(link -> link.hasClassName("source"));
+                .isEmpty();
     }
 
     @Test
@@ -57,5 +57,16 @@ class ReportPaneTest extends BrowserlessTest {
         assertThat(new ReportArticle(TestReports.WORKSHOP).getElement().getOuterHTML())
                 .contains("signed-part")
                 .doesNotContain("first-page");
+    }
+
+    @Test
+    void aRecordOfAnEarlierReleaseStillShowsItsSourcesAndScenario() {
+        Report frozen = ReportJson.read("""
+                {"version":1,"title":"T","details":[{"title":"Sources","blocks":[
+                 {"type":"links","addresses":["https://learn.microsoft.com/a"]},{"type":"scenario","text":"hosts: 3"}]}]}""");
+        var article = new ReportArticle(frozen);
+
+        assertThat(Screens.all(article, Anchor.class)).singleElement().matches(link -> link.hasClassName("source"));
+        assertThat(Screens.text(article)).contains("hosts: 3");
     }
 }

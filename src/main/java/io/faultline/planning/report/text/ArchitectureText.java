@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,13 +25,6 @@ public final class ArchitectureText {
     /// Returns a short name that tells the designs of one assessment apart, such as `Cluster with Replica`.
     public static String label(DesignResult design) {
         return design.label();
-    }
-
-    /// Returns the label and why the design is or is not recommended; empty if that does not apply.
-    public static Optional<String> reason(DesignResult design) {
-        return design.choice()
-                .filter(_ -> design.isBuilt())
-                .map(choice -> choice.label() + ": " + Phrases.cite(choice.reason()));
     }
 
     /// Returns the further designs, and then the architectures without a design. Those with the same reason share an

@@ -18,7 +18,8 @@ public final class RecordShortener {
             "Weakest points",
             "Design",
             "Rule trace",
-            "Notes on the purchases");
+            "Notes on the purchases",
+            "Options considered");
 
     private RecordShortener() {}
 

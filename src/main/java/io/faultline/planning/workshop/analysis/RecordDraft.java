@@ -8,6 +8,7 @@ import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.EnvironmentFindings;
 import io.faultline.planning.report.Report;
+import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.workshop.Workshop;
@@ -114,7 +115,9 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
 
     /// Adds the workshop's title, actions and revealed positions to what the facilitator has entered.
     public DecisionNotes complete(DecisionNotes entered, Workshop workshop) {
-        DesignChoices choices = designs.choices();
+        List<String> names = AssessmentSummary.of(designs.all()).designs().stream()
+                .map(DesignResult::name)
+                .toList();
         return new DecisionNotes(
                 workshop.title(),
                 entered.date(),
@@ -122,16 +125,9 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
                 entered.reason().strip(),
                 entered.objections().strip(),
                 entered.review(),
-                workshop.participants().stream()
-                        .filter(_ -> workshop.revealed())
-                        .flatMap(one -> one.position().stream()
-                                .map(position -> new DecisionNotes.Position(
-                                        one.name(),
-                                        choices.describe(position)
-                                                + (position.revision() < workshop.revision()
-                                                        ? " (before the last change)"
-                                                        : ""),
-                                        position.reason())))
+                StatedPosition.of(workshop, designs.choices(), names, index).stream()
+                        .map(one -> new DecisionNotes.Position(
+                                one.name(), one.agrees(), one.datedStance(), one.reason()))
                         .toList(),
                 workshop.actions().stream()
                         .map(action -> new DecisionNotes.Action(action.text(), action.owner(), action.due()))

@@ -55,7 +55,11 @@ public record StatedPosition(String name, boolean agrees, String stance, String 
 
     /// Returns the rest of the sentence that begins with the name.
     public String text() {
-        return " " + stance + (outdated ? " (before the last change)" : "")
-                + (reason.isBlank() ? "." : ": “" + reason + "”");
+        return " " + datedStance() + (reason.isBlank() ? "." : ": “" + reason + "”");
+    }
+
+    /// Returns the stance, marked if the inputs have changed since.
+    String datedStance() {
+        return stance + (outdated ? " (before the last change)" : "");
     }
 }

@@ -2,12 +2,15 @@ package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeTable;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.report.text.EvidenceText;
 import io.faultline.planning.result.ArchitectureChoice;
+import io.faultline.planning.result.AssessmentSummary;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.verdict.Check;
@@ -50,10 +53,14 @@ final class RequirementResults extends Div {
                         changes.addStatement((change.text() + ". " + change.reason()).strip(), change.causes()));
         List<Check> choice =
                 design.choice().map(ArchitectureChoice::reason).stream().toList();
+        int index = Math.max(0, all.stream().map(design::isSameDesign).toList().indexOf(true));
+        var reasons = new DecisionReasons(AssessmentSummary.of(all), index);
+        boolean first = index == 0;
         List<Check> failures = Check.select(
                 design.requirements().stream().flatMap(verdict -> verdict.reasons().stream()), CheckOutcome.FAILED);
         add(
-                DesignContent.section("Architecture", CitedList.of(choice, rules)),
+                DesignContent.section("Advantages", new Paragraph(first ? "" : reasons.inFavor())),
+                DesignContent.section(first ? "Architecture" : "Why it is not ranked first", CitedList.of(choice, rules)),
                 results(design, rules),
                 DesignContent.section(
                         "VMs to review",

@@ -60,7 +60,7 @@ class DecisionStepTest extends FlowFixture {
         page.fill("Owner", "Marc").press("Add action").press("Close");
 
         awaitText(page.press("Preview PDF"), "unversioned", "Hire");
-        assertThat(page.text() + ines.text()).doesNotContain("is on call", "Records (");
+        assertThat(page.text() + ines.text()).doesNotContain("is on call", "objects to", "Records (");
         awaitText(page.press("Record the decision").press("Record"), "Enter the rationale.");
         page.fill("Rationale", "We know it.")
                 .press("Close")
@@ -68,6 +68,11 @@ class DecisionStepTest extends FlowFixture {
                 .press("Record");
 
         awaitText(page, "Decision record, version 1", "We know it.", "It fits", "is on call", "Hire");
+        assertThat(page.text())
+                .containsSubsequence(
+                        "1 objection among the 2 stated positions",
+                        "Priya objects to all designs: “<b>Nobody</b> is on call”",
+                        "Approved for the customer");
         awaitText(ines, "agrees.", "objects to all designs: “<b>Nobody</b> is on call”", "Records (1)");
         assertThat(ines.press("Actions (1)").text())
                 .contains("Hire")

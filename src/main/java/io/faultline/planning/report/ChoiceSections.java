@@ -1,0 +1,70 @@
+package io.faultline.planning.report;
+
+import io.faultline.planning.report.DecisionNotes.Position;
+import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.result.DecisionReasons;
+import io.faultline.units.Plural;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Writes into the signed part which options were considered, why each was chosen or rejected, and who objected.
+record ChoiceSections(DecisionReasons reasons, DecisionNotes notes) {
+
+    void write(SectionWriter out) {
+        List<Position> dissent =
+                notes.positions().stream().filter(position -> !position.agrees()).toList();
+        out.section("Options considered");
+        out.prose(standing() + (dissent.isEmpty() && notes.objections().isBlank() ? " " + agreement() : ""));
+        List<TableRow> rows = new ArrayList<>();
+        rows.add(TableRow.of(reasons.chosen().name(), "Chosen", inFavor()));
+        reasons.rejected()
+                .forEach(option -> rows.add(TableRow.of(
+                        option.name() + (option.recommended() ? " (recommended)" : ""), "Rejected", option.reason())));
+        out.table(List.of("Option", "Decision", "Why"), rows);
+
+        out.section("Objections");
+        if (!dissent.isEmpty()) {
+            out.prose(Plural.of(dissent.size(), "objection") + " among the "
+                    + Plural.of(notes.positions().size(), "stated position") + ":");
+        }
+        // Two participants can have the same name and reason, so equal lines are kept.
+        out.nestedBullets(dissent.stream()
+                .map(position -> new ReportBlock.Bullet(describe(position), List.of()))
+                .toList());
+        out.quote(notes.objections());
+    }
+
+    private String standing() {
+        if (reasons.followsRecommendation()) {
+            return "The decision follows the advisor's recommendation.";
+        }
+        return reasons.recommended()
+                .map(design -> "The decision differs from the advisor's recommendation, " + design.name() + ".")
+                .orElse("The advisor recommends none of the designs.");
+    }
+
+    private String agreement() {
+        int stated = notes.positions().size();
+        return "No objection is recorded"
+                + (stated == 0
+                        ? "."
+                        : "; " + Plural.of(stated, "participant") + (stated == 1 ? " agrees." : " agree."));
+    }
+
+    /// The assessment may find nothing in favor of a design that people chose for reasons of their own.
+    private String inFavor() {
+        String found = reasons.inFavor();
+        if (reasons.followsRecommendation() && !found.isEmpty()) {
+            return found;
+        }
+        return (found + (notes.reason().isBlank() ? " No rationale is recorded." : " See the rationale above."))
+                .strip();
+    }
+
+    private static String describe(Position position) {
+        return position.participant() + " " + position.stance()
+                + (position.reason().isBlank()
+                        ? ", and gave no reason."
+                        : ": “" + position.reason().strip() + "”");
+    }
+}

@@ -1,0 +1,97 @@
+package io.faultline.planning.result;
+
+import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.RecoveryFigure;
+import io.faultline.planning.result.verdict.ScenarioTerms;
+import io.faultline.planning.result.verdict.VerdictState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds what one design does better than another. It compares their results and decides no verdict.
+record DesignAdvantages(DesignResult design, DesignResult other) {
+
+    /// A recovery figure counts as better if it is at most this share of the other one.
+    private static final double CLEARLY_SHORTER = 0.75;
+
+    /// Returns the results of the other design that are unknown or not met, where this design does better.
+    List<RequirementSummary> shortfallsOfOther() {
+        return other.byNeed().stream()
+                .filter(theirs -> !isMet(theirs)
+                        && design.requirement(theirs.need())
+                                .filter(ours -> ours.state().compareTo(theirs.state()) < 0)
+                                .isPresent())
+                .toList();
+    }
+
+    /// Returns predicates such as `needs no purchases`, those about requirements first.
+    List<String> predicates() {
+        List<String> found = new ArrayList<>();
+        List<String> met = shortfallsOfOther().stream()
+                .filter(theirs -> design.requirement(theirs.need())
+                        .filter(DesignAdvantages::isMet)
+                        .isPresent())
+                .map(theirs -> Phrases.lowerFirst(ScenarioTerms.title(theirs.need())))
+                .toList();
+        if (!met.isEmpty()) {
+            found.add("meets the " + Phrases.list(met) + (met.size() == 1 ? " requirement" : " requirements"));
+        }
+        for (RequirementSummary ours : design.byNeed()) {
+            other.requirement(ours.need())
+                    .filter(theirs -> isMet(ours) && isMet(theirs))
+                    .ifPresent(theirs -> compare(ours, theirs, found));
+        }
+        if (design.bill().lines().isEmpty() && !other.bill().lines().isEmpty()) {
+            found.add("needs no purchases");
+        }
+        int hosts = design.design().hosts().size();
+        int otherHosts = other.design().hosts().size();
+        if (design.configuration().isPresent() && other.configuration().isPresent() && hosts < otherHosts) {
+            found.add("needs fewer hosts (" + hosts + " instead of " + otherHosts + ")");
+        }
+        design.aims().stream()
+                .filter(aim -> !other.aims().contains(aim))
+                .flatMap(aim -> predicate(aim).stream())
+                .forEach(found::add);
+        return found;
+    }
+
+    private static void compare(RequirementSummary ours, RequirementSummary theirs, List<String> found) {
+        String need = Phrases.lowerFirst(ScenarioTerms.title(ours.need()));
+        if (unprotected(ours) < unprotected(theirs)) {
+            found.add("meets the " + need + " requirement for more VMs");
+        }
+        // The figures of different workloads cannot be compared.
+        if (ours.title().equals(theirs.title())) {
+            shorter(ours.rpo(), theirs.rpo())
+                    .ifPresent(figures -> found.add("loses less data in a " + need + " (RPO " + figures + ")"));
+            shorter(ours.rto(), theirs.rto())
+                    .ifPresent(figures -> found.add("has less downtime in a " + need + " (RTO " + figures + ")"));
+        }
+    }
+
+    private static Optional<String> shorter(Optional<RecoveryFigure> ours, Optional<RecoveryFigure> theirs) {
+        return ours.flatMap(own -> theirs.filter(longer -> longer.value().isPositive()
+                        && own.value().toMillis() <= CLEARLY_SHORTER * longer.value().toMillis())
+                .map(longer -> own.text() + " instead of " + longer.text()));
+    }
+
+    /// The aim of least cost rests on cost classes, which entered prices can contradict.
+    private static Optional<String> predicate(DesignAim aim) {
+        return switch (aim) {
+            case LEAST_CHANGE -> Optional.of("needs the least change");
+            
+            case SMALLER_HOSTS, SMALLEST_HOSTS -> Optional.of("uses smaller hosts");
+            case MATCHING_HOSTS -> Optional.of("adds hosts that match the existing ones");
+            case LEAST_COST, FEWEST_HOSTS, BEST_RECOVERY, OTHER_STORAGE, AS_SPECIFIED -> Optional.empty();
+        };
+    }
+
+    private static int unprotected(RequirementSummary result) {
+        return result.coverage().vms() - result.coverage().coveredVms();
+    }
+
+    private static boolean isMet(RequirementSummary result) {
+        return result.state() == VerdictState.MET || result.state() == VerdictState.MET_IF;
+    }
+}

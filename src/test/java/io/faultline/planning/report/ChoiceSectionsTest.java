@@ -1,0 +1,124 @@
+package io.faultline.planning.report;
+
+import static io.faultline.planning.report.DecisionReportTest.bullets;
+import static io.faultline.planning.report.DecisionReportTest.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.planning.report.DecisionNotes.Position;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.search.Assessor;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/// A reader of the signed part alone can say what was rejected, why, and who disagreed.
+@NullMarked
+class ChoiceSectionsTest {
+
+    /// Site Recovery is recommended, although its link is unknown and a cluster with Replica meets everything.
+    private static final String NO_SECOND_SITE = """
+            needs: {plannedHostMaintenance: yes, unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
+            have: {hosts: 6, hostMemory: 256GB, vmCount: 92, vcpus: 300, vmMemory: 700GB, vmStorage: 32TB,
+                   writes: 20MB/s, growthPercent: 20, secondSite: no, sharedStorage: yes}
+            target: {strategy: replace}
+            """;
+
+    private static final String LOST_BECAUSE = "It needs a second site";
+    private static final String RECOMMENDED = "Cluster with Site Recovery";
+
+    @Test
+    void anotherDesignThanTheRecommendationIsExplainedByItsAdvantages() {
+        Report report = report(NO_SECOND_SITE, "Cluster with Replica", notes("Our data stays here.", ""));
+
+        assertThat(signed(report)).contains("The decision differs from the advisor's recommendation, Cluster with Site Recovery.");
+        assertThat(option(report, "Cluster with Replica"))
+                .contains("Chosen", "Compared with Cluster with Site Recovery, it meets the site failure requirement")
+                .doesNotContain(LOST_BECAUSE);
+        assertThat(option(report, "Cluster with Site Recovery (recommended)"))
+                .contains("Rejected", "Site failure is unknown. Open question: ");
+        assertThat(ReportMarkdown.write(report))
+                .contains("### Reasons\n\nCompared with " + RECOMMENDED)
+                .containsSubsequence("### Trade-offs", "Why the advisor did not rank it first: " + LOST_BECAUSE);
+    }
+
+    @Test
+    void theRecommendationHasItsRuleAndTheOthersTheirObjections() {
+        Report report = report(NO_SECOND_SITE, RECOMMENDED, DecisionNotes.NONE);
+
+        assertThat(signed(report))
+                .contains("The decision follows the advisor's recommendation. No objection is recorded.")
+                .doesNotContain("## Objections", "(recommended)", "rationale");
+        assertThat(option(report, "Cluster with Replica")).contains("Rejected", LOST_BECAUSE);
+    }
+
+    @Test
+    void aNamedArchitectureIsNotPassedOffAsTheRecommendation() {
+        String named = NO_SECOND_SITE.replace("replace}", "replace, architecture: stretchCluster}");
+        Report report = report(named, "Stretch cluster", DecisionNotes.NONE);
+
+        assertThat(signed(report)).contains("differs from the advisor's recommendation, Cluster with Site Recovery.");
+        assertThat(option(report, "Stretch cluster"))
+                .contains("The scenario names this architecture.", "No rationale is recorded.");
+        assertThat(option(report, "Cluster with Replica")).contains("The chosen design has a similar drawback.");
+        assertThat(option(report, "Stretch cluster, smaller hosts")).contains("needs fewer hosts (4 instead of 6)");
+        assertThat(signed(report(named.replace("stretchCluster", "siteRecovery"), RECOMMENDED, DecisionNotes.NONE)))
+                .contains("The decision follows the advisor's recommendation.");
+    }
+
+    @Test
+    void everyObjectionIsSignedWithItsNameAndReason() {
+        var agrees = new Position("Ada", true, "agrees", "It is simple.");
+        var silent = new Position("Linus", false, "objects to all designs", "");
+        var dissents = new Position("Grace", false, "prefers Cluster with Replica", "No data in Azure.");
+        Report report = report(NO_SECOND_SITE, RECOMMENDED, notes("Cheap.", "Legal objects.", dissents, silent, agrees));
+
+        assertThat(signed(report))
+                .containsSubsequence("## Objections", "2 objections among the 3 stated positions:", "> Legal objects.")
+                .doesNotContain("No objection", "Ada");
+        assertThat(bullets(report, "Objections"))
+                .containsExactly(
+                        "Grace prefers Cluster with Replica: “No data in Azure.”",
+                        "Linus objects to all designs, and gave no reason.");
+        assertThat(signed(report(NO_SECOND_SITE, RECOMMENDED, notes("Cheap.", "", agrees))))
+                .contains("No objection is recorded; 1 participant agrees.");
+    }
+
+    @Test
+    void keepingTheHostsIsAnOptionOnlyIfThereAreHosts() {
+        String needs = "needs: {unplannedHostFailure: {rto: 10m}, storageMoveWithoutDowntime: yes}\n";
+        Report newBuild = DecisionReportTest.report(needs + "have: {vmCount: 25, vcpus: 80, vmMemory: 400GB, vmStorage: 10TB}");
+        Report upgrade = DecisionReportTest.report(
+                needs + "have: {hosts: 3, sharedStorage: yes, hostMemory: 256GB, vmMemory: 600GB, vcpus: 60}");
+
+        assertThat(ReportMarkdown.write(newBuild)).contains("Existing hosts, if any");
+        assertThat(ReportMarkdown.write(newBuild.asPrinted())).doesNotContain("Existing hosts, if any");
+        assertThat(option(upgrade, "No purchases")).contains("Rejected", " is not met. ");
+    }
+
+    private static Report report(String yaml, String name, DecisionNotes notes) {
+        Scenario scenario = TestReports.scenario(yaml);
+        List<DesignResult> designs = new Assessor(Advisor.shipped()).assess(scenario).allDesigns();
+        int selected = designs.stream().map(DesignResult::label).toList().indexOf(name);
+        return DecisionReport.write(scenario, designs, selected, Optional.empty(), List.of(), Optional.empty(), notes);
+    }
+
+    private static DecisionNotes notes(String rationale, String objections, Position... positions) {
+        return new DecisionNotes(
+                "", Optional.empty(), "", rationale, objections, Optional.empty(), List.of(positions), List.of());
+    }
+
+    private static String signed(Report report) {
+        return ReportMarkdown.write(new Report("", "", "", report.summary(), List.of(), Optional.empty()));
+    }
+
+    private static String option(Report report, String name) {
+        return rows(report, "Options considered").stream()
+                .filter(row -> row.cells().getFirst().equals(name))
+                .map(row -> String.join("|", row.cells()))
+                .findFirst()
+                .orElseThrow();
+    }
+}
