@@ -69,9 +69,11 @@ class AdviseBillOfMaterialsTest {
         assertThat(advise("prices: {currency: EUR, host: 9000.10}", "--format", "markdown")
                         .out())
                 .containsSubsequence(
-                        "Partial total: 9,000.10 EUR",
-                        "Not included: Boot drive (no price), Windows Server Datacenter (no price).",
-                        "## Appendix");
+                        "No total. Not priced: Windows Server Datacenter.", "8 two-core packs", "## Appendix")
+                .doesNotContain("Partial total");
+        assertThat(advise("prices: {currency: EUR, host: 9000, datacenterCorePack: 100}", "--format", "markdown")
+                        .out())
+                .containsSubsequence("Partial total: 9,800.00 EUR", "Not included: Boot drive (no price).");
         assertThat(bill("prices: {host: 9000.10, bootDrive: 0, datacenterCorePack: 700.05}")
                         .path("total")
                         .asDouble())
@@ -87,14 +89,14 @@ class AdviseBillOfMaterialsTest {
         Path file = folder.resolve("bill.xlsx");
 
         assertThat(advise(
-                                "prices: {currency: '=1+1', bootDrive: 0, datacenterCorePack: 700.05}",
+                                "prices: {currency: '=1+1', host: 0, datacenterCorePack: 700.05}",
                                 "--bill-of-materials",
                                 file.toString())
                         .code())
                 .isZero();
         try (var workbook = new ReadableWorkbook(file.toFile())) {
             List<Row> rows = workbook.getFirstSheet().read();
-            assertThat(rows.get(1).getCellText(6)).isEmpty();
+            assertThat(rows.get(2).getCellText(6)).isEmpty();
             assertThat(rows.get(4).getCellText(0)).isEqualTo("Partial total");
             assertThat(rows.get(4).getCell(6).asNumber()).isEqualByComparingTo("5600.40");
             assertThat(rows.get(4).getCell(7))

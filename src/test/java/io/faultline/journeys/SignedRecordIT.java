@@ -72,7 +72,7 @@ class SignedRecordIT extends Journey {
         Decision decision = Decision.NONE.said("Our team can operate it.", "Ines and Marc", "", Optional.empty());
         open("/advisor/record?s=" + ScenarioLink.of(scenario) + "&n=" + decision.text());
 
-        assertThat(page.locator(".signed-part")).containsText("Growth included: 20%", patiently());
+        assertThat(page.locator(".signed-part")).containsText("growth (20%)", patiently());
         assertTwoPages(page, "record-refresh");
         for (int width : List.of(390, 1_440)) {
             page.setViewportSize(width, 900);
@@ -90,7 +90,7 @@ class SignedRecordIT extends Journey {
                   vmMemory: 200GB, vmStorage: 2TB, writes: 5MB/s, sharedStorage: yes, witness: yes, clusterNetworks: 1,
                   secondSite: no, azure: yes, toAzure: 1Gbit/s, betweenSites: 1Gbit/s, roundTrip: 1ms }""")));
         Locator bill = page.locator(".purchases");
-        assertThat(bill).containsText("not priced", patiently());
+        assertThat(bill).containsText("Not priced", patiently());
         Locator site = page.getByLabel("Unit price: Second site");
         site.fill("-5");
         site.press("Enter");
@@ -105,6 +105,13 @@ class SignedRecordIT extends Journey {
         assertThat(bill.locator("tbody tr").first().locator("td").last()).not().hasText("–");
         assertThat(bill.locator("td input").nth(1)).isFocused();
         assertThat(bill.locator("td input").nth(1)).hasValue("9");
+        assertThat(bill).containsText("No total yet");
+        for (Locator price : bill.locator("td input").all()) {
+            if (price.inputValue().isEmpty()) {
+                price.fill("0");
+                price.press("Enter");
+            }
+        }
         assertThat(bill).containsText("12,500.50 EUR");
         assertThat(page).hasURL(Pattern.compile("d=best-recovery"));
         for (int width : List.of(390, 1_440)) {
@@ -115,7 +122,7 @@ class SignedRecordIT extends Journey {
         assertEquals(List.of(), Axe.serious(page, "bill of materials"));
 
         JoinIT.button(page, "Preview PDF").click();
-        assertThat(page.locator(".signed-part")).containsText("12,500.50 EUR per billing period", patiently());
+        assertThat(page.locator(".signed-part")).containsText("12,500.50 EUR per month", patiently());
         picture("record-preview");
         assertTwoPages(page, "record-preview");
         page.getByText("Record the decision").click();
@@ -135,7 +142,7 @@ class SignedRecordIT extends Journey {
         page.navigate(page.getByLabel("Link to this record").inputValue());
         assertThat(page.locator(".since")).containsText("the decision is unchanged.", patiently());
         assertThat(page.getByLabel("Rationale")).hasValue("Nobody is there at night.");
-        assertThat(page.locator(".signed-part")).containsText("charges: 12,500.50 EUR per billing period");
+        assertThat(page.locator(".signed-part")).containsText("charges: 12,500.50 EUR per month");
         Path saved = page.waitForDownload(
                         () -> page.getByText("Save bill of materials").click())
                 .path();

@@ -1,6 +1,4 @@
 package io.faultline.planning.report;
-import java.util.Optional;
-import io.faultline.planning.result.ConfirmedAlternative;
 
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 
@@ -9,12 +7,14 @@ import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.report.summary.PurchaseSummary;
 import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.report.text.ArchitectureText.Alternative;
 import io.faultline.planning.report.text.EvidenceText;
 import io.faultline.planning.result.ArchitectureChoice;
 import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.ConfirmedAlternative;
 import io.faultline.planning.result.DecidingReason;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,6 +45,7 @@ public final class AdviceSummary {
 
     private final DesignResult design;
     private final Optional<ConfirmedAlternative> confirmed;
+    private final PriceList prices;
     private final boolean named;
     private final boolean detailed;
     private final List<String> lines = new ArrayList<>();
@@ -52,6 +54,7 @@ public final class AdviceSummary {
         this.detailed = detailed;
         design = assessment.recommended();
         confirmed = ConfirmedAlternative.of(assessment.designs());
+        prices = PriceList.of(assessment);
         named = assessment
                 .scenario()
                 .target()
@@ -146,7 +149,7 @@ public final class AdviceSummary {
                 Stream.concat(
                         Stream.of(risks + ".").filter(_ -> !risks.isEmpty()),
                         new DesignRisks(design).longInitialReplications()));
-        list("Growth", Stream.of(new DesignAssumptions(design).growthSentence()).filter(text -> !text.isEmpty()));
+        list("Growth", Stream.of(new DesignAssumptions(design).growthSums()).filter(text -> !text.isEmpty()));
         list("Exceptions", EvidenceText.exceptions(design).stream());
         list("Warnings", design.checks(CheckOutcome.WARNING).stream().map(Check::text));
         Stream<String> brief = alternatives.stream()
@@ -166,6 +169,10 @@ public final class AdviceSummary {
                                 .map(other ->
                                         other.name() + ": " + other.reason().text()),
                         brief));
+        if (prices.hasPrices()) {
+            list("Totals", prices.totals().entrySet().stream().map(total -> total.getKey() + ": " + total.getValue()));
+            prices.cheaperThan(prices.designs().getFirst()).ifPresent(cheaper -> paragraph(cheaper.sentence()));
+        }
         String unchecked = EvidenceText.subjects(design.unchecked());
         paragraph((unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". ") + "For details, use --format text.");
         return lines;

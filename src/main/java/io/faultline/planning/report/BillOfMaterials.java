@@ -17,10 +17,31 @@ import java.util.function.Predicate;
 /// @param items       with the recurring ones last
 /// @param reservation why more may have to be bought; may be empty
 /// @param notes       what the owned equipment must provide, and what a quote adds
+/// @param period      what a recurring price is paid for
+/// @param missing     the main items of the whole bill whose amount is not known; no part has a total while any is
 public record BillOfMaterials(
-        String design, UnitPrices prices, List<BillLine> items, String reservation, List<String> notes) {
+        String design,
+        UnitPrices prices,
+        List<BillLine> items,
+        String reservation,
+        List<String> notes,
+        String period,
+        List<BillLine> missing) {
 
-    public static final BillOfMaterials EMPTY = new BillOfMaterials("", UnitPrices.NONE, List.of(), "", List.of());
+    public static final String MONTH = "month";
+    public static final BillOfMaterials EMPTY = of("", UnitPrices.NONE, List.of(), "", List.of());
+
+    /// Returns a bill with monthly recurring prices.
+    public static BillOfMaterials of(
+            String design, UnitPrices prices, List<BillLine> items, String reservation, List<String> notes) {
+        var priced = new BillOfMaterials(design, prices, items, reservation, notes, MONTH, List.of());
+        // Any quantity of a free item costs nothing.
+        List<BillLine> missing = items.stream()
+                .filter(line -> line.kind().isMain() && priced.amount(line).isEmpty())
+                .filter(line -> priced.unitPrice(line).map(price -> price.signum() > 0).orElse(true))
+                .toList();
+        return new BillOfMaterials(design, prices, items, reservation, notes, MONTH, missing);
+    }
 
     /// Returns the bill of a design, with the prices of its scenario.
     public static BillOfMaterials of(DesignResult design) {
@@ -38,7 +59,7 @@ public record BillOfMaterials(
                         : "");
         List<String> notes =
                 design.bill().notes().stream().map(PurchaseNote::text).toList();
-        return new BillOfMaterials(design.title(), prices, items, reservation.strip(), notes);
+        return of(design.title(), prices, items, reservation.strip(), notes);
     }
 
     /// Returns a label such as `EUR`; may be empty.
@@ -73,23 +94,41 @@ public record BillOfMaterials(
         return part(line -> !line.recurring());
     }
 
-    /// Returns the part of the bill that is paid for each billing period.
+    /// Returns the part of the bill that is paid for each [#period()].
     public BillOfMaterials recurring() {
         return part(BillLine::recurring);
     }
 
     public BillOfMaterials part(Predicate<BillLine> included) {
         return new BillOfMaterials(
-                design, prices, items.stream().filter(included).toList(), "", List.of());
+                design, prices, items.stream().filter(included).toList(), "", List.of(), period, missing);
     }
 
-    /// Returns the sum of the known amounts; empty if there are none. It is partial unless [#omitted()] is empty.
+    /// Returns whether any line has a price.
+    public boolean hasPrices() {
+        return items.stream().anyMatch(line -> unitPrice(line).isPresent());
+    }
+
+    /// Returns the total to show; empty while a main item is [#missing()]. It leaves out what is [#omitted()].
     public Optional<BigDecimal> total() {
+        return sum().filter(_ -> missing.isEmpty());
+    }
+
+    /// Returns the sum of the known amounts that need no confirmation; empty if there are none.
+    public Optional<BigDecimal> sum() {
         return items.stream()
                 .filter(line -> !line.disputed())
                 .flatMap(line -> amount(line).stream())
                 .reduce(BigDecimal::add)
                 .map(BillOfMaterials::withCents);
+    }
+
+    /// Returns the amount of the licenses that may not be needed, which no total includes; empty if there are none.
+    public Optional<BigDecimal> toConfirm() {
+        return items.stream()
+                .filter(BillLine::disputed)
+                .flatMap(line -> amount(line).stream())
+                .reduce(BigDecimal::add);
     }
 
     /// Returns the lines that the total leaves out.

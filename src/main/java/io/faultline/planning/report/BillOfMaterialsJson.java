@@ -20,6 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
 /// A bill of materials in the output of `advise` and in a frozen record. Never rename or remove a key.
 public final class BillOfMaterialsJson {
 
+    /// Releases before 0.6.0 left the period to the user.
+    private static final String UNNAMED_PERIOD = "billing period";
+
     private BillOfMaterialsJson() {}
 
     /// Returns the bill without the figures that are unknown. An incomplete sum is `partialTotal`, never `total`.
@@ -29,6 +32,9 @@ public final class BillOfMaterialsJson {
                 .put("design", bill.design())
                 .put("currency", bill.currency())
                 .put("reservation", bill.reservation());
+        if (!bill.period().equals(UNNAMED_PERIOD)) {
+            root.put("period", bill.period());
+        }
         ArrayNode items = root.putArray("items");
         for (BillLine item : bill.items()) {
             ObjectNode node = items.addObject()
@@ -63,7 +69,7 @@ public final class BillOfMaterialsJson {
     }
 
     private static void writeTotal(ObjectNode node, BillOfMaterials bill) {
-        bill.total().ifPresent(sum -> node.put(bill.omitted().isEmpty() ? "total" : "partialTotal", sum));
+        bill.sum().ifPresent(sum -> node.put(bill.omitted().isEmpty() ? "total" : "partialTotal", sum));
         BillOfMaterialsText.lacking(bill).forEach(node.putArray("lacking")::add);
     }
 
@@ -82,12 +88,15 @@ public final class BillOfMaterialsJson {
                 (own ? ofItems : ofKinds).put(key, node.get("unitPrice").decimalValue());
             }
         }
-        return new BillOfMaterials(
-                root.path("design").asString(""),
-                new UnitPrices(root.path("currency").asString(""), ofKinds, ofItems),
-                List.copyOf(lines),
-                root.path("reservation").asString(""),
-                root.path("notes").valueStream().map(JsonNode::asString).toList());
+        String design = root.path("design").asString("");
+        var prices = new UnitPrices(root.path("currency").asString(""), ofKinds, ofItems);
+        String reservation = root.path("reservation").asString("");
+        List<String> notes = root.path("notes").valueStream().map(JsonNode::asString).toList();
+        // A record of an earlier release keeps the partial totals that were signed.
+        return root.has("period")
+                ? BillOfMaterials.of(design, prices, List.copyOf(lines), reservation, notes)
+                : new BillOfMaterials(
+                        design, prices, List.copyOf(lines), reservation, notes, UNNAMED_PERIOD, List.of());
     }
 
     private static BillLine readLine(JsonNode node) {

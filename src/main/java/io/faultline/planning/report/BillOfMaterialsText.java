@@ -9,6 +9,7 @@ import java.text.DecimalFormatSymbols;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The table and the total of a bill of materials, as the record and the pages word them.
@@ -27,12 +28,10 @@ public final class BillOfMaterialsText {
     }
 
     static List<String> columns(BillOfMaterials bill) {
-        return List.of("Item", "Site", "Quantity", "Unit price", "Amount").subList(0, hasPrices(bill) ? 5 : 3);
+        return List.of("Item", "Site", "Quantity", "Unit price", "Amount").subList(0, bill.hasPrices() ? 5 : 3);
     }
 
-    private static boolean hasPrices(BillOfMaterials bill) {
-        return bill.items().stream().anyMatch(item -> bill.unitPrice(item).isPresent());
-    }
+    
 
     static String name(BillLine item) {
         return item.title()
@@ -79,15 +78,34 @@ public final class BillOfMaterialsText {
         return (sums(bill) + fallbackPrices(bill) + " " + bill.reservation()).strip();
     }
 
+    /// Names the main items that prevent a total, such as `Not priced: Host.`; empty if there are none.
+    public static String missing(BillOfMaterials bill) {
+        return (titles("Not priced", bill, line -> bill.unitPrice(line).isEmpty())
+                        + titles("Quantity unknown", bill, line -> bill.unitPrice(line).isPresent()))
+                .strip();
+    }
+
+    private static String titles(String label, BillOfMaterials bill, Predicate<BillLine> selected) {
+        String titles = bill.missing().stream()
+                .filter(selected)
+                .map(line -> line.kind().title())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return titles.isEmpty() ? "" : label + ": " + titles + ". ";
+    }
+
     private static String sums(BillOfMaterials bill) {
+        if (bill.hasPrices() && !bill.missing().isEmpty()) {
+            return "No total. " + missing(bill);
+        }
         BillOfMaterials recurring = bill.recurring();
-        if (recurring.items().isEmpty() || !hasPrices(bill)) {
+        if (recurring.items().isEmpty() || !bill.hasPrices()) {
             return sum(bill, "Total");
         }
         String lacking = String.join(", ", lacking(recurring));
         String charges = recurring
                 .total()
-                .map(sum -> (lacking.isEmpty() ? "" : "at least ") + money(bill, sum) + " per billing period"
+                .map(sum -> (lacking.isEmpty() ? "" : "at least ") + money(bill, sum) + " per " + bill.period()
                         + (lacking.isEmpty() ? "" : ", without " + lacking))
                 .orElse(lacking);
         return (bill.oneTime().items().isEmpty() ? "No one-time purchases." : sum(bill.oneTime(), "One-time total"))
@@ -104,7 +122,7 @@ public final class BillOfMaterialsText {
                 .map(sum -> label(bill, label) + ": " + money(bill, sum) + ", from the unit prices entered."
                         + (lacking.isEmpty() ? "" : " Not included: " + lacking + "."))
                 .orElse(
-                        hasPrices(bill)
+                        bill.hasPrices()
                                 ? "No " + name + ". It would lack every item: " + lacking + "."
                                 : "No " + name + ": no unit prices were entered for these items.");
     }
@@ -129,6 +147,11 @@ public final class BillOfMaterialsText {
 
     static String number(BigDecimal amount) {
         return new DecimalFormat("#,##0.00##", DecimalFormatSymbols.getInstance(Locale.ROOT)).format(amount);
+    }
+
+    /// Formats an amount with its currency, and without decimals if it is whole.
+    public static String shortMoney(BillOfMaterials bill, BigDecimal amount) {
+        return (shortNumber(amount) + " " + bill.currency()).strip();
     }
 
     /// Formats an amount without rounding it, and without decimals if it is whole.

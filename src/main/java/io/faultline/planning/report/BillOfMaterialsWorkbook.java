@@ -31,7 +31,7 @@ public final class BillOfMaterialsWorkbook {
             boolean recurs = !bill.recurring().items().isEmpty();
             int row = writePart(sheet, 1, bill.oneTime(), recurs ? "One-time total" : "Total");
             if (recurs) {
-                sheet.value(row + 1, 0, "Recurring charges, per billing period");
+                sheet.value(row + 1, 0, "Recurring charges, per " + bill.period());
                 sheet.style(row + 1, 0).bold().set();
                 row = writePart(sheet, row + 2, bill.recurring(), "Recurring total");
             }

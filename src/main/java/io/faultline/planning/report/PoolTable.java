@@ -2,21 +2,32 @@ package io.faultline.planning.report;
 
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.hardware.DesignSizing;
+import io.faultline.planning.result.hardware.StorageChain;
 import java.util.List;
 
-/// Writes the raw and the usable capacity of the stated drives.
+/// Writes the memory sum, the storage chains and the capacity of the stated drives.
 final class PoolTable {
 
     private PoolTable() {}
 
     static void write(SectionWriter out, DesignResult design) {
-        design.figures().drives().ifPresent(pool -> {
-            out.subsection("Drive capacity");
+        DesignSizing figures = design.figures();
+        out.subsection("Memory");
+        figures.memoryText().ifPresent(out::prose);
+        for (StorageChain chain : figures.storage()) {
+            out.subsection(chain.title());
             out.table(
-                    List.of("Item", "Decimal (binary)"),
-                    pool.rows().entrySet().stream()
-                            .map(row -> TableRow.of(row.getKey(), row.getValue()))
-                            .toList());
-        });
+                    StorageChain.COLUMNS,
+                    chain.rows().stream().map(TableRow::of).toList());
+            out.prose(chain.note());
+        }
+        out.prose(figures.storage().isEmpty() ? "" : StorageChain.UNITS);
+        out.subsection("Drive capacity");
+        out.table(
+                List.of("Item", "Decimal (binary)"),
+                figures.driveRows().entrySet().stream()
+                        .map(row -> TableRow.of(row.getKey(), row.getValue()))
+                        .toList());
     }
 }

@@ -26,7 +26,7 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
             out.add(new ReportBlock.Notice(sum(bill, "Total", "")));
         } else {
             out.add(new ReportBlock.Notice(sum(bill.oneTime(), "One-time total", "") + " "
-                    + sum(bill.recurring(), "Recurring charges", " per billing period")));
+                    + sum(bill.recurring(), "Recurring charges", " per " + bill.period())));
         }
         String omitted = bill.omitted().stream().map(this::omission).distinct().collect(Collectors.joining(", "));
         out.prose(omitted.isEmpty() ? "" : "Not included: " + omitted + ".");
@@ -48,7 +48,7 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
                     + bill.amount(item).map(sum -> " for " + money(bill, sum)).orElse("");
         }
         boolean includedElsewhere = bill.part(other -> other.kind() == item.kind() && other.site() != item.site())
-                .total()
+                .sum()
                 .isPresent();
         return item.title() + (includedElsewhere ? site : "") + BillOfMaterialsText.reason(item);
     }
@@ -61,7 +61,7 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
                     "Storage is sold in decimal TB (0.91 TiB). Data and volumes are in binary TB (TiB), as in Windows.");
         }
         onQuote.forEach(note -> out.prose(note.text()));
-        out.section("Recurring charges, per billing period");
+        out.section("Recurring charges, per " + bill.period());
         table(bill.recurring());
     }
 

@@ -7,6 +7,7 @@ import io.faultline.advisor.Told;
 import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.Origin;
 import io.faultline.planning.design.StorageDemand;
+import io.faultline.planning.result.hardware.CapacitySum;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -80,8 +81,11 @@ public record DesignAssumptions(DesignResult design) {
                 .filter(_ -> !assumed.isEmpty());
     }
 
-    /// Returns the growth and the headroom that the sizes include, as two sentences.
+    /// Returns the growth and the headroom that the sizes include: as sums, or else as percentages.
     public String allowances() {
+        if (design.figures().sums().stream().anyMatch(CapacitySum::hasAllowance)) {
+            return sums();
+        }
         return "Growth included: " + growth("").orElse("none") + "."
                 + design.scenario()
                         .policy()
@@ -90,6 +94,17 @@ public record DesignAssumptions(DesignResult design) {
                         .or(() -> design.assumedHeadroom()
                                 .map(percent -> " Headroom: " + percent + "% on the parts that were sized (assumed)."))
                         .orElse(" No headroom was added.");
+    }
+
+    private String sums() {
+        return design.figures().sums().stream()
+                .map(sum -> sum.resource().title() + ": " + sum.text() + ".")
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Returns the sums if the design includes growth and they are known, and otherwise [#growthSentence()].
+    public String growthSums() {
+        return design.figures().sums().stream().anyMatch(sum -> sum.growth() > 0) ? sums() : growthSentence();
     }
 
     private Optional<String> growth(String noun) {

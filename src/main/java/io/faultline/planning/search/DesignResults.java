@@ -30,7 +30,9 @@ import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.TopicVerdict;
 import io.faultline.planning.result.verdict.VerdictAdvice;
 import io.faultline.planning.search.sizing.AssumedHeadroom;
+import io.faultline.planning.search.sizing.CapacitySums;
 import io.faultline.planning.search.sizing.HostConfigurationBuilder;
+import io.faultline.planning.search.sizing.StorageChainBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,7 +73,7 @@ public final class DesignResults {
                 choice,
                 choice.flatMap(_ -> HostConfigurationBuilder.of(design, changes, facts)),
                 bill,
-                sizing(design, facts, limits),
+                sizing(design, bill, facts, limits),
                 AssumedHeadroom.percentOf(design),
                 DesignConditions.of(
                         design,
@@ -88,7 +90,8 @@ public final class DesignResults {
                 List.of());
     }
 
-    private static DesignSizing sizing(InfrastructureDesign design, List<DesignFact> facts, ProductLimits limits) {
+    private static DesignSizing sizing(
+            InfrastructureDesign design, Bill bill, List<DesignFact> facts, ProductLimits limits) {
         DesignValues values = design.values();
         Optional<DesignSizing.Memory> memory = facts.stream()
                 .filter(MemoryCapacity.class::isInstance)
@@ -117,6 +120,8 @@ public final class DesignResults {
                                 && values.isStated(ScenarioField.CAPACITY_DRIVE_SIZE)),
                 PoolBreakdown.of(design),
                 link,
-                design.quorum().filter(_ -> values.isStated(ScenarioField.HOSTS)));
+                design.quorum().filter(_ -> values.isStated(ScenarioField.HOSTS)),
+                new CapacitySums(design).memory(memory),
+                StorageChainBuilder.of(design, bill));
     }
 }

@@ -1,10 +1,10 @@
 package io.faultline.planning.report;
-import io.faultline.planning.environment.migration.MigrationPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.search.Assessor;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class ConsistentRecordTest {
     private static final String SITES = """
-    prices: {host: 11000, datacenterCorePack: 760}
+    prices: {host: 11000, datacenterCorePack: 760, capacityDrive: 900, networkSwitch: 4000, sharedStoragePerTb: 200}
     needs: {plannedHostMaintenance: yes, unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 2h}}
     target: replace
     have: {vmCount: 45, vcpus: 170, vmMemory: 700GB, largestVm: 64GB, vmStorage: 20TB, domain: yes,
@@ -39,7 +39,7 @@ class ConsistentRecordTest {
         assertThat(ReportMarkdown.write(TWO_SITES))
                 .containsPattern("Datacenter \\(to confirm\\) at the second site for [0-9,]+\\.00")
                 .contains(
-                        "at least 22 TB as drives are sold", "required space plus any headroom", "specification: Host.")
+                        "at least 22 TB as drives are sold", "Order, usable capacity", "specification: Host,")
                 .contains("Cluster networks for heartbeats")
                 .doesNotContain("(fallback)", "The design requires", "The only condition");
     }
@@ -123,7 +123,7 @@ class ConsistentRecordTest {
                             .limit(bill.oneTime().items().size())
                             .flatMap(row -> row.getCellAsNumber(6).stream())
                             .reduce(BigDecimal.ZERO, BigDecimal::add))
-                    .isEqualByComparingTo(bill.oneTime().total().orElseThrow());
+                    .isEqualByComparingTo(bill.oneTime().sum().orElseThrow());
         }
     }
 

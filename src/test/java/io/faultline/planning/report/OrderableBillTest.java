@@ -103,10 +103,8 @@ class OrderableBillTest {
                 .extracting(BillLine::specification)
                 .contains("30 TB usable, local RAID, in each of DR01 and DR02", "300 Mbit/s between the sites");
         assertThat(BillOfMaterialsText.total(bill))
-                .contains(
-                        "Partial one-time total: 5,600.00 EUR",
-                        "Boot drive (no price)",
-                        "Recurring charges: 100.00 EUR per billing period.");
+                .startsWith("No total. Not priced: ")
+                .doesNotContain("5,600", "100.00", "Boot drive");
         var json = BillOfMaterialsJson.write(bill);
         assertThat(json.at("/oneTime/partialTotal").decimalValue()).isEqualByComparingTo("5600");
         assertThat(json.at("/recurring/total").decimalValue()).isEqualByComparingTo("100");
@@ -116,12 +114,8 @@ class OrderableBillTest {
         try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(BillOfMaterialsWorkbook.write(bill)))) {
             assertThat(workbook.getFirstSheet().read())
                     .extracting(row -> row.getCellText(0))
-                    .containsSubsequence(
-                            "Host",
-                            "Partial one-time total",
-                            "WAN link",
-                            "Recurring total",
-                            bill.notes().getLast());
+                    .containsSubsequence("Host", "Recurring charges, per month", "WAN link", bill.notes().getLast())
+                    .doesNotContain("Partial one-time total", "Recurring total");
         }
     }
 

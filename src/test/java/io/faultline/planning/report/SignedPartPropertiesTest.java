@@ -100,8 +100,9 @@ class SignedPartPropertiesTest {
                 .filter(amount -> amount.matches("[\\d.]+"))
                 .map(BigDecimal::new)
                 .reduce(BigDecimal::add);
-        assertThat(sum).isEqualTo(bill.total());
-        assertThat(printedTotal).isEqualTo(sum.map(total -> String.format(Locale.ROOT, "%,.2f EUR", total)));
+        assertThat(sum).isEqualTo(bill.sum());
+        assertThat(printedTotal)
+                .isEqualTo(sum.filter(_ -> bill.missing().isEmpty()).map(total -> String.format(Locale.ROOT, "%,.2f EUR", total)));
         printedTotal.ifPresent(
                 total -> assertThat(signed.summary().getFirst().toString()).contains(": " + total));
     }

@@ -169,8 +169,9 @@ class SummaryPagesTest {
 
         assertThat(report.summary().getFirst().toString())
                 .contains(
-                        "Partial one-time total: 300.00 CHF",
-                        "Growth included: 20%. Headroom: 10% required by policy.");
+                        "No total. Not priced: ",
+                        "GB growth (20%) + ",
+                        "GB headroom (10% free) = ");
         assertThat(ReportMarkdown.write(report)).doesNotContain("same hardware", "licenses for the ESXi hosts");
         assertThat(REPORT.summary().getFirst().toString()).contains("Growth included: none. No headroom was added.");
     }

@@ -169,7 +169,7 @@ public record ArchitectureFigures(Scenario given, CheckContext context) {
     private static String category(PurchaseKind kind) {
         return switch (kind) {
             case SECOND_SITE -> "a second site";
-            case AZURE_ADOPTION, AZURE_PROTECTION -> "Azure services";
+            case AZURE_ADOPTION, AZURE_PROTECTION, AZURE_RESOURCES -> "Azure services";
             case HOST -> "hosts";
             case PROCESSOR -> "processors";
             case MEMORY -> "memory";

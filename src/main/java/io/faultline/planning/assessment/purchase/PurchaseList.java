@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Completes the ranked [Purchases] for an order: storage per host, boot drives, switches and conversion space.
+/// Completes the ranked [Purchases] for an order: storage per host, boot drives, switches, conversion space and
+/// Azure resources.
 public final class PurchaseList {
 
     /// Storage keeps one price per TB, whatever a host needs.
@@ -80,8 +81,20 @@ public final class PurchaseList {
                 list.add(conversionStorage(site));
             }
         }
+        if (list.stream().anyMatch(line -> line.kind() == PurchaseKind.AZURE_PROTECTION)) {
+            list.add(azureResources());
+        }
         list.sort(Purchases.BY_SITE_AND_KIND);
         return List.copyOf(list);
+    }
+
+    /// The fee of Site Recovery covers none of what the replicas use in Azure.
+    private static BillLine azureResources() {
+        String text = "Replica storage, transactions, networking and test failovers";
+        String note = "Azure VMs are charged while they run, after a failover or in a test.";
+        return BillLine.of(PurchaseKind.AZURE_RESOURCES, BillLine.Site.AZURE, 1, Sizes.NONE, text, note)
+                .withRanked(0)
+                .withPriceHint("Enter the monthly estimate of the Azure pricing calculator.");
     }
 
     private static BillLine conversionStorage(SiteHosts site) {

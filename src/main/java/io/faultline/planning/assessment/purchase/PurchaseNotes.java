@@ -144,7 +144,7 @@ final class PurchaseNotes {
             add(
                     "Check the Windows Server Standard licenses.",
                     "Check that each existing host is licensed for " + vms + " VMs: at least " + packs
-                            + " Standard 2-core packs in total, if all run Windows Server.");
+                            + " Standard two-core packs in total, if all run Windows Server.");
         }
     }
 

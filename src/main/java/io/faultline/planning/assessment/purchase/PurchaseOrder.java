@@ -1,5 +1,6 @@
 package io.faultline.planning.assessment.purchase;
 
+import io.faultline.advisor.Piece;
 import io.faultline.planning.result.bill.BillLine;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -100,7 +101,7 @@ public final class PurchaseOrder {
             case AZURE_PROTECTION -> Map.of(Measure.AZURE_VMS, count);
             case MEMORY -> Map.of(Measure.MEMORY_GB, count);
             case BACKUP -> Map.of(Measure.BACKUP_SERVICES, count);
-            case WITNESS, BOOT_DRIVE, SWITCH, CONVERSION_STORAGE -> Map.of();
+            case WITNESS, BOOT_DRIVE, SWITCH, CONVERSION_STORAGE, AZURE_RESOURCES -> Map.of();
         };
     }
 

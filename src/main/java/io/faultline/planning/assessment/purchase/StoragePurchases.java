@@ -9,7 +9,6 @@ import io.faultline.planning.design.VendorUnits;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Phrases;
-import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,12 +21,9 @@ import java.util.stream.Stream;
 /// @param storage of all hosts of the design
 record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
 
-    /// Returns a sentence that reconciles a quantity with the binary sizes elsewhere; empty if it is unknown.
+    /// Returns a sentence on the unit of a quantity; empty if that is unknown.
     static String unitNote(long terabytes) {
-        return terabytes == 0
-                ? ""
-                : "Vendors' decimal TB: Windows shows " + terabytes + " TB as "
-                        + Units.size(terabytes * VendorUnits.TERABYTE) + ".";
+        return terabytes == 0 ? "" : "The quantity is in decimal TB, as vendors sell it.";
     }
 
     /// Returns whether the storage of a host is ordered, as far as it is not stated.
@@ -84,7 +80,7 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
                                 : "A host stores up to " + HostStorage.formatRequired(required.getMax()))
                         + contents() + ". "
                 : "The size of these VMs' disks is not specified. ";
-        String note = content + unitNote(total) + siteTotal() + (shared ? "" : assumedShares());
+        String note = content + unitNote(total) + (shared ? "" : assumedShares());
         return site.line(PurchaseKind.STORAGE, total, BillLine.Sizes.NONE, specification, note)
                 .withRanked(0)
                 .withPricedAs(pricedAs);
@@ -98,13 +94,6 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
                                         .count()
                                 > 1
                 ? " The hosts differ because of assumed VM sizes. Divide their total to suit the real VMs."
-                : "";
-    }
-
-    private String siteTotal() {
-        return isSiteOrdered()
-                ? " This site is sized at " + Units.size(site.design().get(ScenarioField.SECOND_SITE_STORAGE))
-                        + " (binary): the required space plus any headroom. Each host's share is rounded up."
                 : "";
     }
 

@@ -317,6 +317,7 @@ public final class AssessmentJson {
                         .put("usable", Quantity.print(memory.usableBytes()))
                         .put("wanted", Quantity.print(memory.requiredBytes()))
                         .put("fits", memory.fits()));
+        CapacityJson.addTo(node, sizing);
         sizing.pool().ifPresent(pool -> node.set("pool", AdviceJson.pool(pool)));
         sizing.drives().ifPresent(drives -> {
             ObjectNode capacity = node.putObject("driveCapacity")

@@ -5,7 +5,6 @@ import io.faultline.planning.report.BillOfMaterials;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Phrases;
-import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.math.BigDecimal;
 import java.util.Collections;
@@ -67,7 +66,7 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
         BillLine.Sizes sizes = item.sizes();
         String detail = switch (item.kind()) {
             case PROJECT, APPLICATION_INSTANCE, PROCESSOR -> ": " + item.specification();
-            case DATACENTER_LICENSE, STANDARD_LICENSE -> ", " + item.kind().unit();
+            case DATACENTER_LICENSE, STANDARD_LICENSE -> ", two-core pack";
             case MEMORY -> ", per GB";
             case SHARED_STORAGE, STORAGE, CONVERSION_STORAGE -> item.isQuantified() ? ", per decimal TB" : ", per TB";
             case HOST ->
@@ -103,9 +102,14 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
         return name.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)) ? "" : text;
     }
 
+    /// Returns `per month` for a recurring price; otherwise empty.
+    public String period() {
+        return first(part).recurring() ? "per " + part.period() : "";
+    }
+
     /// Returns the remarks beside the name; may be empty.
     public String remarks(boolean withSites) {
-        return Stream.of(withSites ? sites() : "", first(part).recurring() ? "recurring" : "", omission())
+        return Stream.of(withSites ? sites() : "", period(), omission())
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
     }
@@ -137,14 +141,4 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
                 .sum();
     }
 
-    /// Says why the total of a bill is partial, such as `2 items not priced`; empty if it is complete.
-    public static String gaps(BillOfMaterials bill) {
-        long unpriced = of(bill).stream()
-                .filter(row -> bill.unitPrice(first(row.part)).isEmpty())
-                .count();
-        if (unpriced > 0) {
-            return Plural.of(unpriced, "item") + " not priced";
-        }
-        return bill.omitted().isEmpty() ? "" : "partial";
-    }
 }

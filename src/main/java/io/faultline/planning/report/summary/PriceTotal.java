@@ -4,30 +4,65 @@ import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.report.BillOfMaterials;
 import io.faultline.planning.report.BillOfMaterialsText;
 import io.faultline.planning.result.DesignResult;
-import java.util.ArrayList;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.verdict.Phrases;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The total of a bill at the user's prices.
 ///
-/// @param amount the one-time total, or the recurring charges if only those have prices
-/// @param note what the amount leaves out; may be empty
+/// @param amount what is paid once
+/// @param note the recurring charges, and what the amounts leave out; may be empty
 public record PriceTotal(String amount, String note) {
 
-    /// Returns the total; empty if no line has a price.
+    /// Returns the total; empty while a main item has no price or no quantity.
     public static Optional<PriceTotal> of(DesignResult design, UnitPrices prices) {
         BillOfMaterials bill = BillOfMaterials.of(design, prices);
-        Optional<String> oneTime = format(bill.oneTime());
-        Optional<String> recurring = format(bill.recurring());
-        List<String> notes = new ArrayList<>();
-        recurring.ifPresent(charges -> notes.add(oneTime.isPresent() ? "plus " + charges + " recurring" : "recurring"));
-        if (!bill.omitted().isEmpty()) {
-            notes.add("partial");
+        if (!bill.missing().isEmpty()) {
+            return Optional.empty();
         }
-        return oneTime.or(() -> recurring).map(sum -> new PriceTotal(sum, String.join("; ", notes)));
+        String note = Stream.of(
+                        bill.recurring()
+                                .total()
+                                .map(sum -> "plus " + BillOfMaterialsText.shortMoney(bill, sum) + " per " + bill.period())
+                                .orElse(""),
+                        omissions(bill),
+                        bill.items().stream().anyMatch(bill::hasFallbackPrice) ? "with fallback prices" : "",
+                        design.questions().isEmpty() ? "" : "open questions may add purchases")
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+        BigDecimal oneTime = bill.oneTime().total().orElse(BigDecimal.ZERO);
+        return Optional.of(new PriceTotal(BillOfMaterialsText.shortMoney(bill, oneTime), note));
     }
 
-    private static Optional<String> format(BillOfMaterials part) {
-        return part.total().map(sum -> (BillOfMaterialsText.shortNumber(sum) + " " + part.currency()).strip());
+    /// Returns the total of a design as a sentence, or the items that prevent it.
+    public static String describe(DesignResult design, UnitPrices prices) {
+        return of(design, prices)
+                .map(total -> total.amount + (total.note.isEmpty() ? "" : ", " + total.note) + ".")
+                .orElseGet(() -> "No total. " + BillOfMaterialsText.missing(BillOfMaterials.of(design, prices)));
+    }
+
+    /// Says what a total leaves out, such as `without boot drive`; empty if it is complete.
+    public static String omissions(BillOfMaterials bill) {
+        Optional<String> licenses = bill.toConfirm()
+                .map(sum -> BillOfMaterialsText.shortMoney(bill, sum) + " for licenses to confirm");
+        Stream<String> unpriced = bill.omitted().stream()
+                .filter(line -> !line.kind().isMain())
+                .map(PriceTotal::noun)
+                .distinct();
+        List<String> omitted = Stream.concat(unpriced, licenses.stream()).toList();
+        return omitted.isEmpty() ? "" : "without " + Phrases.list(omitted);
+    }
+
+    private static String noun(BillLine line) {
+        return switch (line.kind()) {
+            case BOOT_DRIVE -> "boot drives";
+            case AZURE_ADOPTION -> line.title();
+            default -> line.title().toLowerCase(Locale.ROOT);
+        };
     }
 }

@@ -66,7 +66,7 @@ public final class PurchaseSummary {
             case SHARED_STORAGE -> (count > 0 ? count + " TB of " : "") + "shared storage" + where;
             default ->
                 line.kind().title()
-                        + (count > 0 ? " (" + Plural.of(count, "two-core pack") + ")" : "")
+                        + (count > 0 ? " (" + line.kind().measure(count).orElseThrow() + ")" : "")
                         + where
                         + (line.disputed() ? ", if your reseller confirms that the replica hosts need licenses" : "");
         };

@@ -48,7 +48,7 @@ public record BillLine(
     public enum Flag {
         /// Sources disagree that it must be bought, so no total includes it.
         DISPUTED,
-        /// It is charged for each billing period.
+        /// It is charged monthly.
         RECURRING,
         /// No required change names it.
         IMPLIED

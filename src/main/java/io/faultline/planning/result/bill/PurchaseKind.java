@@ -1,5 +1,6 @@
 package io.faultline.planning.result.bill;
 
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.Optional;
 
@@ -23,6 +24,7 @@ public enum PurchaseKind {
     STANDARD_LICENSE("Windows Server Standard", "2-core pack", "standardCorePack", "licenses"),
     APPLICATION_INSTANCE("Second application instance", "workload", "", "second instance"),
     AZURE_PROTECTION("Azure Site Recovery", "VM", "", "Site Recovery"),
+    AZURE_RESOURCES("Azure storage and compute", "estimate", "", "Site Recovery"),
     BACKUP("Off-site backup", "service", "", "off-site backup"),
     PROJECT("Project work", "project", "", "project work"),
     WITNESS("Witness", "witness", "witness", "witness");
@@ -66,8 +68,14 @@ public enum PurchaseKind {
 
     /// Formats a quantity of capacity or licenses, such as `12 TB`; empty for items that are simply counted.
     public Optional<String> measure(long quantity) {
-        return Optional.of(Units.count(quantity) + (isLicense() ? " x " : " ") + unit)
-                .filter(_ -> isLicense() || isCapacity());
+        return isLicense()
+                ? Optional.of(Plural.grouped(quantity, "two-core pack"))
+                : Optional.of(Units.count(quantity) + " " + unit).filter(_ -> isCapacity());
+    }
+
+    /// Returns whether a total means nothing without it. The other items are cheap, free or often borrowed.
+    public boolean isMain() {
+        return this != BOOT_DRIVE && this != WITNESS && this != AZURE_ADOPTION && this != CONVERSION_STORAGE;
     }
 
     public boolean isLicense() {
@@ -88,6 +96,7 @@ public enum PurchaseKind {
                 || this == WAN_LINK
                 || this == AZURE_ADOPTION
                 || this == AZURE_PROTECTION
+                || this == AZURE_RESOURCES
                 || this == BACKUP;
     }
 }

@@ -76,6 +76,13 @@ public record PoolBreakdown(PoolSize pool, Holdings drives, boolean used) {
                 .or(() -> drives.get(VM_STORAGE))
                 .ifPresent(bytes -> rows.put(
                         "Footprint before growth", bothUnits(pool.footprint(bytes)) + " for " + bothUnits(bytes)));
+        rows.putAll(alternatives());
+        return rows;
+    }
+
+    /// Returns what the same drives hold with each other resiliency.
+    Map<String, String> alternatives() {
+        Map<String, String> rows = new LinkedHashMap<>();
         sizes(drives, pool.servers())
                 .filter(other -> other.resiliency() != pool.resiliency() && isAvailable(other.resiliency()))
                 .forEach(other -> rows.put(

@@ -30,7 +30,8 @@ public final class SetupProcedures {
             PurchaseKind.PROJECT,
             PurchaseKind.WITNESS,
             PurchaseKind.APPLICATION_INSTANCE,
-            PurchaseKind.AZURE_PROTECTION);
+            PurchaseKind.AZURE_PROTECTION,
+            PurchaseKind.AZURE_RESOURCES);
 
     private final RunbookContext context;
     private final BlueprintTree start;

@@ -24,6 +24,7 @@ import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.ui.workshop.options.ArchitectureDiagram;
+import io.faultline.ui.workshop.summary.CapacityPane;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
 import io.faultline.ui.workshop.summary.CoverageNotes;
 import io.faultline.ui.workshop.summary.UncheckedButton;
@@ -68,7 +69,7 @@ public final class DecisionStep extends StepPane {
         side.add(runbook);
         overview.add(
                 Pieces.div("flow-heading", Pieces.div("flow-row flow-result", title, status), change),
-                figures,
+                Pieces.div("decision-summary", figures, CapacityPane.link(state, _ -> "Memory and storage")),
                 recordChanges,
                 Pieces.div("decision-columns", purchases, side));
         recordChanges.setVisible(false);

@@ -8,33 +8,30 @@ import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.component.textfield.TextField;
-import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.planning.report.BillOfMaterials;
 import io.faultline.planning.report.BillOfMaterialsText;
 import io.faultline.planning.report.price.PriceKey;
+import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.report.price.PriceRow;
-import io.faultline.planning.workshop.edit.ScenarioProperty;
-import io.faultline.typed.Writing;
+import io.faultline.planning.report.summary.PriceTotal;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.field.FormField;
-import io.faultline.ui.field.NumberRange;
 import io.faultline.ui.report.BillOfMaterialsPane;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.requirements.ScenarioBinder;
-import java.math.BigDecimal;
+import io.faultline.ui.workshop.price.PriceFields;
+import io.faultline.ui.workshop.price.PriceListDialog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// The bill of the selected design. A row stays in place while its price applies, so its field keeps the focus.
 final class PurchasesCard extends Div {
 
     private static final int SHORT_BILL = 4;
-    private static final NumberRange PRICE = new NumberRange(0, 999_999_999_999L, 4, "");
 
     private record Row(NativeTableRow element, Div name, Span quantity, TextField price, Span amount) {}
 
@@ -42,26 +39,21 @@ final class PurchasesCard extends Div {
     private final Map<PriceKey, Row> rows = new LinkedHashMap<>();
     private final NativeTable table = Controls.table("Item", "Quantity", "Unit price", "Amount");
     private final Div totals = Pieces.div("purchase-totals");
+    private final Div cheaper = new Div();
     private final TextField currency;
     private BillOfMaterials bill = BillOfMaterials.EMPTY;
 
     PurchasesCard(FlowState state) {
         this.state = state;
-        currency = new ScenarioBinder(state)
-                .name(
-                        "",
-                        new ScenarioProperty<>(
-                                "currency",
-                                scenario -> scenario.prices().currency(),
-                                (scenario, text) ->
-                                        scenario.withPrices(scenario.prices().withCurrency(text))));
-        currency.setMaxLength(12);
-        currency.setAriaLabel("Currency");
-        currency.setPlaceholder("Currency");
+        currency = PriceFields.currency(state);
         table.setClassName("flow-result");
         FlowCard card =
-                FlowCard.titled("Purchases", Controls.link("Details and download", this::openDetails), currency);
-        card.add(table, totals);
+                FlowCard.titled(
+                "Purchases",
+                PriceListDialog.link(state),
+                Controls.link("Details and download", this::openDetails),
+                currency);
+        card.add(table, totals, cheaper);
         add(card);
         addClassName("purchases");
         state.observe(
@@ -71,6 +63,15 @@ final class PurchasesCard extends Div {
                                 design, state.inputs().given().prices()))
                         .filter(current -> !current.equals(bill))
                         .ifPresent(this::show));
+        state.observe(cheaper, this::showCheaper);
+    }
+
+    private void showCheaper() {
+        var list = new PriceList(state.summary().designs(), state.inputs().given().prices());
+        cheaper.removeAll();
+        state.selectedDesign()
+                .flatMap(list::cheaperThan)
+                .ifPresent(other -> cheaper.add(StatusIcon.CONDITION.line(other.sentence())));
     }
 
     /// Returns whether all prices are saved, and otherwise moves the focus to the first that is not.
@@ -109,7 +110,7 @@ final class PurchasesCard extends Div {
                             line.fallbackPrice().map(FormField.writing()::shown).orElse(""));
             row.amount()
                     .setText(line.part()
-                            .total()
+                            .sum()
                             .map(BillOfMaterialsText::shortNumber)
                             .orElse("–"));
         }
@@ -122,43 +123,37 @@ final class PurchasesCard extends Div {
             totals.add(Controls.hint(
                     bill.reservation().isEmpty() ? "This design uses the stated or assumed hardware." : ""));
         }
-        addTotal("One-time total", bill.oneTime());
-        addTotal("Recurring, per billing period", bill.recurring());
+        if (bill.missing().isEmpty()) {
+            addTotal("One-time total", bill.oneTime());
+            addTotal("Recurring, per " + bill.period(), bill.recurring());
+        } else {
+            totals.add(Pieces.div(
+                    "no-total", new Span("No total yet. "), Pieces.span("dim", BillOfMaterialsText.missing(bill))));
+        }
         totals.add(Controls.hint(bill.reservation()));
     }
 
     private void addTotal(String label, BillOfMaterials part) {
         if (!part.items().isEmpty()) {
             String sum = part.total()
-                    .map(total -> BillOfMaterialsText.shortNumber(total) + " " + bill.currency())
+                    .map(total -> BillOfMaterialsText.shortMoney(bill, total))
                     .orElse("–");
-            totals.add(new Div(new Span(label + " "), Pieces.span("dim", PriceRow.gaps(part) + " "), new Span(sum)));
+            totals.add(
+                    new Div(new Span(label + " "), Pieces.span("dim", PriceTotal.omissions(part) + " "), new Span(sum)));
         }
     }
 
     private Row createRow(PriceKey key) {
-        var row = new Row(new NativeTableRow(), new Div(), new Span(), priceField("Unit price", key), new Span());
+        var row = new Row(new NativeTableRow(), new Div(), new Span(), PriceFields.price(state, "Unit price", key), new Span());
         row.price().setLabel("");
         List.of(row.name(), row.quantity(), row.price(), row.amount())
                 .forEach(cell -> row.element().add(new NativeTableCell(cell)));
         return row;
     }
 
-    private TextField priceField(String label, PriceKey key) {
-        Writing writing = FormField.writing();
-        var property =
-                new ScenarioProperty<Optional<BigDecimal>>("price-" + key.name().hashCode(), key::read, key::write);
-        TextField field = new ScenarioBinder(state)
-                .text(label, property, text -> PRICE.read(writing, text), writing::shown, List.of());
-        // The first digits of a price that turns out to be invalid must not be saved.
-        field.setValueChangeMode(ValueChangeMode.ON_CHANGE);
-        field.getElement().setAttribute("inputmode", "decimal");
-        return field;
-    }
-
     private void openDetails() {
         var pane = new BillOfMaterialsPane(
-                bill, item -> priceField(item.title() + ", per " + item.kind().unit(), PriceKey.ofKind(item)));
+                bill, item -> PriceFields.price(state, item.title() + ", per " + item.kind().unit(), PriceKey.ofKind(item)));
         state.observe(pane, () -> pane.show(bill));
         new FlowDialog("Bill of materials", pane).wide().open();
     }

@@ -1,6 +1,4 @@
 package io.faultline.ui.workshop.options;
-import java.util.function.IntConsumer;
-import io.faultline.planning.result.ArchitectureChoice;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Article;
@@ -8,8 +6,8 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.planning.report.summary.PriceTotal;
 import io.faultline.planning.report.summary.PurchaseSummary;
+import io.faultline.planning.result.ArchitectureChoice;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.TopicSummary;
 import io.faultline.planning.result.diagram.FailedPart;
@@ -22,9 +20,11 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.price.TotalLabel;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 
@@ -50,7 +50,7 @@ final class OptionCard extends Article {
     private final NativeButton conditions;
     private final Span noConditions = new Span("None");
     private final Div verdict = new Div();
-    private final Div total = Pieces.div("option-total");
+    private final Div total = new Div();
     private final Div totalRow = row("Total", total);
     private final NativeButton select;
     private final NativeButton remove;
@@ -92,7 +92,7 @@ final class OptionCard extends Article {
 
     /// Shows everything that does not depend on the selected failure.
     ///
-    /// @param priced whether any design has a total
+    /// @param priced whether any design has a price
     void show(DesignResult design, boolean recommended, boolean priced) {
         name.setText(design.name());
         getElement().setAttribute("aria-label", design.name());
@@ -115,11 +115,7 @@ final class OptionCard extends Article {
         }
         design.failed().forEach(failed -> verdict.add(StatusIcon.FAILED.line(failed.title() + " not met")));
         totalRow.setVisible(priced);
-        PriceTotal.of(design, state.inputs().given().prices())
-                .ifPresentOrElse(
-                        sum -> total.add(
-                                Pieces.span("option-amount", sum.amount()), Pieces.span("dim", " " + sum.note())),
-                        () -> total.add(Pieces.span("dim", "No priced items")));
+        total.add(new TotalLabel(state, design));
         boolean selected = state.selectedIndex() == index;
         setClassName("selected", selected);
         select.setText(selected ? "Selected" : "Select");

@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
-import io.faultline.planning.report.summary.PriceTotal;
+import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
@@ -14,11 +14,13 @@ import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.diagram.FailedPart;
 import io.faultline.planning.workshop.analysis.WorkshopDesigns;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.SegmentedControl;
 import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.ui.workshop.price.PriceListDialog;
 import io.faultline.ui.workshop.summary.CoverageNotes;
 import io.faultline.ui.workshop.summary.UncheckedButton;
 import io.faultline.ui.workshop.summary.WhyButton;
@@ -68,7 +70,7 @@ public final class OptionsStep extends StepPane {
         headline.addClassName("flow-result");
         grid.add(others);
         add(Pieces.div("flow-heading", headline, new WhyButton(state)), problem, requirements, toolbar, grid);
-        footerStart().add(new UncheckedButton(state));
+        footerStart().add(new UncheckedButton(state), PriceListDialog.link(state));
         footerEnd().add(reset, sizes);
         nextButton().setText("Review decision");
     }
@@ -137,6 +139,9 @@ public final class OptionsStep extends StepPane {
                 .max(Comparator.comparing(RequirementSummary::state))
                 .ifPresent(worst -> problem.add(ProblemLine.of(state, selected, worst)));
         problem.add(CoverageNotes.lines(state, selected, state::selectedIndex));
+        new PriceList(designs, state.inputs().given().prices())
+                .cheaperThan(designs.getFirst())
+                .ifPresent(cheaper -> problem.add(StatusIcon.CONDITION.line(cheaper.sentence())));
         for (int index = cards.size(); index < designs.size(); index++) {
             cards.add(new OptionCard(state, index, added::remove));
             grid.addComponentAtIndex(index, cards.getLast());
@@ -144,10 +149,7 @@ public final class OptionsStep extends StepPane {
         for (int index = 0; index < cards.size(); index++) {
             cards.get(index).setVisible(compared.cards().contains(index));
         }
-        
-        boolean priced = designs.stream()
-                .anyMatch(design ->
-                        PriceTotal.of(design, state.inputs().given().prices()).isPresent());
+        boolean priced = new PriceList(designs, state.inputs().given().prices()).hasPrices();
         compared.cards()
                 .forEach(index -> cards.get(index)
                         .show(designs.get(index), summary.isRecommended(index), priced));

@@ -16,6 +16,8 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.hardware.CapacitySum;
+import io.faultline.planning.result.hardware.DesignSizing;
 import io.faultline.planning.result.hardware.PoolBreakdown;
 import io.faultline.planning.workshop.edit.DemandProperties;
 import io.faultline.ui.advisor.element.Pieces;
@@ -23,6 +25,7 @@ import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.ui.workshop.summary.CapacityPane;
 import io.faultline.ui.workshop.summary.RecommendationPanel;
 import io.faultline.ui.workshop.whatif.WhatIfLinks;
 import io.faultline.units.Plural;
@@ -68,7 +71,7 @@ public final class RequirementsStep extends StepPane {
                 Controls.link(verb + " hardware", () -> HardwareDialog.open(state)));
         var growthRow = new SettingRow("Growth");
         growthRow.addField("", (TextField) inputs.existing(GROWTH_PERCENT));
-        growthRow.add(growth);
+        growthRow.add(growth, CapacityPane.link(state, RequirementsStep::firstSum));
         var policyRow = new SettingRow("Policy");
         policyRow.add(policy, Controls.link(verb + " policy", () -> PolicyDialog.open(state)));
         var settings = new FlowCard(today, hardwareRow, growthRow, policyRow);
@@ -88,6 +91,11 @@ public final class RequirementsStep extends StepPane {
         }
     }
 
+    private static String firstSum(DesignSizing figures) {
+        CapacitySum sum = figures.sums().getFirst();
+        return sum.resource().title() + ": " + sum.shortText();
+    }
+
     @Override
     protected void refresh() {
         Scenario given = state.inputs().given();
@@ -105,7 +113,11 @@ public final class RequirementsStep extends StepPane {
         siteMove.setVisible(siteMove.isVisible() || assessed.wanted().contains(Need.PLANNED_SITE_MOVE));
         today.setVisible(state.inputs().environment().isEmpty());
         hardware.setText(SettingsText.hardware(given.target()));
-        growth.setText(SettingsText.growth(assessed.have()));
+        boolean summed = state.selectedDesign()
+                .filter(design -> !design.figures().sums().isEmpty())
+                .isPresent();
+        growth.setText(SettingsText.growth(assessed.have(), summed));
+        growth.setVisible(!growth.getText().isEmpty());
         policy.setText(SettingsText.policy(given));
 
         capacity.removeAll();

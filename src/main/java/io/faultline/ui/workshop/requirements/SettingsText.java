@@ -1,20 +1,13 @@
 package io.faultline.ui.workshop.requirements;
 
 import static io.faultline.advisor.ScenarioField.GROWTH_YEARS;
-import static io.faultline.advisor.ScenarioField.VCPUS;
-import static io.faultline.advisor.ScenarioField.VM_MEMORY;
-import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.units.Plural;
-import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Summarizes the target hardware, the growth and the policy in one line each.
 final class SettingsText {
@@ -30,18 +23,15 @@ final class SettingsText {
         return fixed == 0 ? "" : Plural.of(fixed, "fixed value");
     }
 
-    static String growth(Holdings have) {
-        String totals = Stream.of(
-                        have.get(VM_MEMORY).map(bytes -> Units.size(have.grown(bytes)) + " of memory"),
-                        have.get(VCPUS).map(count -> Units.count(have.grown(count)) + " vCPUs"),
-                        have.get(VM_STORAGE).map(bytes -> Units.size(have.grown(bytes)) + " of disks"))
-                .flatMap(Optional::stream)
-                .collect(Collectors.joining(", "));
+    /// Returns the text beside the growth rate.
+    ///
+    /// @param summed whether the sum of a design follows
+    static String growth(Holdings have, boolean summed) {
         int years = have.get(GROWTH_YEARS).orElse(1);
         if (years > 1) {
-            return "a year for " + years + " years" + (totals.isEmpty() ? "" : ": " + totals);
+            return "a year for " + years + " years";
         }
-        return totals.isEmpty() ? "Added to memory, CPU and storage" : "Sized for " + totals;
+        return summed ? "" : "Added to memory, CPU and storage";
     }
 
     /// Names the limits that fit on a line, and counts the others.

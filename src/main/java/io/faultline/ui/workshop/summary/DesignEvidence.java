@@ -12,7 +12,6 @@ import io.faultline.planning.report.text.EvidenceText;
 import io.faultline.planning.result.DesignFindings;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.hardware.HostConfiguration;
-import io.faultline.planning.result.hardware.PoolBreakdown;
 import io.faultline.planning.simulation.DesignValueRow;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Explained;
@@ -45,7 +44,9 @@ record DesignEvidence(DesignResult design, Explained rules) {
 
     Component sizing() {
         Map<String, String> drives =
-                design.drivesUnlessOnArray().map(PoolBreakdown::rows).orElse(Map.of());
+                design.drivesUnlessOnArray().map(_ -> design.figures().driveRows()).orElse(Map.of());
+        var capacity = new Section(new CapacityPane(design.figures()));
+        capacity.setVisible(!design.figures().sums().isEmpty());
         return page(
                 "Nothing was sized. Sizing needs a design, and figures for the hosts and the VMs.",
                 section(
@@ -53,6 +54,7 @@ record DesignEvidence(DesignResult design, Explained rules) {
                         Controls.values(design.configuration()
                                 .map(HostConfiguration::rows)
                                 .orElse(Map.of()))),
+                capacity,
                 section("Capacity checks that passed", CitedList.of(design.sizing(), rules)),
                 section(
                         "Drive capacity",

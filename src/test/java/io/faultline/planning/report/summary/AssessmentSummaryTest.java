@@ -110,7 +110,7 @@ class AssessmentSummaryTest {
     }
 
     @Test
-    void aTotalNeedsPricesAndSaysIfSomeAreMissing() {
+    void aTotalNeedsThePricesOfAllMainItems() {
         DesignResult design = summarize(HOST_FAILURE + SHORT_OF_MEMORY + "target: {strategy: replace, hosts: 4}")
                 .designs()
                 .getFirst();
@@ -121,7 +121,7 @@ class AssessmentSummaryTest {
                         design,
                         scenario(HOST_FAILURE + "prices: {currency: EUR, host: 10000}")
                                 .prices()))
-                .contains(new PriceTotal("40,000 EUR", "partial"));
+                .isEmpty();
     }
 
     @Test

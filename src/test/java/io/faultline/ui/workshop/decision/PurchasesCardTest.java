@@ -7,6 +7,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.report.BillOfMaterials;
 import io.faultline.planning.report.BillOfMaterialsText;
+import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.report.price.PriceRow;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
@@ -34,7 +35,7 @@ class PurchasesCardTest extends FlowFixture {
     @Test
     void everyRowCanBePricedWithoutAnotherAssessment() {
         SimulatedBrowser page = advisor(NEW_HOSTS, FlowStep.DECISION);
-        assertThat(page.text()).contains("items not priced", "Azure Site Recovery");
+        assertThat(page.text()).contains("No total yet", "Not priced: Host", "Azure Site Recovery", "Azure storage");
 
         PriceRow.of(bill(page)).forEach(row -> page.fill("Unit price: " + row.name(), "5"));
         page.fill("Currency", "CHF");
@@ -43,13 +44,34 @@ class PurchasesCardTest extends FlowFixture {
         assertThat(bill.omitted()).isEmpty();
         assertThat(state(page).inputs().revision()).isEqualTo(1);
         assertThat(page.text())
-                .doesNotContain("not priced")
+                .doesNotContain("Not priced")
                 .containsSubsequence(
                         "One-time total",
                         BillOfMaterialsText.shortNumber(bill.oneTime().total().orElseThrow()) + " CHF",
                         "Recurring",
                         BillOfMaterialsText.shortNumber(bill.recurring().total().orElseThrow()) + " CHF");
-        page.press("Record the decision").await(() -> assertThat(page.text()).contains("CHF per billing period"));
+        page.press("Record the decision").await(() -> assertThat(page.text()).contains("CHF per month"));
+    }
+
+    @Test
+    void onePriceListGivesEveryCardItsTotalAndNamesTheCheaperDesign() {
+        SimulatedBrowser page = advisor(AnswerFixture.scenario("""
+                needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
+                have: { vmCount: 12, vcpus: 30, vmMemory: 100GB, vmStorage: 2TB, writes: 2MB/s, secondSite: no,
+                  sharedStorage: yes, azure: yes, toAzure: 1Gbit/s, domain: yes }
+                target: replace"""), FlowStep.OPTIONS);
+        var list = new PriceList(state(page).summary().designs(), UnitPrices.NONE);
+        String azure = "Unit price: Azure storage and compute";
+
+        page.press("Price list");
+        list.rows().forEach(row -> page.fill("Unit price: " + row.name(), "1"));
+        page.fill(azure, "").press("Close");
+        assertThat(page.text())
+                .contains("No total. Not priced: Azure storage and compute.", "per month")
+                .doesNotContain("Compared with");
+
+        page.press("Price list").fill(azure, "5000").press("Close");
+        assertThat(page.text()).contains("Compared with", "less per month").doesNotContain("No total");
     }
 
     @Test
@@ -106,8 +128,8 @@ class PurchasesCardTest extends FlowFixture {
                 .extracting(PriceRow::name)
                 .doesNotHaveDuplicates();
         assertThat(rows).anyMatch(row -> row.omission().contains("more to confirm"));
-        assertThat(rows.stream().flatMap(row -> row.part().total().stream()).reduce(BigDecimal::add))
-                .isEqualTo(bill.total());
+        assertThat(rows.stream().flatMap(row -> row.part().sum().stream()).reduce(BigDecimal::add))
+                .isEqualTo(bill.sum());
     }
 
     @Test

@@ -1,0 +1,87 @@
+package io.faultline.planning.report.price;
+
+import io.faultline.advisor.UnitPrices;
+import io.faultline.planning.report.BillOfMaterials;
+import io.faultline.planning.report.BillOfMaterialsText;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.VerdictState;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// A design that meets every requirement and costs less than another, to buy or per month.
+///
+/// One-time and monthly amounts are never added, because the user states no service life.
+///
+/// @param bill of the cheaper design
+/// @param referenceBill of the design that it is compared with
+public record CheaperDesign(
+        DesignResult design, BillOfMaterials bill, DesignResult reference, BillOfMaterials referenceBill) {
+
+    /// A design that costs more in neither respect comes first, and then the lowest purchase price.
+    static final Comparator<CheaperDesign> BEST_FIRST = Comparator.comparing(CheaperDesign::isTradeOff)
+            .thenComparing(CheaperDesign::oneTimeSaving, Comparator.reverseOrder())
+            .thenComparing(CheaperDesign::monthlySaving, Comparator.reverseOrder());
+
+    /// Compares two designs; empty unless both have a total, and the first meets everything and saves something.
+    static Optional<CheaperDesign> of(DesignResult design, DesignResult reference, UnitPrices prices) {
+        var pair = new CheaperDesign(
+                design, BillOfMaterials.of(design, prices), reference, BillOfMaterials.of(reference, prices));
+        boolean meets = design.isBuilt()
+                && (design.finalState() == VerdictState.MET || design.finalState() == VerdictState.MET_IF)
+                && reference.coverage().unprotected().stream()
+                        .flatMap(vms -> vms.names().stream())
+                        .toList()
+                        .containsAll(design.coverage().unprotected().stream()
+                                .flatMap(vms -> vms.names().stream())
+                                .toList());
+        boolean priced = pair.bill.missing().isEmpty() && pair.referenceBill.missing().isEmpty();
+        boolean saves = pair.oneTimeSaving().signum() > 0 || pair.monthlySaving().signum() > 0;
+        return Optional.of(pair).filter(_ -> meets && priced && saves);
+    }
+
+    /// Returns how much less it costs to buy; negative if it costs more.
+    public BigDecimal oneTimeSaving() {
+        return saving(whole -> whole.oneTime().total());
+    }
+
+    /// Returns how much less it costs per month; negative if it costs more.
+    public BigDecimal monthlySaving() {
+        return saving(whole -> whole.recurring().total());
+    }
+
+    private BigDecimal saving(Function<BillOfMaterials, Optional<BigDecimal>> amount) {
+        return amount.apply(referenceBill)
+                .orElse(BigDecimal.ZERO)
+                .subtract(amount.apply(bill).orElse(BigDecimal.ZERO));
+    }
+
+    private boolean isTradeOff() {
+        return oneTimeSaving().signum() < 0 || monthlySaving().signum() < 0;
+    }
+
+    /// Names the design and the difference, including what would reduce the saving.
+    public String sentence() {
+        String once = difference(oneTimeSaving()) + " to buy";
+        String monthly = difference(monthlySaving()) + " per " + bill.period();
+        boolean savesOnce = oneTimeSaving().signum() > 0;
+        String other = (savesOnce ? monthlySaving() : oneTimeSaving()).signum() == 0
+                ? ""
+                : (isTradeOff() ? ", but " : " and ") + (savesOnce ? monthly : once);
+        BigDecimal licenses = saving(BillOfMaterials::toConfirm);
+        return design.name() + " meets every requirement" + design.coverage().qualifier()
+                + (design.finalState() == VerdictState.MET_IF ? ", with its purchases and conditions." : ".")
+                + " Compared with " + reference.name() + ", it costs " + (savesOnce ? once : monthly) + other + "."
+                + (licenses.signum() < 0
+                        ? " With the licenses to confirm, it costs "
+                                + difference(oneTimeSaving().add(licenses)) + " to buy."
+                        : "");
+    }
+
+    private String difference(BigDecimal saving) {
+        return saving.signum() == 0
+                ? "the same"
+                : BillOfMaterialsText.shortMoney(bill, saving.abs()) + (saving.signum() > 0 ? " less" : " more");
+    }
+}

@@ -1,0 +1,145 @@
+package io.faultline.planning.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.UnitPrices;
+import io.faultline.planning.report.price.PriceKey;
+import io.faultline.planning.report.price.PriceList;
+import io.faultline.planning.report.price.PriceRow;
+import io.faultline.planning.report.summary.PriceTotal;
+import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.search.Assessor;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class PriceListTest {
+
+    private static final String YAML = """
+            needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
+            have: { vmCount: 92, vcpus: 300, vmMemory: 700GB, vmStorage: 32TB, writes: 20MB/s, secondSite: no,
+              sharedStorage: yes, azure: yes, toAzure: 1Gbit/s, domain: yes }
+            target: replace
+            """;
+    private static final Assessment ASSESSMENT = assess(TestReports.scenario(YAML));
+    private static final PriceList UNPRICED = PriceList.of(ASSESSMENT);
+    private static final DesignResult AZURE = needing(PurchaseKind.AZURE_RESOURCES);
+    private static final DesignResult REPLICA = needing(PurchaseKind.SECOND_SITE);
+
+    @Test
+    void oneListHasARowForEveryItemOfEveryDesign() {
+        assertThat(UNPRICED.rows()).extracting(PriceRow::name).doesNotHaveDuplicates();
+        assertThat(UNPRICED.rows())
+                .filteredOn(row -> row.period().equals("per month"))
+                .extracting(PriceRow::name)
+                .contains("Azure Site Recovery", "Azure storage and compute", "Second site");
+        assertThat(UNPRICED.designs())
+                .allMatch(design -> PriceTotal.of(design, prices(Map.of())).isPresent());
+        assertThat(UNPRICED.hasPrices()).isFalse();
+        assertThat(AdviceSummary.write(ASSESSMENT)).doesNotContain("Totals");
+    }
+
+    @Test
+    void anUnpricedMainItemWithholdsEveryTotalButAnAccessoryDoesNot() {
+        for (BillLine line : AZURE.bill().lines()) {
+            UnitPrices prices = PriceKey.of(line)
+                    .write(ASSESSMENT.scenario().withPrices(prices(Map.of())), Optional.empty())
+                    .prices();
+            BillOfMaterials bill = BillOfMaterials.of(AZURE, prices);
+            BillOfMaterials frozen = BillOfMaterialsJson.read(BillOfMaterialsJson.write(bill));
+
+            assertThat(List.of(bill.oneTime(), bill.recurring(), frozen.oneTime()))
+                    .as(line.title())
+                    .allMatch(part -> part.total().isEmpty() == line.kind().isMain());
+            assertThat(PriceTotal.describe(AZURE, prices))
+                    .contains(line.kind().isMain() ? "No total. Not priced: " + line.title() + "." : "without ");
+        }
+    }
+
+    @Test
+    void aCheaperDesignIsNamedWithWhatItCostsMore() {
+        PriceList dearAzure = list(Map.of(PurchaseKind.AZURE_RESOURCES, 900, PurchaseKind.SECOND_SITE, 400));
+        PriceList tradeOff = list(Map.of(PurchaseKind.AZURE_RESOURCES, 900, PurchaseKind.STORAGE, 10));
+
+        assertThat(dearAzure.cheaperThan(AZURE).orElseThrow().sentence())
+                .startsWith(REPLICA.name() + " meets every requirement")
+                .endsWith("Compared with " + AZURE.name() + ", it costs 500 EUR less per month.");
+        assertThat(dearAzure.cheaperThan(REPLICA)).isEmpty();
+        assertThat(tradeOff.cheaperThan(AZURE).orElseThrow().sentence())
+                .containsPattern("900 EUR less per month, but \\d+ EUR more to buy");
+        assertThat(list(Map.of()).cheaperThan(AZURE)).isEmpty();
+    }
+
+    @Test
+    void licensesToConfirmQualifyTheTotalAndTheSaving() {
+        var list = new PriceList(
+                List.of(AZURE, REPLICA),
+                prices(Map.of(PurchaseKind.AZURE_RESOURCES, 900, PurchaseKind.DATACENTER_LICENSE, 1)));
+
+        assertThat(PriceTotal.describe(REPLICA, list.prices())).containsPattern("without \\d+ EUR for licenses");
+        assertThat(list.cheaperThan(AZURE).orElseThrow().sentence()).contains("With the licenses to confirm");
+    }
+
+    @Test
+    void aDesignWithoutATotalOrWithAnOpenRequirementIsNeverCalledCheaper() {
+        UnitPrices prices = prices(Map.of(PurchaseKind.AZURE_RESOURCES, 900));
+        UnitPrices noSite = new PriceKey("secondSite", false)
+                .write(ASSESSMENT.scenario().withPrices(prices), Optional.empty())
+                .prices();
+        DesignResult open = assess(TestReports.scenario("""
+                        needs: { unplannedHostFailure: yes }
+                        have: { hosts: 3, sharedStorage: yes, witness: yes }"""))
+                .recommended();
+
+        assertThat(new PriceList(UNPRICED.designs(), noSite).cheaperThan(AZURE)).isEmpty();
+        assertThat(open.finalState()).isEqualTo(VerdictState.UNKNOWN);
+        assertThat(new PriceList(List.of(AZURE, open), prices).cheaperThan(AZURE)).isEmpty();
+    }
+
+    @Test
+    void theSummaryHasEachTotalAndKeepsItsRecommendation() {
+        DesignResult first = UNPRICED.designs().getFirst();
+        PurchaseKind own = first.equals(AZURE) ? PurchaseKind.AZURE_RESOURCES : PurchaseKind.SECOND_SITE;
+        Assessment priced = assess(ASSESSMENT.scenario().withPrices(prices(Map.of(own, 900))));
+
+        assertThat(priced.recommended().title()).isEqualTo(first.title());
+        assertThat(AdviceSummary.write(priced).replaceAll("\\s+", " "))
+                .containsSubsequence("Totals:", first.name() + ": 0 EUR, plus 900 EUR per month", "900 EUR less")
+                .contains(REPLICA.name() + ": 0 EUR", AZURE.name() + ": 0 EUR");
+    }
+
+    private static PriceList list(Map<PurchaseKind, Integer> amounts) {
+        return new PriceList(UNPRICED.designs(), prices(amounts));
+    }
+
+    /// Prices every row, with 0 unless its kind has an amount.
+    private static UnitPrices prices(Map<PurchaseKind, Integer> amounts) {
+        Scenario scenario = ASSESSMENT.scenario().withPrices(UnitPrices.NONE.withCurrency("EUR"));
+        for (PriceRow row : UNPRICED.rows()) {
+            int amount = amounts.getOrDefault(row.part().items().getFirst().kind(), 0);
+            scenario = row.key().write(scenario, Optional.of(BigDecimal.valueOf(amount)));
+        }
+        return scenario.prices();
+    }
+
+    private static DesignResult needing(PurchaseKind kind) {
+        return UNPRICED.designs().stream()
+                .filter(design -> design.bill().lines().stream().anyMatch(line -> line.kind() == kind))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Assessment assess(Scenario scenario) {
+        return new Assessor(Advisor.shipped()).assess(scenario);
+    }
+}
