@@ -104,6 +104,10 @@ public record BillOfMaterials(
                 design, prices, items.stream().filter(included).toList(), "", List.of(), period, missing);
     }
 
+    public boolean hasFallbackPrices() {
+        return items.stream().anyMatch(this::hasFallbackPrice);
+    }
+
     /// Returns whether any line has a price.
     public boolean hasPrices() {
         return items.stream().anyMatch(line -> unitPrice(line).isPresent());

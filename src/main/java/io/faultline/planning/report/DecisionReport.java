@@ -245,7 +245,7 @@ public final class DecisionReport {
                 .map(this::cite)
                 .toList());
         ConfigurationTable.write(out, designs, design);
-        PoolTable.write(out, design);
+        CapacityTables.write(out, design);
         out.subsection("Design values");
 
         out.table(

@@ -3,6 +3,7 @@ package io.faultline.planning.report;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.environment.migration.VmReadiness;
+import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
@@ -69,6 +70,9 @@ record SummaryPages(
                 + findings.map(SummaryPages::scope).orElse(""));
         if (built || !bill.items().isEmpty()) {
             new PurchaseSections(bill, out).total();
+            new PriceList(reasons.summary().designs(), bill.prices())
+                    .cheaperThan(design)
+                    .ifPresent(cheaper -> out.prose(cheaper.sentence()));
             out.prose(new DesignAssumptions(design).allowances());
         }
         out.quote(notes.reason());

@@ -81,6 +81,16 @@ class PriceListTest {
     }
 
     @Test
+    void aFrozenBillOfAnEarlierReleaseKeepsItsPartialTotalAndItsPeriod() {
+        var json = BillOfMaterialsJson.write(BillOfMaterials.of(
+                REPLICA, new UnitPrices("EUR", Map.of("secondSite", BigDecimal.TEN), Map.of())));
+
+        assertThat(BillOfMaterialsText.total(BillOfMaterialsJson.read(json))).startsWith("No total. Not priced: Host");
+        json.remove("period");
+        assertThat(BillOfMaterialsText.total(BillOfMaterialsJson.read(json))).contains("10.00 EUR per billing period");
+    }
+
+    @Test
     void licensesToConfirmQualifyTheTotalAndTheSaving() {
         var list = new PriceList(
                 List.of(AZURE, REPLICA),
@@ -116,6 +126,10 @@ class PriceListTest {
         assertThat(AdviceSummary.write(priced).replaceAll("\\s+", " "))
                 .containsSubsequence("Totals:", first.name() + ": 0 EUR, plus 900 EUR per month", "900 EUR less")
                 .contains(REPLICA.name() + ": 0 EUR", AZURE.name() + ": 0 EUR");
+        assertThat(TestReports.of(priced.scenario(), Optional.empty(), DecisionNotes.NONE)
+                        .summary()
+                        .toString())
+                .contains("it costs 900 EUR less per month");
     }
 
     private static PriceList list(Map<PurchaseKind, Integer> amounts) {

@@ -111,6 +111,18 @@ class StorageChainTest {
     }
 
     @Test
+    void standaloneHostsAlsoHoldTheCopies() {
+        DesignResult design = assess("""
+                        needs: { unplannedHostFailure: { rpo: 15m, rto: 2h } }
+                        have: { vmCount: 6, vmMemory: 80GB, vmStorage: 3TB, writes: 1MB/s, sharedStorage: no, azure: no }
+                        target: replace""")
+                .getFirst();
+
+        assertThat(design.figures().sums().getLast().text())
+                .isEqualTo("3 TiB + 3 TiB copies + 1.5 TiB headroom (20% free) = 7.5 TiB");
+    }
+
+    @Test
     void assumedSizesHaveNoChain() {
         DesignResult design = assess(HOST + "have: { hosts: 3, vmCount: 20, sharedStorage: yes }")
                 .getFirst();

@@ -3,12 +3,15 @@ package io.faultline.planning.report.price;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.report.BillOfMaterials;
 import io.faultline.planning.report.BillOfMaterialsText;
+import io.faultline.planning.result.ConfirmedAlternative;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// A design that meets every requirement and costs less than another, to buy or per month.
 ///
@@ -28,17 +31,17 @@ public record CheaperDesign(
     static Optional<CheaperDesign> of(DesignResult design, DesignResult reference, UnitPrices prices) {
         var pair = new CheaperDesign(
                 design, BillOfMaterials.of(design, prices), reference, BillOfMaterials.of(reference, prices));
-        boolean meets = design.isBuilt()
-                && (design.finalState() == VerdictState.MET || design.finalState() == VerdictState.MET_IF)
-                && reference.coverage().unprotected().stream()
-                        .flatMap(vms -> vms.names().stream())
-                        .toList()
-                        .containsAll(design.coverage().unprotected().stream()
-                                .flatMap(vms -> vms.names().stream())
-                                .toList());
+        boolean meets = ConfirmedAlternative.meetsEverything(design)
+                && unprotectedVms(reference).containsAll(unprotectedVms(design));
         boolean priced = pair.bill.missing().isEmpty() && pair.referenceBill.missing().isEmpty();
         boolean saves = pair.oneTimeSaving().signum() > 0 || pair.monthlySaving().signum() > 0;
         return Optional.of(pair).filter(_ -> meets && priced && saves);
+    }
+
+    private static Set<String> unprotectedVms(DesignResult design) {
+        return design.coverage().unprotected().stream()
+                .flatMap(vms -> vms.names().stream())
+                .collect(Collectors.toSet());
     }
 
     /// Returns how much less it costs to buy; negative if it costs more.
@@ -76,6 +79,9 @@ public record CheaperDesign(
                 + (licenses.signum() < 0
                         ? " With the licenses to confirm, it costs "
                                 + difference(oneTimeSaving().add(licenses)) + " to buy."
+                        : "")
+                + (bill.hasFallbackPrices() || referenceBill.hasFallbackPrices()
+                        ? " This rests on fallback prices, which ignore the specification."
                         : "");
     }
 

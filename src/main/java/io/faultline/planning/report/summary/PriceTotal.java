@@ -31,7 +31,7 @@ public record PriceTotal(String amount, String note) {
                                 .map(sum -> "plus " + BillOfMaterialsText.shortMoney(bill, sum) + " per " + bill.period())
                                 .orElse(""),
                         omissions(bill),
-                        bill.items().stream().anyMatch(bill::hasFallbackPrice) ? "with fallback prices" : "",
+                        bill.hasFallbackPrices() ? "with fallback prices" : "",
                         design.questions().isEmpty() ? "" : "open questions may add purchases")
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));

@@ -4,11 +4,13 @@ import io.faultline.units.Units;
 
 /// What a resource is sized for: today's demand, growth and headroom. The amounts are in bytes, and none is negative.
 ///
+/// @param copies replicas and room for maintenance on standalone hosts
 /// @param growthRate such as `20%` or `10% a year for 3 years`; empty without growth
 /// @param headroomPercent the share of the total that stays free
 public record CapacitySum(
         Resource resource,
         long today,
+        long copies,
         long growth,
         String growthRate,
         long recoveryPoints,
@@ -32,7 +34,7 @@ public record CapacitySum(
 
     /// Returns what must fit, without headroom.
     public long required() {
-        return today + growth + recoveryPoints;
+        return today + copies + growth + recoveryPoints;
     }
 
     public long total() {
@@ -59,8 +61,9 @@ public record CapacitySum(
             return format(rounded(today)) + ", without growth or headroom";
         }
         return format(rounded(today))
-                + term(today, growth, "growth" + rate)
-                + term(today + growth, recoveryPoints, "recovery points")
+                + term(today, copies, "copies")
+                + term(today + copies, growth, "growth" + rate)
+                + term(today + copies + growth, recoveryPoints, "recovery points")
                 + term(required(), headroom, "headroom" + share)
                 + " = " + format(rounded(total()));
     }

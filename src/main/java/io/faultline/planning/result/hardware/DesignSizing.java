@@ -33,7 +33,7 @@ public record DesignSizing(
 
     /// Returns the memory sum, and what the hosts offer for it.
     public Optional<String> memoryText() {
-        String offered = memory.map(hosts -> " After the failure that they are sized for, the hosts offer "
+        String offered = memory.map(hosts -> " After a failure, the remaining hosts offer "
                         + Units.count(Math.round((double) hosts.usableBytes / 0x1p30)) + " GB to VMs.")
                 .orElse("");
         return memorySum.map(sum -> sum.text() + "." + offered);

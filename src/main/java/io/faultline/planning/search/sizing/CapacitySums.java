@@ -28,15 +28,16 @@ public record CapacitySums(InfrastructureDesign design) {
                 && design.values().isProposed(ScenarioField.HOST_MEMORY)
                 && !design.values().given().has(ScenarioField.HOST_MEMORY);
         long capacity = hosts.map(DesignSizing.Memory::usableBytes).orElse(Long.MAX_VALUE);
-        return Optional.of(sum(Resource.MEMORY, vms.amount(), 0, sized, capacity));
+        return Optional.of(sum(Resource.MEMORY, vms.amount(), 0, 0, sized, capacity));
     }
 
     /// Returns the sum, with the planned headroom as far as the capacity has room for it.
     ///
     /// @param sized whether the design chose the capacity; otherwise only a policy asks for headroom
-    CapacitySum sum(Resource resource, long today, long recoveryPoints, boolean sized, long capacity) {
+    CapacitySum sum(Resource resource, long today, long copies, long recoveryPoints, boolean sized, long capacity) {
         OrganizationPolicy policy = design.scenario().policy();
-        long grown = Math.max(today, design.values().stated().grown(today));
+        long stored = today + copies;
+        long grown = Math.max(stored, design.values().stated().grown(stored));
         long required = grown + recoveryPoints;
         int percent = sized
                 ? policy.newHardwareHeadroomPercent()
@@ -46,8 +47,8 @@ public record CapacitySums(InfrastructureDesign design) {
             percent = capacity <= required ? 0 : (int) (100.0 * (double) (capacity - required) / (double) capacity);
             total = percent == 0 ? required : capacity;
         }
-        return new CapacitySum(
-                resource, today, grown - today, growthRate(), recoveryPoints, percent == 0 ? 0 : total - required, percent);
+        long headroom = percent == 0 ? 0 : total - required;
+        return new CapacitySum(resource, today, copies, grown - stored, growthRate(), recoveryPoints, headroom, percent);
     }
 
     private String growthRate() {

@@ -13,7 +13,6 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageDemand;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VendorUnits;
-import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.bill.Bill;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
@@ -84,7 +83,7 @@ public final class StorageChainBuilder {
         boolean existing = volumes.getFirst().existing();
         Optional<PoolBreakdown> drives = PoolBreakdown.of(design).filter(PoolBreakdown::used);
         long capacity = drives.map(pool -> pool.pool().usableBytes()).orElse(size);
-        CapacitySum sum = sums.sum(Resource.STORAGE, design.storage().totalBytes(), 0, !existing, capacity);
+        CapacitySum sum = sums.sum(Resource.STORAGE, design.storage().totalBytes(), 0, 0, !existing, capacity);
         add(Kind.DATA, design.values().isStated(USABLE_CAPACITY) ? "Required today" : "VM disks today", sum.today());
         addAllowances(sum);
         String count = Plural.of(volumes.size(), existing ? "existing volume" : "volume");
@@ -129,7 +128,7 @@ public final class StorageChainBuilder {
         add(Kind.DATA, "Replicated volumes, with growth and headroom", size);
         addSiteTotal(size);
         addOrder();
-        return chain(new CapacitySum(Resource.STORAGE, size, 0, "", 0, 0, 0), "Log volumes need further space.");
+        return chain(new CapacitySum(Resource.STORAGE, size, 0, 0, "", 0, 0, 0), "Log volumes need further space.");
     }
 
     private Optional<StorageChain> onHosts() {
@@ -140,17 +139,14 @@ public final class StorageChainBuilder {
         if (used == 0 || !hosts.stream().allMatch(HostStorage::known)) {
             return Optional.empty();
         }
-        long disks = primary ? demand.diskBytes(_ -> true) : demand.replicatedBytes(VmGroup::usesSecondSite);
+        long beyondDisks = primary ? used - demand.diskBytes(_ -> true) : 0;
+        long copies = beyondDisks < REMAINDER ? 0 : beyondDisks;
         long points = hosts.stream().mapToLong(HostStorage::requiredBytes).sum()
                 - design.values().stated().grown(used);
         long stated = hosts.stream().mapToLong(HostStorage::statedBytes).sum();
         CapacitySum sum =
-                sums.sum(Resource.STORAGE, used, points < REMAINDER ? 0 : points, ordered > 0, stated + ordered);
-        boolean copies = primary && used - disks >= REMAINDER;
-        add(Kind.DATA, primary ? "VM disks today" : "Replicated VM disks today", copies ? disks : used);
-        if (copies) {
-            add(Kind.COPIES, "+ Replicas and room for maintenance", used);
-        }
+                sums.sum(Resource.STORAGE, used - copies, copies, points < REMAINDER ? 0 : points, ordered > 0, stated + ordered);
+        add(Kind.DATA, primary ? "VM disks today" : "Replicated VM disks today", sum.today());
         addAllowances(sum);
         addSiteTotal(sum.total());
         if (stated > 0) {
@@ -158,14 +154,18 @@ public final class StorageChainBuilder {
         }
         addOrder();
         if (stated > 0 || ordered >= sum.required()) {
-            return chain(sum, shortage(sum, stated + ordered) + (ordered > 0 ? "Each host's share is rounded up." : ""));
+            String perHost = ordered > 0 ? "Each host's share is rounded up." : "Each host needs room for its own share.";
+            return chain(sum, shortage(sum, stated + ordered) + (hosts.size() > 1 ? perHost : ""));
         }
         return chain(sum, "The existing hosts must hold " + (ordered > 0 ? "the rest" : "this") + ", plus free space.");
     }
 
     private void addAllowances(CapacitySum sum) {
+        if (sum.copies() > 0) {
+            add(Kind.COPIES, "+ Copies (replicas, room for maintenance)", sum.today() + sum.copies());
+        }
         if (sum.growth() > 0) {
-            add(Kind.GROWTH, "+ Growth (" + sum.growthRate() + ")", sum.today() + sum.growth());
+            add(Kind.GROWTH, "+ Growth (" + sum.growthRate() + ")", sum.required() - sum.recoveryPoints());
         }
         if (sum.recoveryPoints() > 0) {
             add(Kind.RECOVERY_POINTS, "+ Recovery points", sum.required());

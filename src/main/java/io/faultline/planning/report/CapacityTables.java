@@ -7,9 +7,9 @@ import io.faultline.planning.result.hardware.StorageChain;
 import java.util.List;
 
 /// Writes the memory sum, the storage chains and the capacity of the stated drives.
-final class PoolTable {
+final class CapacityTables {
 
-    private PoolTable() {}
+    private CapacityTables() {}
 
     static void write(SectionWriter out, DesignResult design) {
         DesignSizing figures = design.figures();
