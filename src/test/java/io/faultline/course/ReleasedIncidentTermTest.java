@@ -15,6 +15,7 @@ import io.faultline.database.DataFolder;
 import io.faultline.database.RecoveringDataSource;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.planning.report.ReportMarkdown;
+import io.faultline.planning.runbook.rehearse.RehearsalVerdict;
 import io.faultline.planning.workshop.BrowserToken;
 import io.faultline.planning.workshop.RunbookRehearsals;
 import io.faultline.planning.workshop.WorkshopId;
@@ -133,12 +134,12 @@ class ReleasedIncidentTermTest {
             assertThat(procedure.title()).isEqualTo("Patch a host");
             assertThat(procedure.recording()).isPresent();
         });
-        assertThat(services.accounts
-                        .database
-                        .sql()
-                        .sql("select rehearsal_passed from workshop_sandbox where attempt_id = 9")
-                        .query(Boolean.class)
-                        .single())
-                .isTrue();
+        assertThat(services.get(RunbookRehearsals.class).results(id, BrowserToken.NONE))
+                .singleElement()
+                .satisfies(rehearsal -> {
+                    assertThat(rehearsal.procedure()).isEqualTo("Patch a host");
+                    assertThat(rehearsal.result().orElseThrow().verdict().kind())
+                            .isEqualTo(RehearsalVerdict.Kind.PASSED);
+                });
     }
 }

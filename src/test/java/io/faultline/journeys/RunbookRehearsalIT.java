@@ -98,6 +98,8 @@ class RunbookRehearsalIT extends Journey {
         }
         JoinIT.button(page, "Finish").press("Enter");
         assertThat(status).containsText("Rehearsal: Passed", SIMULATED);
+        assertThat(status).containsText("3 of 3 running at the second site after ");
+        assertThat(page.locator("body")).containsText("3 VMs with 3 replicas");
 
         check("runbook-rehearsal-passed");
     }

@@ -14,6 +14,7 @@ import io.faultline.planning.runbook.RunbookProcedure.MeasuredTarget;
 import io.faultline.planning.runbook.RunbookStep.Status;
 import io.faultline.planning.runbook.rehearse.ProcedureRecorder;
 import io.faultline.planning.runbook.rehearse.ProcedureRecording.ScriptId;
+import io.faultline.planning.runbook.rehearse.RecoveryTarget;
 import io.faultline.planning.simulation.RequirementMonitor;
 import io.faultline.rehearsal.Stage;
 import io.faultline.simulation.FabricSimulation;
@@ -104,7 +105,7 @@ public final class RunbookRun implements AutoCloseable {
                     targets(procedure),
                     procedure.preconditions(),
                     procedures.size(),
-                    recorder.finish(),
+                    recorder.finish(recoveryTargets(procedure)),
                     Optional.of(procedure.kind())));
             console = ScriptExecution.newConsole();
             steps.clear();
@@ -163,6 +164,20 @@ public final class RunbookRun implements AutoCloseable {
     private void finish(StepPlan step, Status status, String observed, Optional<Duration> time) {
         steps.add(step.toStep(plan.number(procedures.size()) + "." + (steps.size() + 1), status, observed, time));
         done++;
+    }
+
+    private List<RecoveryTarget> recoveryTargets(ProcedurePlan procedure) {
+        return design.requirements().stream()
+                .filter(procedure.exercises())
+                .map(verdict -> new RecoveryTarget(
+                        verdict.workload(),
+                        procedure.watched().stream()
+                                .filter(vm -> design.design().vms().get(vm.id().index()).group() == verdict.group())
+                                .map(vm -> vm.id().title())
+                                .toList(),
+                        verdict.demand().rto().optional(),
+                        verdict.demand().rpo().optional()))
+                .toList();
     }
 
     private List<MeasuredTarget> targets(ProcedurePlan procedure) {

@@ -23,14 +23,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// What people see of VMs: whether one answers, be it as its replica, and what it has forgotten.
-final class Services implements Witness {
+public final class Services implements Witness {
     private static final long ANSWERS = -1;
 
     /// Of one VM.
     ///
     /// @param outage the longest; none when it does not answer any more
     /// @param lost   acknowledged writes of so much time
-    record Service(VmId vm, Optional<Duration> outage, Duration lost) {}
+    public record Service(VmId vm, Optional<Duration> outage, Duration lost) {}
 
     private final List<VmId> vms = new ArrayList<>();
     private final List<Outcome.Moment> moments = new ArrayList<>();
@@ -53,7 +53,7 @@ final class Services implements Witness {
     private @Nullable FabricState scanned;
 
     /// Watches the selected VMs among those that respond now.
-    Services(FabricState state, Predicate<VmId> watched) {
+    public Services(FabricState state, Predicate<VmId> watched) {
         of = new int[state.vms().size()];
         Arrays.fill(of, -1);
         for (Vm vm : state.vms()) {
@@ -184,7 +184,7 @@ final class Services implements Witness {
         return away;
     }
 
-    List<Service> all() {
+    public List<Service> all() {
         List<Service> all = new ArrayList<>(vms.size());
         for (int i = 0; i < since.length; i++) {
             Optional<Duration> outage = since[i] == ANSWERS ? Optional.of(length(longest[i])) : Optional.empty();
@@ -194,7 +194,7 @@ final class Services implements Witness {
     }
 
     /// Returns the VMs that stopped responding, with times since `start`. A live migration is no interruption.
-    List<Interruption> interruptions(SimTime start, FabricState state) {
+    public List<Interruption> interruptions(SimTime start, FabricState state) {
         List<Interruption> all = new ArrayList<>();
         for (int i = 0; i < since.length; i++) {
             if (firstStopped[i] != ANSWERS) {

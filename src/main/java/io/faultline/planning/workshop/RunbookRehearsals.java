@@ -5,21 +5,22 @@ import io.faultline.account.access.ForSignedIn;
 import io.faultline.coordination.gate.WorkFutures;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.runbook.RunbookProcedure;
-import io.faultline.planning.runbook.RunbookStep;
 import io.faultline.planning.runbook.rehearse.ProcedureRecording;
+import io.faultline.planning.runbook.rehearse.ProcedureRecording.ScriptId;
+import io.faultline.planning.runbook.rehearse.RehearsalVerdict;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.Prepared;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptTry;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,11 +50,12 @@ public class RunbookRehearsals {
 
     /// Opens the environment as the automated run had it before a procedure. Only the facilitator may.
     ///
-    /// @param revision that of the workshop's inputs from which the runbook was made
+    
     /// @param procedure one of the runbook that has a recording
     /// @throws ProblemException if the runbook is too large to store
     @ForSignedIn
-    public CompletableFuture<AttemptId> open(WorkshopId id, int revision, Runbook runbook, RunbookProcedure procedure) {
+    public CompletableFuture<AttemptId> open(
+            WorkshopId id, StoredRehearsal.Subject subject, Runbook runbook, RunbookProcedure procedure) {
         ProcedureRecording recording = procedure.recording().orElseThrow();
         List<Prepared.Line> lines = recording.before().stream()
                 .map(command -> new Prepared.Line(command.at(), command.text()))
@@ -66,11 +68,13 @@ public class RunbookRehearsals {
         }
         var opened = facilitation.openSandbox(
                 id,
-                revision,
+                subject.revision(),
                 new Prepared("Rehearsal: " + procedure.title(), runbook.blueprint(), lines, recording.start(), true));
+        var state = new StoredRehearsal(
+                procedure.title(), designTitle(runbook), Optional.of(subject), Optional.empty(), Optional.empty());
         return WorkFutures.cancelling(opened, opened.thenApply(sandbox -> {
-            sql.sql("update workshop_sandbox set runbook = ?, procedure_key = ? where attempt_id = ?")
-                    .params(json, key(runbook, procedure), sandbox.value())
+            sql.sql("update workshop_sandbox set runbook = ?, rehearsal = ? where attempt_id = ?")
+                    .params(json, JSON.writeValueAsString(state), sandbox.value())
                     .update();
             return sandbox;
         }));
@@ -82,7 +86,6 @@ public class RunbookRehearsals {
     /// @throws org.springframework.security.access.AccessDeniedException if the caller may not see the sandbox
     @ForSignedIn
     public Optional<Runbook> find(AttemptId sandbox) {
-
         return sql.sql("select runbook from workshop_sandbox where attempt_id = ? and runbook is not null")
                 .param(firstTry(sandbox).value())
                 .query(String.class)
@@ -94,11 +97,30 @@ public class RunbookRehearsals {
         return workbench.tries(sandbox).stream().findFirst().map(AttemptTry::id).orElse(sandbox);
     }
 
-    /// Stores whether a rehearsal has passed, unless an exam has closed the caller's workshops.
+    /// Returns the passed steps and the result of a sandbox or of any of its tries; empty if it is no rehearsal.
+    ///
+    /// @throws org.springframework.security.access.AccessDeniedException if the caller may not see the sandbox
+    @ForSignedIn
+    public Optional<StoredRehearsal> findState(AttemptId sandbox) {
+        return read("attempt_id = ?", firstTry(sandbox).value()).stream().findFirst();
+    }
+
+    /// Stores which scripts have passed in a try, under the same conditions as [#saveResult].
+    @ForSignedIn
+    public void savePassedScripts(WorkshopId id, AttemptId sandbox, Set<ScriptId> scripts) {
+        update(id, sandbox, stored -> stored.with(new StoredRehearsal.PassedScripts(sandbox.value(), scripts)));
+    }
+
+    /// Stores that a try has passed or failed, unless an exam has closed the caller's workshops.
     ///
     /// @throws org.springframework.security.access.AccessDeniedException if the caller is not the facilitator
     @ForSignedIn
-    public void saveResult(WorkshopId id, AttemptId sandbox, boolean passed) {
+    public void saveResult(WorkshopId id, AttemptId sandbox, RehearsalVerdict verdict) {
+        var result = new StoredRehearsal.Result(sandbox.value(), Optional.of(store.now()), verdict);
+        update(id, sandbox, stored -> stored.with(result));
+    }
+
+    private void update(WorkshopId id, AttemptId sandbox, UnaryOperator<StoredRehearsal> edit) {
         if (workbench.restrictions().advisor().isPresent()) {
             return;
         }
@@ -108,36 +130,55 @@ public class RunbookRehearsals {
         }
         store.change(
                 id,
-                _ -> sql.sql("update workshop_sandbox set rehearsal_passed = ? where attempt_id = ?")
-                        .params(passed, first.value())
-                        .update());
+                _ -> read("attempt_id = ?", first.value())
+                        .forEach(stored -> sql.sql("update workshop_sandbox set rehearsal = ? where attempt_id = ?")
+                                .params(JSON.writeValueAsString(edit.apply(stored)), first.value())
+                                .update()));
     }
 
-    /// Returns whether the newest finished rehearsal passed, by the title of its procedure. Rehearsals of other
-    /// scripts or in another environment do not count.
+    /// Returns the rehearsals that have a result, for all designs, in the order in which they were finished.
     @ForAnyone
-    public Map<String, Boolean> results(WorkshopId id, BrowserToken browser, Runbook runbook) {
+    public List<StoredRehearsal> results(WorkshopId id, BrowserToken browser) {
         if (workshops.find(id, browser).isEmpty()) {
             throw WorkshopStore.noAccess();
         }
-        Map<String, String> titles = new HashMap<>();
-        runbook.procedures().forEach(procedure -> titles.put(key(runbook, procedure), procedure.title()));
-        Map<String, Boolean> results = new HashMap<>();
-        sql.sql("""
-                select procedure_key, rehearsal_passed from workshop_sandbox
-                where workshop_id = ? and rehearsal_passed is not null order by attempt_id""").param(id.value()).query(row -> {
-            String title = titles.get(row.getString(1));
-            if (title != null) {
-                results.put(title, row.getBoolean(2));
-            }
-        });
-        return results;
+        return read("workshop_id = ? and (rehearsal is not null or rehearsal_passed is not null)", id.value()).stream()
+                .filter(stored -> stored.result().isPresent())
+                .sorted(Comparator.comparing(stored -> stored.result()
+                        .flatMap(StoredRehearsal.Result::finishedAt)
+                        .orElse(Instant.MIN)))
+                .toList();
     }
 
-    private static String key(Runbook runbook, RunbookProcedure procedure) {
-        String content = runbook.blueprint()
-                + procedure.title()
-                + procedure.steps().stream().map(RunbookStep::script).toList();
-        return UUID.nameUUIDFromBytes(content.getBytes(StandardCharsets.UTF_8)).toString();
+    private List<StoredRehearsal> read(String condition, long id) {
+        return sql.sql("select attempt_id, rehearsal, rehearsal_passed, case when rehearsal is null then runbook end"
+                        + " from workshop_sandbox where runbook is not null and " + condition + " order by attempt_id")
+                .param(id)
+                .query((row, _) -> row.getString(2) != null
+                        ? JSON.readValue(row.getString(2), StoredRehearsal.class)
+                        : ofEarlierRelease(
+                                row.getLong(1),
+                                JSON.readValue(row.getString(4), Runbook.class),
+                                Optional.ofNullable(row.getObject(3, Boolean.class))))
+                .list();
+    }
+
+    private static StoredRehearsal ofEarlierRelease(long sandbox, Runbook runbook, Optional<Boolean> passed) {
+        return new StoredRehearsal(
+                runbook.procedures().getFirst().title(),
+                designTitle(runbook),
+                Optional.empty(),
+                Optional.empty(),
+                passed.map(one -> new StoredRehearsal.Result(
+                        sandbox,
+                        Optional.empty(),
+                        new RehearsalVerdict(
+                                one ? RehearsalVerdict.Kind.PASSED : RehearsalVerdict.Kind.FAILED,
+                                List.of(),
+                                List.of("An earlier version of Faultline stored this result without details.")))));
+    }
+
+    private static String designTitle(Runbook runbook) {
+        return runbook.title().replaceFirst("^Runbook: ", "");
     }
 }

@@ -27,6 +27,7 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     private final List<Pane> panes = new ArrayList<>();
     private final List<Consumer<Glance>> listeners = new ArrayList<>();
     private @Nullable Glance last;
+    private int preparedCommands;
     private @Nullable Typing typing;
     private Optional<RetryStepButton> retryStep = Optional.empty();
 
@@ -78,9 +79,16 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
         return retryStep.map(button -> button.forStep(step));
     }
 
+    /// Attributes the first commands to the preparation of a rehearsal instead of the user.
+    void markPrepared(int commands) {
+        preparedCommands = commands;
+        last = last().map(glance -> glance.withPrepared(commands)).orElse(null);
+        showAgain();
+    }
+
     void show(BenchView view) {
         Glance before = last;
-        Glance now = Glance.after(before, view);
+        Glance now = Glance.after(before, view).withPrepared(preparedCommands);
         last = now;
         if (before != null && now.isOnlyLaterThan(before)) {
             panes.forEach(pane -> pane.pass(now));

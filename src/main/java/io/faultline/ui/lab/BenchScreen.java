@@ -14,12 +14,14 @@ import com.vaadin.flow.signals.Signal;
 import io.faultline.authoring.SolutionRecordings;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
+import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.workshop.RunbookRehearsals;
 import io.faultline.planning.workshop.WorkshopSandboxes;
 import io.faultline.ui.authoring.RecordingBar;
 import io.faultline.ui.exam.ExamBanner;
 import io.faultline.ui.lab.pane.TitleBar;
 import io.faultline.ui.lab.sandbox.RehearsalSession;
+import io.faultline.ui.lab.sandbox.RehearsalStorage;
 import io.faultline.ui.lab.sandbox.RunbookPane;
 import io.faultline.ui.lab.sandbox.SandboxTools;
 import io.faultline.ui.lab.tour.TourPage;
@@ -198,16 +200,16 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
 
     private void addSandboxPanes(BenchFace bench, Optional<RetryDialogs> retries) {
         Attempt attempt = bench.attempt();
-        Optional<RunbookPane> rehearsal = rehearsals
-                .find(attempt.id())
+        Optional<Runbook> stored = rehearsals.find(attempt.id());
+        stored.ifPresent(runbook -> bench.markPrepared(preparedCommands(runbook)));
+        Optional<RunbookPane> rehearsal = stored
                 .flatMap(runbook -> workshopSandboxes
                         .findWorkshop(attempt.id())
                         .map(workshop -> new RunbookPane(
                                 new RehearsalSession(runbook, attempt, workbench.sandboxHistory(attempt.id())),
-                                workshop,
+                                new RehearsalStorage(rehearsals, workshop, attempt.id()),
                                 bench,
-                                retries,
-                                passed -> rehearsals.saveResult(workshop, attempt.id(), passed))));
+                                retries)));
         if (rehearsal.isPresent()) {
             ManualLink.assign(this, ManualSections.REHEARSAL);
             bench.layout().text(bench.slot(rehearsal.get()));
@@ -216,7 +218,18 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         }
     }
 
+    private static int preparedCommands(Runbook runbook) {
+        return runbook.procedures()
+                .getFirst()
+                .recording()
+                .map(recording -> recording.before().size())
+                .orElse(0);
+    }
+
     private void lookBack(UI ui, Attempt attempt, SimTime time) {
+        Optional<Integer> prepared = attempt.lab().isPresent()
+                ? Optional.empty()
+                : rehearsals.find(attempt.id()).map(BenchScreen::preparedCommands);
         long visit = visits;
         Optional<RetryDialogs> retries = RetryDialogs.of(workbench, attempt);
         Later.show(ui, attempt.viewAt(time).thenCombine(attempt.look(), Looked::new), looked -> {
@@ -224,7 +237,9 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
                 if (attempt.purpose() != Purpose.PRACTICE && attempt.mode() == Mode.EXAM) {
                     add(ExamBanner.following(attempt, clock));
                 }
-                show(new PastBench(attempt, looked.past(), looked.now(), retries));
+                var past = new PastBench(attempt, looked.past(), looked.now(), retries);
+                prepared.ifPresent(past::markPrepared);
+                show(past);
             }
         });
     }

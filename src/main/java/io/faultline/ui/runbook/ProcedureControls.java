@@ -7,14 +7,15 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.planning.runbook.RunbookProcedure;
 import io.faultline.planning.runbook.RunbookStep;
-import java.util.Map;
+import io.faultline.planning.workshop.analysis.DesignRehearsal;
+import java.util.List;
 import java.util.Optional;
 
 /// Creates the result of a procedure and its Rehearse button.
 ///
-/// @param rehearsed whether the last rehearsal passed, by the title of its procedure
+/// @param rehearsed the latest rehearsal of each procedure
 /// @param opener empty if the viewer may not rehearse
-public record ProcedureControls(Map<String, Boolean> rehearsed, Optional<RunbookArticle.RehearsalOpener> opener) {
+public record ProcedureControls(List<DesignRehearsal> rehearsed, Optional<RunbookArticle.RehearsalOpener> opener) {
 
     public Component[] of(RunbookProcedure procedure) {
         var cell = new Div();
@@ -30,25 +31,42 @@ public record ProcedureControls(Map<String, Boolean> rehearsed, Optional<Runbook
             rehearse.setAriaLabel("Rehearse: " + procedure.title());
             cell.add(rehearse);
         }
-        return new Component[] {result(procedure), cell, progress};
+        return new Component[] {result(procedure), cell, figures(rehearsal(procedure)), progress};
     }
 
-    /// A rehearsal does not measure time, so it never hides a problem of the automated run.
+    /// Creates the result of a rehearsal whose procedure is no longer in the runbook.
+    public static Component[] resultOnly(DesignRehearsal rehearsal) {
+        return new Component[] {result(rehearsal), figures(Optional.of(rehearsal))};
+    }
+
+    private Optional<DesignRehearsal> rehearsal(RunbookProcedure procedure) {
+        return rehearsed.stream()
+                .filter(one -> one.procedure().equals(procedure.title()))
+                .findFirst();
+    }
+
+    /// One rehearsal never hides a problem of the automated run.
     private Span result(RunbookProcedure procedure) {
         if (procedure.hasProblem()) {
             return label(
                     procedure.status() == RunbookStep.Status.FAILED ? "Failed in simulation" : "Target missed",
                     "Failed");
         }
-        Boolean passed = rehearsed.get(procedure.title());
-        if (passed != null) {
-            return passed ? label("Rehearsal passed", "Passed") : label("Rehearsal failed", "Failed");
-        }
-        return label(
-                procedure.status() == RunbookStep.Status.PASSED
-                        ? "Passed in simulation"
-                        : procedure.status().title(),
-                "");
+        String automated = procedure.status() == RunbookStep.Status.PASSED
+                ? "Passed in simulation"
+                : procedure.status().title();
+        return rehearsal(procedure).map(ProcedureControls::result).orElseGet(() -> label(automated, ""));
+    }
+
+    private static Span result(DesignRehearsal rehearsal) {
+        return rehearsal.passed() ? label("Rehearsal passed", "Passed") : label("Rehearsal failed", "Failed");
+    }
+
+    private static Paragraph figures(Optional<DesignRehearsal> rehearsal) {
+        var figures = new Paragraph();
+        figures.addClassNames("dim", "rehearsal-figures");
+        rehearsal.map(DesignRehearsal::summary).filter(text -> !text.isEmpty()).ifPresent(figures::setText);
+        return figures;
     }
 
     private static Span label(String text, String result) {

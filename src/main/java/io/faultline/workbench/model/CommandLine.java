@@ -11,12 +11,21 @@ import java.util.Optional;
 ///
 /// @param byLab the lab gave it by itself: one of its faults
 /// @param typed the input that issued it; empty if that is not known, as in an older journal
-public record CommandLine(int number, SimTime at, String text, boolean byLab, String typed) {
+/// @param prepared whether it led to the state in which a rehearsal opened, so that the user never ran it
+public record CommandLine(int number, SimTime at, String text, boolean byLab, String typed, boolean prepared) {
     /// Between a line and the name of the scheduled task that typed it: a comment, so that the line stays one.
     public static final String BY_TASK = " # task ";
 
     public CommandLine(int number, SimTime at, String text, boolean byLab) {
         this(number, at, text, byLab, "");
+    }
+
+    public CommandLine(int number, SimTime at, String text, boolean byLab, String typed) {
+        this(number, at, text, byLab, typed, false);
+    }
+
+    public CommandLine asPrepared() {
+        return new CommandLine(number, at, text, byLab, typed, true);
     }
 
     /// Returns the command as it was typed, or else its canonical text without the name of a task.

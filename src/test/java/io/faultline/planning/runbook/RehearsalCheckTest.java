@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 @NullMarked
 @Tag("long")
@@ -84,9 +87,40 @@ class RehearsalCheckTest {
     void otherCommandsWithTheSameEffectsPass() {
         assertThat(patch().type(
                                 "Get-VM -ComputerName HV01 | % { Move-ClusterVirtualMachineRole -Name $_.Name -Node HV02 }",
-                                "Suspend-ClusterNode HV01", RESTART, RESUME)
+                                "Suspend-ClusterNode HV01", RESTART)
+                        .runChecks()
+                        .type(RESUME)
+                        .runChecks()
                         .verdict())
                 .startsWith("Passed");
+    }
+
+    @Test
+    void aSkippedCheckFails() {
+        ScriptedRehearsal rehearsal = patch().type(DRAIN, RESTART, RESUME);
+
+        assertThat(rehearsal.verdict())
+                .startsWith("Failed")
+                .contains("Checks that were skipped or have failed: Step ")
+                .doesNotContain("is not complete");
+        assertThat(patch().type(DRAIN, RESTART).runChecks().type(RESUME).runChecks().verdict())
+                .startsWith("Passed");
+    }
+
+    @Test
+    void aRehearsalThatAnEarlierReleaseOpenedKeepsItsRules() {
+        var json = JsonMapper.builder().build();
+        Runbook runbook = ExampleRunbook.SAN.runbook();
+        JsonNode stored = json.valueToTree(runbook.procedures().stream()
+                .filter(procedure -> procedure.title().equals(PATCH))
+                .findFirst()
+                .orElseThrow());
+        ((ObjectNode) stored.get("recording")).remove(List.of("targets", "checksRequired"));
+
+        assertThat(new ScriptedRehearsal(runbook, json.treeToValue(stored, RunbookProcedure.class))
+                        .type(DRAIN, RESTART, RESUME)
+                        .verdict())
+                .startsWith("Passed: 6 of 6 running");
     }
 
     @Test
@@ -138,7 +172,7 @@ class RehearsalCheckTest {
         assertThat(rehearsal.type("Invoke-Fault -PowerLoss HV01").verdict())
                 .startsWith("Failed")
                 .contains("Not online");
-        assertThat(rehearsal.type("Start-Sleep 900").verdict()).startsWith("Passed");
+        assertThat(rehearsal.type("Start-Sleep 900").runChecks().verdict()).startsWith("Passed");
     }
 
     @Test
@@ -150,13 +184,13 @@ class RehearsalCheckTest {
                         "$all | Start-VMFailover -Confirm:$false");
 
         assertThat(rehearsal.verdict()).startsWith("Failed").contains("Not started");
-        assertThat(rehearsal.type("$all | Start-VM", "Start-Sleep 900").verdict())
+        assertThat(rehearsal.type("$all | Start-VM", "Start-Sleep 900").runChecks().verdict())
                 .startsWith("Passed");
     }
 
     @Test
     void aRecordingOfAnotherSimulatorGivesNoResult() {
-        var check = new RehearsalCheck("hosts: [HV01]", new ProcedureRecording(List.of(), SimTime.ZERO, List.of(), 42));
+        var check = new RehearsalCheck("hosts: [HV01]", new ProcedureRecording(List.of(), SimTime.ZERO, List.of(), 42, List.of(), true));
 
         assertThat(check.verdict(Object::toString, Set.of()).kind()).isEqualTo(RehearsalVerdict.Kind.NOT_CHECKED);
     }

@@ -89,6 +89,14 @@ final class ScriptedRehearsal {
                 .toArray(String[]::new));
     }
 
+    /// Runs the steps that issued no command in the automated run.
+    ScriptedRehearsal runChecks() {
+        return type(procedure.recording().orElseThrow().scripts().stream()
+                .filter(script -> !script.id().event() && script.commands().isEmpty())
+                .map(script -> procedure.script(script.id()))
+                .toArray(String[]::new));
+    }
+
     RehearsalProgress progress() {
         check.load(journal, stage.now());
         boolean more = true;
@@ -98,7 +106,7 @@ final class ScriptedRehearsal {
         return check.progress();
     }
 
-    /// Returns the result and its reasons, such as `Failed: …`.
+    /// Returns the result with its figures and reasons, such as `Failed: …`.
     String verdict() {
         progress();
         RehearsalVerdict verdict = check.verdict(
@@ -107,6 +115,7 @@ final class ScriptedRehearsal {
                         .map(RecordedScript::id)
                         .filter(id -> succeeded.contains(procedure.script(id)))
                         .collect(Collectors.toSet()));
-        return verdict.kind().title() + ": " + String.join(" ", verdict.reasons());
+        return verdict.kind().title() + ": " + String.join(" ", verdict.figures()) + " "
+                + String.join(" ", verdict.reasons());
     }
 }

@@ -304,12 +304,12 @@ class WorkshopsTest {
                 List.of(),
                 List.of(),
                 0,
-                Optional.of(new ProcedureRecording(List.of(), SimTime.ZERO, List.of(), 0)),
+                Optional.of(new ProcedureRecording(List.of(), SimTime.ZERO, List.of(), 0, List.of(), true)),
                 Optional.of(ProcedurePlan.Kind.SITE_FAILURE)));
         var runbook = new Runbook("Plan", List.of(), "hosts: [HV01]", procedures);
 
         AttemptId rehearsal =
-                services.rehearsals.open(id, 1, runbook, procedures.getFirst()).join();
+                services.rehearsals.open(id, new StoredRehearsal.Subject("", "", 1), runbook, procedures.getFirst()).join();
         AttemptId plain = facilitation
                 .openSandbox(id, 1, new Prepared("Plain", "hosts: [HV01]", List.of(), SimTime.ZERO))
                 .join();
@@ -320,7 +320,7 @@ class WorkshopsTest {
         becomeGuest();
         assertThatThrownBy(() -> services.rehearsals.find(rehearsal)).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> services.rehearsals
-                        .open(id, 2, runbook, procedures.getFirst())
+                        .open(id, new StoredRehearsal.Subject("", "", 2), runbook, procedures.getFirst())
                         .join())
                 .isInstanceOf(AccessDeniedException.class);
     }

@@ -11,7 +11,9 @@ import io.faultline.planning.workshop.WorkshopId;
 import io.faultline.workbench.AttemptEviction;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
@@ -32,6 +34,8 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
               sharedStorage: yes, oneCluster: no, witness: no, azure: no}
             """;
 
+    private static final String FIGURES = "2 of 2 running; no VM was interrupted.";
+
     private final ApplicationContext beans;
     private long owner;
     private WorkshopId workshop = new WorkshopId(0);
@@ -46,23 +50,33 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
         SimulatedBrowser page = rehearsePatching();
         String path = page.path();
         awaitStatus(page.press("Finish"), "Rehearsal: Failed", "Not drained: HV01.");
+        List<String> checks = skippedChecks(page);
+        runChecks(page.press("Previous"), checks, "Suspend-ClusterNode");
 
         page.enterCommand("Suspend-ClusterNode HV01 -Drain -Wait; Restart-Computer HV01 -Force -Wait; Start-Sleep 300");
         awaitStatus(page, "Running");
-        awaitStatus(page.press("Skip wait"), "No result yet");
+        awaitStatus(page.press("Skip wait"), "Its changes have been made.");
+        runChecks(page, checks, "Resume-ClusterNode");
         awaitStatus(page.press("Finish"), "Rehearsal: Failed", "HV01 is paused.");
 
         assertThat(runbookCard(page)).containsOnlyOnce("Rehearsal failed");
         page.follow("/workshops");
         removeFromMemory(new AttemptId(id(path)));
-        page.open(path);
+        awaitStatus(page.open(path), "Rehearsal: Failed", "HV01 is paused.");
+        page.press("Previous").press("Run step").await(() -> assertThat(status(page)).contains("Passed"));
         goToStep(page, "Resume-ClusterNode");
         awaitStatus(page.enterCommand("Resume-ClusterNode HV01"), "Its changes have been made.");
-        awaitStatus(page.press("Finish"), "Rehearsal: Passed");
+        awaitStatus(page.press("Finish"), "Rehearsal: Failed", "Checks that were skipped");
+        runChecks(page.press("Previous"), checks, "no such cmdlet");
+        awaitStatus(page.press("Finish"), "Rehearsal: Passed", FIGURES);
 
-        assertThat(runbookCard(page)).containsOnlyOnce("Rehearsal passed");
-        page.open(path)
-                .press("Start over")
+        assertThat(runbookCard(page)).containsOnlyOnce("Rehearsal passed").contains(FIGURES);
+        page.follow("/workshops");
+        removeFromMemory(new AttemptId(id(path)));
+        awaitStatus(page.open(path), "Rehearsal: Passed", FIGURES);
+        assertThat(page.texts(".runbook-results").getFirst()).doesNotContain("No result");
+        awaitStatus(page.press("Finish"), "Rehearsal: Passed", FIGURES);
+        page.press("Start over")
                 .press("Reset")
                 .await(() -> assertThat(page.path()).isNotEqualTo(path));
         awaitStatus(page, "No result yet");
@@ -73,6 +87,95 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
         asOwner(() -> beans.getBean(Facilitation.class)
                 .editScenario(workshop, _ -> Scenario.of("office.yaml", SCENARIO.replace("hosts: 2", "hosts: 3"))));
         assertThat(runbookCard(page)).doesNotContain("Rehearsal");
+    }
+
+    @Test
+    void aResultOutlivesItsProcedureAndNamesChangedInputs() {
+        SimulatedBrowser page = rehearsePatching();
+        long sandbox = id(page.path());
+        awaitStatus(page.press("Finish"), "Rehearsal: Failed");
+        beans.getBean(JdbcClient.class)
+                .sql("update workshop_sandbox set rehearsal = replace(rehearsal, 'Patch a host', 'Patch HV01')"
+                        + " where attempt_id = ?")
+                .param(sandbox)
+                .update();
+
+        assertThat(runbookCard(page))
+                .contains("Patch HV01", "Rehearsal failed", FIGURES)
+                .doesNotContain("have changed");
+        page.follow("/workshops");
+        asOwner(() -> beans.getBean(Facilitation.class)
+                .editScenario(
+                        workshop,
+                        _ -> Scenario.of("office.yaml", SCENARIO.replace("Failure: yes", "Failure: {rto: 1h}"))));
+        assertThat(runbookCard(page)).contains("Rehearsal failed", "The inputs have changed since.");
+    }
+
+    @Test
+    void aResultOfAnEarlierReleaseStaysAlsoIfItCannotBeCheckedAgain() {
+        SimulatedBrowser page = rehearsePatching();
+        String path = page.path();
+        beans.getBean(JdbcClient.class)
+                .sql("""
+                        update workshop_sandbox set rehearsal = null, rehearsal_passed = true,
+                        runbook = regexp_replace(runbook, '"fingerprint":-?[0-9]+', '"fingerprint":1')
+                        where attempt_id = ?""")
+                .param(id(path))
+                .update();
+
+        awaitStatus(page.open(path), "Rehearsal: Passed", "earlier version");
+        awaitStatus(page.press("Finish"), "Rehearsal: Passed", "The simulator has changed");
+        assertThat(runbookCard(page)).containsOnlyOnce("Rehearsal passed").contains("earlier version");
+    }
+
+    @Test
+    void aRehearsalHasNoSandboxToolsAndClaimsOnlyTheCommandsOfItsUser() {
+        SimulatedBrowser page = rehearsePatching();
+
+        assertThat(page.text()).doesNotContain("Repair all", "Open blueprint file");
+        page.press("Why").await(() -> assertThat(page.texts(".why-tab").toString())
+                .contains("because the rehearsal was prepared with")
+                .doesNotContain("you ran"));
+        page.enterCommand("Suspend-ClusterNode HV01")
+                .await(() -> assertThat(page.texts(".why-tab").toString()).containsOnlyOnce("because you ran"));
+    }
+
+    /// Returns the numbers of the checks that the result names.
+    private static List<String> skippedChecks(SimulatedBrowser page) {
+        return Pattern.compile("Step (\\d+\\.\\d+)")
+                .matcher(status(page).substring(status(page).indexOf("Checks that were skipped")))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    /// Runs the checks from the step on screen up to the step with a cmdlet, or else to the end.
+    private static void runChecks(SimulatedBrowser page, List<String> checks, String cmdlet) {
+        for (int step = 0; step < 30 && !page.texts(".runbook-step pre").toString().contains(cmdlet); step++) {
+            if (checks.contains(stepNumber(page))) {
+                runStep(page);
+            }
+            if (stepNumber(page).equals(checks.getLast())) {
+                return;
+            }
+            page.press("Next");
+        }
+    }
+
+    private static void runStep(SimulatedBrowser page) {
+        page.press("Run step").await(() -> assertThat(status(page)).containsAnyOf("Running", ": Passed"));
+        if (status(page).contains("Running")) {
+            page.press("Skip wait");
+        }
+        awaitStatus(page, "Step " + stepNumber(page) + ": Passed");
+    }
+
+    private static String stepNumber(SimulatedBrowser page) {
+        return String.join("", page.texts(".runbook-step h3")).split(" ", 2)[0];
+    }
+
+    private static String status(SimulatedBrowser page) {
+        return String.join("", page.texts(".runbook-status"));
     }
 
     private String runbookCard(SimulatedBrowser page) {
@@ -168,6 +271,6 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
 
     private static void awaitStatus(SimulatedBrowser page, String... texts) {
         page.await(
-                () -> assertThat(String.join("", page.texts(".runbook-status"))).contains(texts));
+                () -> assertThat(status(page)).contains(texts));
     }
 }

@@ -7,6 +7,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.planning.runbook.rehearse.ProcedureRecording.RecordedCommand;
 import io.faultline.rehearsal.Stage;
+import io.faultline.rehearsal.Witness;
 import io.faultline.simulation.FabricSimulation;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,11 @@ final class CommandReplay {
     private final Stage stage;
     private int position;
 
-    CommandReplay(Snapshot<FabricState> start) {
-        stage = new Stage(FabricSimulation.from(start), Optional.empty(), (event, _) -> events.add(event.event()));
+    CommandReplay(Snapshot<FabricState> start, Witness witness) {
+        stage = new Stage(FabricSimulation.from(start), Optional.empty(), (event, state) -> {
+            events.add(event.event());
+            witness.saw(event, state);
+        });
     }
 
     /// Simulates one instant or submits the next command, and returns false once the end is reached.

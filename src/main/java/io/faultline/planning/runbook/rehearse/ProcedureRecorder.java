@@ -27,7 +27,7 @@ public final class ProcedureRecorder {
     }
 
     /// Ends the current procedure, and returns its recording; empty if none of its scripts ran.
-    public Optional<ProcedureRecording> finish() {
+    public Optional<ProcedureRecording> finish(List<RecoveryTarget> targets) {
         if (scripts.isEmpty()) {
             return Optional.empty();
         }
@@ -35,7 +35,9 @@ public final class ProcedureRecorder {
                 List.copyOf(before),
                 start,
                 List.copyOf(scripts),
-                stage.history().fingerprint().value());
+                stage.history().fingerprint().value(),
+                targets,
+                true);
         scripts.forEach(script -> before.addAll(script.commands()));
         scripts.clear();
         start = stage.now();

@@ -6,6 +6,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.planning.runbook.rehearse.ProcedureRecording.RecordedCommand;
 import io.faultline.planning.runbook.rehearse.ProcedureRecording.ScriptId;
+import io.faultline.planning.simulation.Services;
 import io.faultline.rehearsal.health.HealthCheck;
 import io.faultline.rehearsal.health.HealthComparison;
 import io.faultline.rehearsal.health.HealthText;
@@ -17,7 +18,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Compares a rehearsal with the automated run of its procedure: the effects of the steps, the final state of the
-/// VMs, and the health facts. It derives them from stored commands, so they survive a restart.
+/// VMs, and the health facts. It also measures the recovery against the targets. It derives all this from stored
+/// commands, so that it survives a restart.
 ///
 /// Call [#load], then [#advance()] until it returns false, and then read the results. A journal that has only grown
 /// since the last call is not replayed again. Not thread-safe.
@@ -26,7 +28,8 @@ public final class RehearsalCheck {
     /// An inventory has many more VMs than a lab, and each replication cycle counts.
     private static final long EVENT_LIMIT = 10 * HealthCheck.EVENT_LIMIT;
 
-    private record Observers(CommandReplay replay, EffectTracker effects, OutageTracker outages, HealthCheck health) {}
+    private record Observers(
+            CommandReplay replay, EffectTracker effects, OutageTracker outages, Services services, HealthCheck health) {}
 
     private final ProcedureRecording recording;
     private final ReferenceReplay reference;
@@ -77,10 +80,12 @@ public final class RehearsalCheck {
 
     private Observers observers() {
         if (observers == null) {
+            Services services = RecoveryFigures.watch(reference.start().state());
             observers = new Observers(
-                    new CommandReplay(reference.start()),
+                    new CommandReplay(reference.start(), services),
                     new EffectTracker(reference.effects(), reference.start().state()),
                     new OutageTracker(reference.start().state()),
+                    services,
                     new HealthCheck(reference.end(), EVENT_LIMIT));
         }
         return observers;
@@ -105,7 +110,7 @@ public final class RehearsalCheck {
     /// Runs the health check, and returns the result.
     ///
     /// @param names gives the name of a script for the reasons, such as `Step 2.2`
-    /// @param passed the scripts that ran without an error; a procedure that changes nothing needs all of them
+    /// @param passed the scripts that ran without an error; they must include those that only check
     public RehearsalVerdict verdict(Function<ScriptId, String> names, Set<ScriptId> passed) {
         Optional<String> obstacle = whyNotComparable();
         if (obstacle.isPresent()) {
@@ -114,11 +119,6 @@ public final class RehearsalCheck {
         List<String> reasons = new ArrayList<>();
         observers().outages().describeBeyond(reference.outages()).ifPresent(reasons::add);
         progress().missing().forEach((script, text) -> reasons.add(names.apply(script) + " is not complete. " + text));
-        if (observers().effects().checksOnly()) {
-            reference.effects().keySet().stream()
-                    .filter(script -> !passed.contains(script))
-                    .forEach(script -> reasons.add(names.apply(script) + " has not passed."));
-        }
         Snapshot<FabricState> now = observers().replay().snapshot();
         Optional<HealthComparison> health = observers().health().compare(now);
         health.map(HealthComparison::rootCauses)
@@ -129,19 +129,34 @@ public final class RehearsalCheck {
         if (reasons.isEmpty() && !unfinished.isEmpty()) {
             reasons.add("The final state of the automated run is not reached. " + unfinished);
         }
+        var figures = new RecoveryFigures(
+                reference.start().state(),
+                reference.outcomes(),
+                RecoveryFigures.VmOutcome.of(observers().services(), now.state()),
+                recording.targets());
+        reasons.addAll(0, figures.missedTargets());
+        List<String> skipped = reference.effects().keySet().stream()
+                .filter(script -> isRequiredCheck(script) && !passed.contains(script))
+                .map(names)
+                .toList();
+        if (!skipped.isEmpty()) {
+            reasons.add("Checks that were skipped or have failed: " + ExpectedEffect.summarize(skipped)
+                    + ". Run them, or select Start over if a later step has changed what they check.");
+        }
         if (!reasons.isEmpty()) {
-            return new RehearsalVerdict(RehearsalVerdict.Kind.FAILED, List.copyOf(reasons));
+            return new RehearsalVerdict(RehearsalVerdict.Kind.FAILED, figures.describe(), List.copyOf(reasons));
         }
         return health.isEmpty()
                 ? RehearsalVerdict.notChecked(
                         "All steps are complete, but the health check could not finish for this environment.")
                 : new RehearsalVerdict(
                         RehearsalVerdict.Kind.PASSED,
-                        List.of(
-                                observers().effects().checksOnly()
-                                        ? "Every check has passed."
-                                        : "Every change of the procedure was made.",
-                                "Hosts, clusters, storage, VMs and replication are as healthy as after the automated run."));
+                        figures.describe(),
+                        List.of("All steps are complete, and the health check found no new problem."));
+    }
+
+    private boolean isRequiredCheck(ScriptId script) {
+        return observers().effects().checksOnly() || (recording.checksRequired() && reference.isCheck(script));
     }
 
     /// The sentences are written for labs, whose baseline is the start.

@@ -9,6 +9,8 @@ import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.runbook.RunbookRun;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -19,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Runs runbooks in the background, once for all pages that show the same design. A run and its result are discarded
-/// when the last page leaves, so no inventory data stays here. Thread-safe.
+/// Runs runbooks in the background, once for all pages that show the same design. An unfinished run is discarded when
+/// the last page leaves. The latest results are kept for pages that return from a record or a rehearsal. Thread-safe.
 @Component
 public final class RunbookSimulations {
 
@@ -41,8 +43,13 @@ public final class RunbookSimulations {
     /// A run that waits for others to end.
     public record Waiting() implements State {}
 
+    private static final int MOST_KEPT = 8;
+
     private final WorkGate gate;
     private final IdentityHashMap<DesignResult, Job> jobs = new IdentityHashMap<>();
+
+    /// The finished runs that no page shows, oldest first.
+    private final Deque<Job> kept = new ArrayDeque<>();
 
     RunbookSimulations(WorkGate gate) {
         this.gate = gate;
@@ -61,6 +68,7 @@ public final class RunbookSimulations {
             job.work = gate.submitSteps(request, job, job::fail);
             jobs.put(design, job);
         }
+        kept.remove(job);
         var subscription = new Subscription(job, changed);
         job.subscriptions.add(subscription);
         return subscription;
@@ -82,12 +90,22 @@ public final class RunbookSimulations {
 
         public void cancel() {
             synchronized (RunbookSimulations.this) {
-                job.subscriptions.remove(this);
-                if (job.subscriptions.isEmpty()) {
-                    Objects.requireNonNull(job.work).cancel();
-                    jobs.remove(job.design, job);
+                if (job.subscriptions.remove(this) && job.subscriptions.isEmpty()) {
+                    release(job);
                 }
             }
+        }
+    }
+
+    private void release(Job job) {
+        if (job.state instanceof Finished) {
+            kept.addLast(job);
+            if (kept.size() > MOST_KEPT) {
+                jobs.remove(kept.removeFirst().design);
+            }
+        } else {
+            Objects.requireNonNull(job.work).cancel();
+            jobs.remove(job.design, job);
         }
     }
 

@@ -68,6 +68,9 @@ public final class Causes {
     }
 
     private static String ran(CommandLine command) {
+        if (command.prepared()) {
+            return "because the rehearsal was prepared with";
+        }
         return command.task()
                 .map(task -> "because the task " + task + " ran")
                 .orElse(command.typed().isEmpty() ? "because you ran the equivalent of" : "because you ran");

@@ -37,7 +37,9 @@ public final class PastConsole implements Pane {
                     (long) line.number(),
                     EntryView.line(
                             text,
-                            line.byLab() ? when + ", run by the lab scenario" : when,
+                            line.byLab()
+                                    ? when + ", run by the lab scenario"
+                                    : line.prepared() ? when + ", run to prepare the rehearsal" : when,
                             SimulatorOnly.isUsedIn(text)));
         }
         console.show(new ConsoleView(Prompts.of(glance.view().state()), true, null, List.of(), entries));

@@ -13,6 +13,7 @@ import io.faultline.fabric.host.Node;
 import io.faultline.fabric.network.Line;
 import io.faultline.fabric.network.Network;
 import io.faultline.fabric.network.Nic;
+import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
@@ -118,6 +119,11 @@ public final class MapViews {
                 witness.name(), note, kind, online ? cluster.quorum().cast() : 0);
     }
 
+    /// Returns how many VMs are the replica of another.
+    static long countReplicas(FabricState state) {
+        return state.replicas().current().stream().filter(Replication::isWhole).count();
+    }
+
     private static String note(FabricState state, Optional<Cluster> cluster) {
         long hosts =
                 state.hosts().stream().filter(host -> !state.isAzure(host.id())).count();
@@ -125,7 +131,9 @@ public final class MapViews {
         String servers = nodes == 0 || nodes == hosts
                 ? Plural.grouped(hosts, "host")
                 : Plural.grouped(nodes, "node") + ", " + Plural.grouped(hosts - nodes, "standalone host");
-        String what = servers + ", " + Plural.grouped(state.vms().size(), "VM");
+        long replicas = countReplicas(state);
+        String what = servers + ", " + Plural.grouped(state.vms().size() - replicas, "VM")
+                + (replicas == 0 ? "" : " with " + Plural.grouped(replicas, "replica"));
         return cluster.map(c -> what + ", Windows Server " + c.version()).orElse(what);
     }
 

@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.map;
 
+import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.ui.fabric.view.Mark;
@@ -33,11 +34,27 @@ record VmFilter(String text, String host, boolean downOnly) {
                 .toList();
     }
 
-    /// Returns whether a VM should be running but does not respond, whether or not the cluster has noticed.
+    /// Returns whether a VM should be running but does not respond, whether or not the cluster has noticed. A VM and
+    /// its replica count as one: neither is down while the other runs, and only one is while both are stopped.
     static boolean isDown(FabricState state, Vm vm) {
+        return vm.wanted()
+                && !responds(state, vm)
+                && state.replicas()
+                        .of(vm.id())
+                        .filter(pair -> isReplaced(state, pair, vm))
+                        .isEmpty();
+    }
+
+    private static boolean isReplaced(FabricState state, Replication pair, Vm vm) {
+        boolean primary = pair.isPrimary(vm.id());
+        Vm other = state.vm(primary ? pair.replica() : pair.primary());
+        return responds(state, other) || (primary && other.wanted());
+    }
+
+    private static boolean responds(FabricState state, Vm vm) {
         Mark actual = Objects.requireNonNullElseGet(States.truth(state, vm), () -> States.belief(state, vm))
                 .mark();
-        return vm.wanted() && actual != Mark.RUNNING && actual != Mark.MOVING;
+        return actual == Mark.RUNNING || actual == Mark.MOVING;
     }
 
     private static String fold(String text) {

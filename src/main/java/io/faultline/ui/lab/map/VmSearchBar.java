@@ -92,7 +92,8 @@ public final class VmSearchBar extends Div implements Pane {
                 filter.equals(VmFilter.NONE)
                         ? ""
                         : Units.count(filter.select(state).size()) + " of "
-                                + Units.count(state.vms().size()));
+                                + Units.count(state.vms().size())
+                                + (MapViews.countReplicas(state) == 0 ? "" : " VMs and replicas"));
     }
 
     private static void label(NativeButton button, String text, boolean pressed) {

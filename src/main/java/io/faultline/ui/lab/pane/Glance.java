@@ -38,6 +38,16 @@ public record Glance(BenchView view, List<Recorded<Event>> events, SortedMap<Int
         return new Glance(view, List.copyOf(events.subList(surplus, events.size())), given);
     }
 
+    /// Marks the commands up to a number as prepared, except those that were typed in a try that branched off earlier.
+    public Glance withPrepared(int last) {
+        if (view.newCommands().isEmpty() || view.newCommands().getFirst().number() > last) {
+            return this;
+        }
+        SortedMap<Integer, CommandLine> marked = new TreeMap<>(given);
+        marked.headMap(last + 1).replaceAll((_, line) -> line.typed().isEmpty() ? line.asPrepared() : line);
+        return new Glance(view, events, marked);
+    }
+
     /// Whether nothing but time has passed since another glance, and what flows has flowed.
     public boolean isOnlyLaterThan(Glance before) {
         return view.newConsole().isEmpty() && isSameExceptForTimeAndConsole(before);

@@ -31,7 +31,14 @@ final class RehearsalStatus extends Div {
     }
 
     void show(RehearsalVerdict verdict) {
-        show(verdict.kind().title(), "Rehearsal: " + verdict.kind().title(), verdict.reasons());
+        show(
+                verdict.kind().title(),
+                "Rehearsal: " + verdict.kind().title(),
+                Stream.concat(verdict.figures().stream(), verdict.reasons().stream())
+                        .toList());
+        if (!verdict.figures().isEmpty()) {
+            getComponentAt(1).addClassName("runbook-headline");
+        }
     }
 
     /// Shows the result of a step, or else that of its event.

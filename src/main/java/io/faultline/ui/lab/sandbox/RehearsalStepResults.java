@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The result of each script in a rehearsal, from its console output and its effects. Output is not stored, so
-/// after a restart only the effects remain.
+/// after a restart only the effects remain, and which scripts had passed.
 final class RehearsalStepResults {
 
     /// The result of a script.
@@ -49,8 +49,10 @@ final class RehearsalStepResults {
     private @Nullable ScriptOutput current;
     private long lastEntry;
 
-    RehearsalStepResults(RunbookProcedure procedure) {
+    /// Starts with the scripts that passed before the page was opened.
+    RehearsalStepResults(RunbookProcedure procedure, Set<ScriptId> passed) {
         this.procedure = procedure;
+        passed.forEach(script -> outputs.put(script, new ScriptOutput()));
     }
 
     /// Reads the new console entries, and returns whether there were any.

@@ -8,8 +8,8 @@ import com.vaadin.flow.component.select.Select;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.planning.runbook.RunbookStep;
 import io.faultline.planning.runbook.rehearse.ProcedureRecording.ScriptId;
+import io.faultline.planning.runbook.rehearse.RehearsalProgress;
 import io.faultline.planning.runbook.rehearse.RehearsalVerdict;
-import io.faultline.planning.workshop.WorkshopId;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
@@ -32,7 +32,7 @@ public final class RunbookPane extends Div implements Pane {
     private final RehearsalSession session;
     private final List<RunbookStep> steps;
     private final Bench bench;
-    private final Consumer<Boolean> saveResult;
+    private final RehearsalStorage storage;
     private final RehearsalStepResults results;
     private final RehearsalContent content;
     private final RehearsalStatus status = new RehearsalStatus();
@@ -48,20 +48,17 @@ public final class RunbookPane extends Div implements Pane {
     private boolean waiting;
     private boolean stale = true;
     private boolean checking;
+    private boolean opened;
     private @Nullable RehearsalVerdict verdict;
 
-    /// Shows the step that ran last, or else the first.
+    /// Shows the stored result, or else the step that ran last, or else the first.
     public RunbookPane(
-            RehearsalSession session,
-            WorkshopId workshop,
-            Bench bench,
-            Optional<RetryDialogs> retries,
-            Consumer<Boolean> saveResult) {
-        this.saveResult = saveResult;
+            RehearsalSession session, RehearsalStorage storage, Bench bench, Optional<RetryDialogs> retries) {
+        this.storage = storage;
         this.session = session;
         this.bench = bench;
         steps = session.procedure().steps();
-        results = new RehearsalStepResults(session.procedure());
+        results = new RehearsalStepResults(session.procedure(), storage.passed());
         content = new RehearsalContent(session.procedure());
         addClassName("runbook-pane");
         run.addClassName("primary");
@@ -77,7 +74,7 @@ public final class RunbookPane extends Div implements Pane {
         var controls = new Div(previous, run, next, skip, finish);
         retries.ifPresent(ask -> controls.add(new RehearsalButton("Start over", () -> ask.startOver(session.start()))));
         controls.addClassName("runbook-actions");
-        var back = new Anchor("/workshops/" + workshop.value() + "/runbook", "Back to the workshop");
+        var back = new Anchor("/workshops/" + storage.workshop().value() + "/runbook", "Back to the workshop");
         add(back, new H2(session.procedure().title()), choice, content, status, controls);
     }
 
@@ -114,16 +111,27 @@ public final class RunbookPane extends Div implements Pane {
 
     private void finish() {
         check(() -> session.progress(bench.isReadOnly()), progress -> {
-            results.update(progress);
-            check(() -> session.verdict(bench.isReadOnly(), results.passed()), result -> {
-                if (!bench.isReadOnly() && result.kind() != RehearsalVerdict.Kind.NOT_CHECKED) {
-                    saveResult.accept(result.kind() == RehearsalVerdict.Kind.PASSED);
-                }
-                verdict = result;
-                content.showResults(results);
-            });
+            update(progress);
+            check(
+                    () -> session.verdict(bench.isReadOnly(), results.passed()),
+                    result -> showVerdict(bench.isReadOnly() ? result : storage.save(result)));
         });
         refresh();
+    }
+
+    private void showVerdict(RehearsalVerdict result) {
+        verdict = result;
+        content.showResults(results);
+    }
+
+    private void update(RehearsalProgress progress) {
+        results.update(progress);
+        if (!bench.isReadOnly()) {
+            storage.save(results.passed());
+        }
+        if (verdict != null) {
+            content.showResults(results);
+        }
     }
 
     /// Uses the answer, unless the console has changed in the meantime.
@@ -158,13 +166,17 @@ public final class RunbookPane extends Div implements Pane {
         if (changed && verdict != null) {
             showStep();
         }
+        if (!opened) {
+            opened = true;
+            storage.verdict(changed).filter(_ -> !asking && !waiting).ifPresent(this::showVerdict);
+        }
         refresh();
     }
 
     private void refresh() {
         boolean busy = asking || waiting;
         if (stale && !busy && !checking && isAttached()) {
-            check(() -> session.progress(bench.isReadOnly()), results::update);
+            check(() -> session.progress(bench.isReadOnly()), this::update);
         }
         if (asking) {
             status.ask(results.question());

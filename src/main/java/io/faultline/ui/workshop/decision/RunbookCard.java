@@ -12,6 +12,8 @@ import io.faultline.coordination.gate.WorkKind;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.runbook.RunbookProcedure;
+import io.faultline.planning.workshop.StoredRehearsal.Subject;
+import io.faultline.planning.workshop.analysis.DesignRehearsal;
 import io.faultline.planning.workshop.analysis.RunbookSimulations;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.runbook.ProcedureControls;
@@ -25,7 +27,6 @@ import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.units.Plural;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ final class RunbookCard extends Div {
     private final ActionStatus status = new ActionStatus();
     private RunbookSimulations.@Nullable Subscription subscription;
     private List<Object> subject = List.of();
-    private @Nullable Map<String, Boolean> rehearsed;
+    private @Nullable List<DesignRehearsal> rehearsed;
 
     RunbookCard(FlowState state, BiConsumer<Component, Focusable<?>> showDocument) {
         this.state = state;
@@ -103,17 +104,15 @@ final class RunbookCard extends Div {
     }
 
     private void show(Runbook runbook) {
-        Map<String, Boolean> results = state.context()
-                .map(c -> c.services().rehearsals().results(c.id(), c.browser(), runbook))
-                .orElse(Map.of());
+        List<DesignRehearsal> results = rehearsals(state);
         if (results.equals(rehearsed)) {
             return;
         }
         rehearsed = results;
-        int revision = state.inputs().revision();
+        Subject design = DesignRehearsal.subject(state.designs().orElseThrow(), state.selectedIndex());
         var controls = new ProcedureControls(
                 results,
-                state.canEdit() ? Optional.of(procedure -> rehearse(revision, runbook, procedure)) : Optional.empty());
+                state.canEdit() ? Optional.of(procedure -> rehearse(design, runbook, procedure)) : Optional.empty());
         var all = new NativeButton(
                 Plural.of(runbook.procedures().size(), "procedure"),
                 click -> showDocument.accept(new RunbookArticle(runbook, controls), click.getSource()));
@@ -122,19 +121,39 @@ final class RunbookCard extends Div {
         links.add(all, RunbookArticle.download(runbook, "Download"));
         status.show("");
         rows.removeAll();
-        for (RunbookProcedure procedure : runbook.mainProcedures(4)) {
-            Div row = Pieces.div("decision-row", new Span(procedure.title()));
-            row.add(controls.of(procedure));
-            rows.add(row);
+        List<RunbookProcedure> main = runbook.mainProcedures(4);
+        main.forEach(procedure -> addRow(procedure.title(), controls.of(procedure)));
+        for (DesignRehearsal result : results) {
+            Optional<RunbookProcedure> procedure = runbook.procedures().stream()
+                    .filter(one -> one.title().equals(result.procedure()))
+                    .findFirst();
+            if (procedure.filter(main::contains).isEmpty()) {
+                addRow(result.procedure(), procedure.map(controls::of).orElseGet(() -> ProcedureControls.resultOnly(result)));
+            }
         }
     }
 
-    private Component rehearse(int revision, Runbook runbook, RunbookProcedure procedure) {
+    /// Returns the finished rehearsals of the selected design; none in the Advisor.
+    static List<DesignRehearsal> rehearsals(FlowState state) {
+        return state.context()
+                .flatMap(c -> state.designs()
+                        .map(designs -> DesignRehearsal.select(
+                                c.services().rehearsals().results(c.id(), c.browser()), designs, state.selectedIndex())))
+                .orElse(List.of());
+    }
+
+    private void addRow(String title, Component... controls) {
+        Div row = Pieces.div("decision-row", new Span(title));
+        row.add(controls);
+        rows.add(row);
+    }
+
+    private Component rehearse(Subject design, Runbook runbook, RunbookProcedure procedure) {
         var opening = new ActionStatus();
         state.context()
                 .ifPresentOrElse(
                         c -> SandboxOpener.open(
-                                opening, () -> c.services().rehearsals().open(c.id(), revision, runbook, procedure)),
+                                opening, () -> c.services().rehearsals().open(c.id(), design, runbook, procedure)),
                         () -> state.convertToWorkshop("runbook"));
         return opening;
     }

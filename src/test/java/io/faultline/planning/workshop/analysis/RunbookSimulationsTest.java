@@ -67,6 +67,18 @@ class RunbookSimulationsTest {
     }
 
     @Test
+    void aPageThatReturnsGetsTheFinishedRunbookAtOnce() {
+        var page = subscribe(DESIGN);
+        while (started.getFirst().next()) {
+            assertThat(page.state()).isInstanceOf(RunbookSimulations.Running.class);
+        }
+        page.cancel();
+
+        assertThat(subscribe(DESIGN).state()).isInstanceOf(RunbookSimulations.Finished.class);
+        assertThat(started).hasSize(1);
+    }
+
+    @Test
     void aRunBeyondTheLimitWaitsUntilAnotherEnds() {
         var pages = Stream.generate(() -> subscribe(assess()))
                 .limit(WorkKind.RUNBOOK.limits().running())

@@ -1,4 +1,6 @@
 package io.faultline.ui.lab.map;
+import io.faultline.fabric.command.OperatorCommand.StartVm;
+import io.faultline.fabric.command.ReplicationCommand.StartFailover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,6 +29,26 @@ class ReplicaRowsTest {
         assertThat(texts(rows.getLast())).startsWith("SQL01", "Replica", "HV02", "Normal", "Replicating");
         story.advance(Duration.ofMinutes(1));
         assertThat(ReplicaRows.of(Glances.of(story), LocalTime.of(10, 0))).isEqualTo(rows);
+    }
+
+    @Test
+    void aVmAndItsReplicaCountAsOne() {
+        assertThat(MapViews.of(Glances.of(story), LocalTime.of(10, 0)).note()).contains("1 VM with 1 replica");
+        assertThat(down()).isEmpty();
+
+        story.failsPower("HV01").when(new StartFailover(story.vm("SQL01@HV02"), null));
+        assertThat(down()).containsExactly("HV01");
+        story.when(new StartVm(story.vm("SQL01@HV02")));
+        assertThat(down()).containsExactly("HV02");
+        story.advance(Duration.ofMinutes(5));
+        assertThat(down()).isEmpty();
+        story.failsPower("HV02");
+        assertThat(down()).hasSize(1);
+    }
+
+    private List<String> down() {
+        return new VmFilter("", "", true)
+                .select(story.state()).stream().map(vm -> vm.owner().name()).toList();
     }
 
     @Test
