@@ -22,7 +22,8 @@ class WorkGateArchitectureTest {
                     + "|Executors\\.|ForkJoinPool|\\.\\w+Async\\(|@Async|\\.parallel(Stream)?\\(");
 
     private static final Pattern ENGINES = Pattern.compile(
-            "new (Assessor|Proof|FailureSweep|RunbookRun|RehearsalCheck|ScriptPlayback|SandboxReplay|LintProcess)\\("
+            "new (Assessor|Proof|DesignSimulation|FailureSweep|RunbookRun|RehearsalCheck|ScriptPlayback"
+                    + "|SandboxReplay|LintProcess)\\("
                     + "|\\b(RunbookRun\\.complete|InventoryReader\\.(open|read)|ExerciseGenerator\\.\\w+|Breaker\\.of"
                     + "|TryMeter\\.summarize|AnalysisSubject\\.current)\\(");
 

@@ -1,6 +1,4 @@
 package io.faultline.planning.result;
-import io.faultline.planning.result.failure.SingleFailure;
-import io.faultline.planning.result.failure.FailureImpact;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Cost;
@@ -16,7 +14,10 @@ import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.result.bill.Bill;
+import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.result.failure.WorstImpact;
 import io.faultline.planning.result.hardware.ArchitectureName;
 import io.faultline.planning.result.hardware.DesignSizing;
 import io.faultline.planning.result.hardware.HostConfiguration;
@@ -331,13 +332,13 @@ public record DesignResult(
 
     /// Returns the design with the results of its simulation, one for each requirement in order.
     public DesignResult withSimulation(List<SimulatedResult> results) {
-        return copy(
-                name,
-                IntStream.range(0, requirements.size())
-                        .mapToObj(index -> requirements.get(index).with(results.get(index)))
-                        .toList(),
-                failures,
-                impacts);
+        return withVerdicts(IntStream.range(0, requirements.size())
+                .mapToObj(index -> requirements.get(index).with(results.get(index)))
+                .toList());
+    }
+
+    public DesignResult withVerdicts(List<RequirementVerdict> verdicts) {
+        return copy(name, verdicts, failures, impacts);
     }
 
     /// Returns the design with the results of its failure sweep, which can be worse than those of the random runs.
@@ -353,7 +354,10 @@ public record DesignResult(
 
     /// Returns what a kind of failure does; empty until it is simulated, and if the design has no such component.
     public Optional<FailureImpact> impact(SingleFailure.Kind kind) {
-        return impacts.stream().filter(one -> one.failure().kind() == kind).findFirst();
+        return impacts.stream()
+                .filter(one -> one.failure().kind() == kind)
+                .findFirst()
+                .map(impact -> WorstImpact.afterSweep(impact, failures));
     }
 
     /// Returns the design with the kinds of failure that are simulated so far.

@@ -2,6 +2,7 @@ package io.faultline.planning.simulation;
 
 import static io.faultline.console.ScriptArguments.quote;
 
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.replica.Replication;
@@ -11,11 +12,13 @@ import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmPlacement;
+import io.faultline.planning.result.failure.SingleFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
@@ -40,12 +43,12 @@ final class FailureScript {
             case PLANNED_HOST_MAINTENANCE -> {
                 if (design.group(affected.getFirst()).technologies().get(accident.need())
                         == Technology.HYPER_V_REPLICA) {
-                    maintainWithFailover(host(accident));
+                    maintainWithFailover(host(affected, accident));
                 } else {
-                    maintain(host(accident));
+                    maintain(host(affected, accident));
                 }
             }
-            case UNPLANNED_HOST_FAILURE -> trial.type("Invoke-Fault -PowerLoss " + name(host(accident)));
+            case UNPLANNED_HOST_FAILURE -> trial.type("Invoke-Fault -PowerLoss " + name(host(affected, accident)));
             case SITE_DISASTER -> trial.type("Invoke-Fault -Site " + site(accident));
             case NO_EXTERNAL_SAN -> {
                 List<Drive> drives = trial.state().storage().drives().stream().toList();
@@ -63,16 +66,30 @@ final class FailureScript {
         }
     }
 
+    /// Returns what an accident fails, if that is a host or the primary site.
+    static Optional<SingleFailure> failure(InfrastructureDesign design, List<DesignVm> affected, Accident accident) {
+        if (accident.need() == Need.UNPLANNED_HOST_FAILURE) {
+            String host = design.hosts().get(host(affected, accident)).name();
+            return Optional.of(new SingleFailure(SingleFailure.Kind.HOST, host));
+        }
+        return accident.need() == Need.SITE_DISASTER && losesPrimarySite(design, accident)
+                ? Optional.of(new SingleFailure(SingleFailure.Kind.SITE, DesignBlueprint.siteName(design, true)))
+                : Optional.empty();
+    }
+
     /// Takes the hosts in turn, starting with that of the largest VM.
-    private int host(Accident accident) {
+    private static int host(List<DesignVm> affected, Accident accident) {
         List<Integer> hosts = affected.stream().map(DesignVm::host).distinct().toList();
         return hosts.get(accident.run() % hosts.size());
     }
 
     /// A stretch cluster runs VMs at both sites, so every other run loses the second one.
+    private static boolean losesPrimarySite(InfrastructureDesign design, Accident accident) {
+        return !design.topology().stretched() || design.replicatesVms() || accident.run() % 2 == 0;
+    }
+
     private String site(Accident accident) {
-        boolean second = design.topology().stretched() && !design.replicatesVms() && accident.run() % 2 == 1;
-        return quote(DesignBlueprint.siteName(design, !second));
+        return quote(DesignBlueprint.siteName(design, losesPrimarySite(design, accident)));
     }
 
     private String name(int host) {

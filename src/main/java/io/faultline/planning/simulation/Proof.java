@@ -1,7 +1,5 @@
 package io.faultline.planning.simulation;
 
-import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
-
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
@@ -16,6 +14,7 @@ import io.faultline.kernel.Simulation;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.SimulatedResult;
 import java.time.Duration;
@@ -27,14 +26,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Simulates a design: for each need, a number of seeded runs in which its failure or planned work occurs. The design
-/// runs once, and each run forks from it at the moment of its failure. Not thread-safe.
+/// Tests the requirements of a design: for each need, a number of seeded runs in which its failure or planned work
+/// occurs. The needs can be run in any order. Not thread-safe.
 public final class Proof {
 
     /// Runs per need, for a design of up to 500 VMs.
@@ -45,7 +45,8 @@ public final class Proof {
 
     private static final int VM_RUNS = 500 * RUNS;
     private static final int FEWEST_RUNS = 3;
-    private static final Duration STEP = Duration.ofMinutes(1);
+
+    private record Planned(Accident accident, FailureRun run) {}
 
     private final DesignResult assessed;
     private final InfrastructureDesign design;
@@ -54,13 +55,11 @@ public final class Proof {
     /// By need, then by group of VMs.
     private final Map<Need, Map<Integer, RequirementTally>> tallies = new EnumMap<>(Need.class);
 
-    private final List<Accident> accidents;
-    private final Simulation<FabricState, Command, Event, Timer> life;
+    /// The remaining runs, the earliest first.
+    private final List<Planned> open = new ArrayList<>();
+
     private final List<Measured> done = new ArrayList<>();
-    private final Duration longestRecovery;
-    private final SimTime start;
-    private final Optional<WritePeak> peak;
-    private final int runs;
+    private final FailureRunner runner;
 
     /// @param runs per need
     /// @param seed gives every design of a scenario the same failures
@@ -95,16 +94,12 @@ public final class Proof {
                 .filter(frequency -> frequency.compareTo(ReplicationSettings.USUAL_INTERVAL) > 0)
                 .findFirst()
                 .orElse(Duration.ZERO);
-        accidents = tallies.keySet().stream()
+        runner = new FailureRunner(design, fabric, environment.apply(fabric));
+        tallies.keySet().stream()
                 .flatMap(need -> IntStream.range(0, runs)
                         .mapToObj(run -> Accident.draw(seed, need, run).delayedBy(warmUp)))
                 .sorted(Comparator.comparing(Accident::at))
-                .toList();
-        longestRecovery = design.get(GUEST_BOOT).plus(design.resiliencyPeriod());
-        life = environment.apply(fabric);
-        start = life.now();
-        this.runs = runs;
-        peak = WritePeak.in(design, life);
+                .forEach(accident -> open.add(new Planned(accident, plan(accident, runs))));
     }
 
     /// Returns the runs per need: fewer above 500 VMs, where each run takes longer and more of them add little.
@@ -118,7 +113,7 @@ public final class Proof {
 
     /// Returns the number of runs in all.
     public int size() {
-        return accidents.size();
+        return done.size() + open.size();
     }
 
     /// Returns the number of finished runs.
@@ -126,36 +121,71 @@ public final class Proof {
         return done.size();
     }
 
+    public boolean isFinished(Need need) {
+        return firstOpen(need).isEmpty();
+    }
+
     /// Simulates the next run; returns nothing when all are done.
     public Optional<Measured> next() {
-        if (done.size() == accidents.size()) {
-            return Optional.empty();
-        }
-        Accident drawn = accidents.get(done.size());
-        Optional<WritePeak.Moment> worst = worstMoment(drawn);
-        Accident accident = worst.map(moment -> new Accident(
-                        drawn.need(),
-                        drawn.run(),
-                        SimTime.ZERO.plus(Duration.of(moment.at().microsSince(start), ChronoUnit.MICROS)),
-                        drawn.whom()))
-                .orElse(drawn);
+        return open.isEmpty() ? Optional.empty() : Optional.of(measure(open.removeFirst()));
+    }
+
+    /// Simulates the next run of one need, if any remains.
+    ///
+    /// @param wholeRuns receives the run if it has failed a host or the primary site, and has watched every VM
+    public void next(Need need, BiConsumer<SingleFailure, FailureRun> wholeRuns) {
+        firstOpen(need).ifPresent(planned -> {
+            open.remove(planned);
+            measure(planned);
+            if (design.vms().stream().allMatch(vm -> !vm.running() || isCovered(vm, need))) {
+                FailureScript.failure(design, covered(need), planned.accident())
+                        .ifPresent(failure -> wholeRuns.accept(failure, planned.run()));
+            }
+        });
+    }
+
+    private Optional<Planned> firstOpen(Need need) {
+        return open.stream()
+                .filter(planned -> planned.accident().need() == need)
+                .findFirst();
+    }
+
+    private boolean isCovered(DesignVm vm, Need need) {
+        return tallies.getOrDefault(need, Map.of()).containsKey(vm.group()) && !design.excludes(vm, need);
+    }
+
+    private List<DesignVm> covered(Need need) {
+        return design.vms().stream().filter(vm -> isCovered(vm, need)).toList();
+    }
+
+    /// The first half of the failures that replicas cover strike when a write peak has put them furthest behind.
+    private FailureRun plan(Accident accident, int runs) {
+        Need need = accident.need();
+        boolean unplanned = need == Need.SITE_DISASTER || need == Need.UNPLANNED_HOST_FAILURE;
+        boolean replicated = design.groups().stream()
+                .map(group -> group.technologies().get(need))
+                .anyMatch(used -> used == Technology.HYPER_V_REPLICA || used == Technology.AZURE_SITE_RECOVERY);
+        List<DesignVm> vms = design.vms();
+        return runner.plan(new FailureRunner.Plan(
+                Duration.of(accident.at().microsSince(SimTime.ZERO), ChronoUnit.MICROS),
+                unplanned && replicated && 2 * accident.run() < runs
+                        ? OptionalInt.of(accident.run())
+                        : OptionalInt.empty(),
+                vm -> vm.index() < vms.size() && isCovered(vms.get(vm.index()), need),
+                trial -> new FailureScript(design, trial, covered(need)).run(accident),
+                need == Need.SITE_DISASTER ? OnCall::afterSiteFailure : OnCall::lines,
+                (_, _) -> false));
+    }
+
+    private Measured measure(Planned planned) {
+        FailureRun run = planned.run().finish();
+        Accident drawn = planned.accident();
+        var accident = new Accident(drawn.need(), drawn.run(), SimTime.ZERO.plus(run.struckAfter()), drawn.whom());
         Map<Integer, RequirementTally> ofNeed = Objects.requireNonNull(tallies.get(accident.need()));
         List<DesignVm> vms = design.vms();
-        Predicate<DesignVm> covered = vm -> ofNeed.containsKey(vm.group()) && !design.excludes(vm, accident.need());
-        advanceTo(start.plus(Duration.of(drawn.at().microsSince(SimTime.ZERO), ChronoUnit.MICROS)));
-        Trial trial = new Trial(
-                life.at(worst.map(WritePeak.Moment::snapshot).orElseGet(life::snapshot)),
-                vm -> vm.index() < vms.size() && covered.test(vms.get(vm.index())));
-        worst.ifPresent(moment -> trial.following(moment.commands()));
-        new FailureScript(design, trial, vms.stream().filter(covered).toList()).run(accident);
-        trial.recover(
-                fabric.decision(),
-                longestRecovery,
-                accident.need() == Need.SITE_DISASTER ? OnCall::afterSiteFailure : OnCall::lines);
-
         boolean withinEstimate = true;
         boolean withinTargets = true;
-        Map<Integer, List<Services.Service>> byGroup = trial.services().stream()
+        Map<Integer, List<Services.Service>> byGroup = run.services().stream()
                 .collect(Collectors.groupingBy(
                         service -> vms.get(service.vm().index()).group()));
         for (Map.Entry<Integer, RequirementTally> entry : ofNeed.entrySet()) {
@@ -165,33 +195,13 @@ public final class Proof {
             withinEstimate &= tally.meetsEstimate(outcome.rto(), outcome.rpo());
             withinTargets &= tally.meetsTargets(outcome.rto(), outcome.rpo());
         }
-        done.add(new Measured(accident, trial.outcome(), withinEstimate, withinTargets));
-        return Optional.of(done.getLast());
-    }
-
-    /// The first half of the failures that replicas cover strike when a write peak has put them furthest behind.
-    private Optional<WritePeak.Moment> worstMoment(Accident accident) {
-        boolean unplanned = accident.need() == Need.SITE_DISASTER || accident.need() == Need.UNPLANNED_HOST_FAILURE;
-        boolean replicated = design.groups().stream()
-                .map(group -> group.technologies().get(accident.need()))
-                .anyMatch(used -> used == Technology.HYPER_V_REPLICA || used == Technology.AZURE_SITE_RECOVERY);
-        return peak.filter(_ -> unplanned && replicated && 2 * accident.run() < runs)
-                .map(WritePeak::worstMoments)
-                .filter(moments -> !moments.isEmpty())
-                .map(moments -> moments.get(accident.run() % moments.size()));
-    }
-
-    /// Advances in steps, because the simulator limits the events of one call.
-    private void advanceTo(SimTime end) {
-        while (end.isAfter(life.now().plus(STEP))) {
-            life.advanceTo(life.now().plus(STEP));
-        }
-        life.advanceTo(end);
+        done.add(new Measured(accident, run.outcome(), withinEstimate, withinTargets));
+        return done.getLast();
     }
 
     /// Simulates all remaining runs.
     public Proof run() {
-        while (done.size() < accidents.size()) {
+        while (!open.isEmpty()) {
             next();
         }
         return this;
@@ -210,13 +220,17 @@ public final class Proof {
                 .toList();
     }
 
-    /// Returns the design with verdicts that take the runs so far into account.
+    /// Returns the design with verdicts that take the runs into account, for each need whose runs have finished.
     public DesignResult simulatedDesign() {
-        return assessed.withSimulation(assessed.requirements().stream()
-                .map(verdict -> SimulationCoverage.whyNotSimulated(verdict, design)
-                        .map(SimulatedResult::notSimulated)
-                        .orElseGet(() -> tally(verdict).result()))
+        return assessed.withVerdicts(assessed.requirements().stream()
+                .map(verdict -> isFinished(verdict.need()) ? verdict.with(result(verdict)) : verdict)
                 .toList());
+    }
+
+    private SimulatedResult result(RequirementVerdict verdict) {
+        return SimulationCoverage.whyNotSimulated(verdict, design)
+                .map(SimulatedResult::notSimulated)
+                .orElseGet(() -> tally(verdict).result());
     }
 
     private RequirementTally tally(RequirementVerdict verdict) {

@@ -123,6 +123,11 @@ public final class SimulationCoverage {
         return design.topology().clustered() && design.get(WINDOWS) != WindowsVersion.WS2012 && !usesStandIn(design);
     }
 
+    /// Returns the name of the array that takes the place of storage which a design's blueprint cannot express.
+    public static Optional<String> standInStorage(InfrastructureDesign design) {
+        return Optional.of(StorageBlueprint.STAND_IN).filter(_ -> usesStandIn(design));
+    }
+
     /// Returns whether one redundant array takes the place of replicated storage or of a pool.
     static boolean usesStandIn(InfrastructureDesign design) {
         boolean replicated = !design.isCurrent() || design.values().isYes(COPIED_DISKS);

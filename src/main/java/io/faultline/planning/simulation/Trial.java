@@ -13,6 +13,7 @@ import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.Stage;
 import io.faultline.simulation.FabricSimulation;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -65,24 +66,22 @@ final class Trial {
     /// @param decision time until people have noticed and decided
     Trial live(List<String> lines, Duration decision) {
         lines.forEach(this::type);
-        recover(decision, Duration.ZERO, OnCall::lines);
-        return this;
-    }
-
-    /// Lets time pass until all watched VMs respond. Operators step in after the decision time, and then at intervals.
-    ///
-    /// @param longestRecovery how long a VM may take by the design's own settings
-    /// @param operators       returns the commands for the VMs that do not respond
-    void recover(
-            Duration decision, Duration longestRecovery, BiFunction<FabricState, List<VmId>, List<String>> operators) {
-        Recovery recovery = new Recovery(decision, longestRecovery, operators, (_, _) -> false);
+        Recovery recovery = new Recovery(decision, Duration.ZERO, OnCall::lines, (_, _) -> false);
         boolean more = true;
         while (more) {
             more = recovery.step();
         }
+        return this;
     }
 
-    /// The work of [#recover] in small steps, between which the caller can stop.
+    /// The first command of an operator.
+    ///
+    /// @param delay from the beginning of the trial
+    /// @param found the state before the command
+    record Intervention(Duration delay, FabricState found) {}
+
+    /// Lets time pass in small steps until all watched VMs respond. Operators step in after the decision time, and then
+    /// at intervals.
     final class Recovery {
         private final BiFunction<FabricState, List<VmId>, List<String>> operators;
         private final BiPredicate<FabricState, VmId> unrecoverable;
@@ -90,7 +89,10 @@ final class Trial {
         private final SimTime watched;
         private final SimTime end;
         private SimTime look;
+        private Optional<Intervention> intervention = Optional.empty();
 
+        /// @param longestRecovery how long a VM may take by the design's own settings
+        /// @param operators returns the commands for the VMs that do not respond
         /// @param unrecoverable whether nothing can bring a VM back, so that it need not be waited for
         Recovery(
                 Duration decision,
@@ -121,9 +123,17 @@ final class Trial {
                 run.stage().advanceToNext(watching && look.isAfter(watched) ? watched : look);
             } else {
                 commands.addAll(operators.apply(run.state(), services.away()));
+                if (intervention.isEmpty() && !commands.isEmpty()) {
+                    Duration delay = Duration.of(run.now().microsSince(begun), ChronoUnit.MICROS);
+                    intervention = Optional.of(new Intervention(delay, run.state()));
+                }
                 look = look.plus(LOOK);
             }
             return true;
+        }
+
+        Optional<Intervention> intervention() {
+            return intervention;
         }
 
         /// Looks at every VM, so only when the watch ends and when operators look.

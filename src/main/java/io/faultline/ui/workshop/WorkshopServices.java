@@ -6,10 +6,10 @@ import io.faultline.planning.workshop.Participation;
 import io.faultline.planning.workshop.RunbookRehearsals;
 import io.faultline.planning.workshop.WorkshopChanges;
 import io.faultline.planning.workshop.Workshops;
-import io.faultline.planning.workshop.analysis.AnalysisQueue;
 import io.faultline.planning.workshop.analysis.DesignCalculator;
 import io.faultline.planning.workshop.analysis.FailureSweeps;
 import io.faultline.planning.workshop.analysis.RunbookSimulations;
+import io.faultline.planning.workshop.analysis.ScenarioAnalyses;
 import io.faultline.ui.advisor.simulation.RunPlayer;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.ui.shell.signin.GuestEntry;
@@ -27,7 +27,7 @@ public record WorkshopServices(
         RunbookSimulations runbooks,
         WorkshopChanges changes,
         Advisors advisors,
-        AnalysisQueue analyses,
+        ScenarioAnalyses analyses,
         FailureSweeps sweeps,
 
         Workbench workbench,

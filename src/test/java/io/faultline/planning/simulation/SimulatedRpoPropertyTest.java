@@ -58,13 +58,9 @@ class SimulatedRpoPropertyTest {
     @Test
     void theSweepOfAllFailuresHasTheSamePeak() {
         Proof proof = simulate("30m", BASE + ", peakDuration: 30m", "", 1);
-        FailureSimulator.FailureRun run = new FailureSimulator(
-                        proof.simulatedDesign().design(), proof.fabric(), Duration.ZERO)
-                .fail(proof.fabric().blueprint().state().hosts().getFirst().site());
-        boolean more = true;
-        while (more) {
-            more = run.step();
-        }
+        FailureRun run = FailureRunner.withReserve(proof.simulatedDesign())
+                .failAtWorstMoment("Invoke-Fault -Site Site1", true)
+                .finish();
 
         assertThat(run.interruptions())
                 .extracting(Interruption::dataLoss)

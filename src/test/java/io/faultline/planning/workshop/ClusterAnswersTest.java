@@ -19,8 +19,9 @@ import io.faultline.planning.environment.TierMatcher;
 import io.faultline.planning.environment.Tiers;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventoryVm;
-import io.faultline.planning.workshop.analysis.AnalysisQueue;
 import io.faultline.planning.workshop.analysis.DesignCalculator;
+import io.faultline.planning.workshop.analysis.ScenarioAnalyses;
+import io.faultline.planning.workshop.analysis.SimulationQueue;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -166,7 +167,7 @@ class ClusterAnswersTest {
 
     @Test
     void onlyTheVerdictsThatAnImportChangesAreListed() {
-        var calculator = new DesignCalculator(Advisor.shipped(), new AnalysisQueue(TestGates.stepping(_ -> {})));
+        var calculator = new DesignCalculator(Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(_ -> {}))));
         var same = new InventoryReplacement(inputs(), sites("Prod", SQL1, SQL2, WEB, REMOTE));
         var grown = new InventoryReplacement(
                 inputs(), sites("Prod", SQL1, TestInventories.vm("sql2", "p2", 56), WEB, REMOTE));

@@ -7,10 +7,11 @@ import io.faultline.account.Database;
 import io.faultline.advisor.Advisor;
 import io.faultline.coordination.gate.TestGates;
 import io.faultline.database.DataFolder;
-import io.faultline.planning.workshop.analysis.AnalysisQueue;
 import io.faultline.planning.workshop.analysis.CalculationProgress;
 import io.faultline.planning.workshop.analysis.DesignCalculator;
 import io.faultline.planning.workshop.analysis.DesignChoices;
+import io.faultline.planning.workshop.analysis.ScenarioAnalyses;
+import io.faultline.planning.workshop.analysis.SimulationQueue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ class ReleasedPositionsTest {
             participants.add(ID, "New", browser);
             Workshop workshop = services.workshops.find(ID, browser).orElseThrow();
             DesignChoices choices = new DesignCalculator(
-                            Advisor.shipped(), new AnalysisQueue(TestGates.stepping(_ -> {})))
+                            Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(_ -> {}))))
                     .designs(services.workshops.inputs(ID, browser), CalculationProgress.NONE)
                     .choices();
             String decided = choices.currentLabel(

@@ -9,9 +9,10 @@ import io.faultline.advisor.Scenario;
 import io.faultline.coordination.gate.TestGates;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkSteps;
-import io.faultline.planning.workshop.analysis.AnalysisQueue;
 import io.faultline.planning.workshop.analysis.CalculationProgress;
+import io.faultline.planning.workshop.analysis.ScenarioAnalyses;
 import io.faultline.planning.workshop.analysis.ScenarioAnalysis;
+import io.faultline.planning.workshop.analysis.SimulationQueue;
 import io.faultline.planning.workshop.link.Asking;
 import io.faultline.planning.workshop.link.Decision;
 import io.faultline.planning.workshop.link.DesignSelection;
@@ -29,7 +30,7 @@ public final class AnswerFixture {
     public static final LocalDate TODAY = LocalDate.of(2027, 1, 15);
 
     private final Deque<WorkSteps> work = new ArrayDeque<>();
-    private final AnalysisQueue queue = new AnalysisQueue(TestGates.stepping(work::add));
+    private final ScenarioAnalyses queue = new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(work::add)));
     private final List<Scenario> asked = new ArrayList<>();
 
     /// Takes a scenario file without its `format` line.
@@ -57,7 +58,7 @@ public final class AnswerFixture {
         return Screens.text(Screens.all(within, part).getFirst());
     }
 
-    public AnalysisQueue.Job open(Scenario scenario) {
+    public ScenarioAnalyses.Job open(Scenario scenario) {
         return queue.open(Advisor.shipped(), scenario.withDefaultDate(TODAY), CalculationProgress.NONE);
     }
 

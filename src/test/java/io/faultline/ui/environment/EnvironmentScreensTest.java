@@ -20,6 +20,7 @@ import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.simulation.sweep.AnalysisSubject;
 import io.faultline.planning.workshop.analysis.FailureSweeps;
+import io.faultline.planning.workshop.analysis.SimulationQueue;
 import io.faultline.testing.Screens;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,7 +41,7 @@ class EnvironmentScreensTest extends BrowserlessTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
     private final Deque<WorkSteps> work = new ArrayDeque<>();
-    private final FailureSweeps sweeps = new FailureSweeps(TestGates.stepping(work::add));
+    private final FailureSweeps sweeps = new FailureSweeps(new SimulationQueue(TestGates.stepping(work::add)));
 
     @Test
     void equalSubjectsShareOneSweepUntilItIsForgotten() {
@@ -71,7 +72,7 @@ class EnvironmentScreensTest extends BrowserlessTest {
         }
 
         assertThat(sweeps.results(CURRENT)).isNotDone();
-        var busy = new FailureSweeps(TestGates.overload(new WorkGate()));
+        var busy = new FailureSweeps(new SimulationQueue(TestGates.overload(new WorkGate())));
         assertThat(busy.results(CURRENT).exceptionNow()).hasMessageContaining("busy");
     }
 

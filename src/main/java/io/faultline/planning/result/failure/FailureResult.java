@@ -15,11 +15,17 @@ import java.util.Optional;
 /// @param commands    the fault and what an operator then has to run, which replay it in a sandbox
 /// @param note        what is not simulated or assumed about this failure; may be empty
 /// @param assumed     the assumed values on which the recoveries rest, such as `boot time`
+/// @param impact      the same run as a card shows it; empty if no card offers this failure
 public record FailureResult(
-        SingleFailure failure, List<VmOutcome> interrupted, List<Command> commands, String note, List<String> assumed) {
+        SingleFailure failure,
+        List<VmOutcome> interrupted,
+        List<Command> commands,
+        String note,
+        List<String> assumed,
+        Optional<FailureImpact> impact) {
 
     public FailureResult(SingleFailure failure, List<VmOutcome> interrupted, List<Command> commands, String note) {
-        this(failure, interrupted, commands, note, List.of());
+        this(failure, interrupted, commands, note, List.of(), Optional.empty());
     }
 
     /// Returns whether a VM returned in time although the rules do not call its requirement met.

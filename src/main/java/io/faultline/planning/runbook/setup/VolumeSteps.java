@@ -13,7 +13,7 @@ import io.faultline.planning.runbook.ManualWork;
 import io.faultline.planning.runbook.PowerShellText;
 import io.faultline.planning.runbook.RunbookContext;
 import io.faultline.planning.runbook.StepPlan;
-import io.faultline.planning.simulation.FailureSimulator;
+import io.faultline.planning.simulation.SimulationCoverage;
 import io.faultline.source.Quantity;
 import java.util.List;
 import java.util.function.Function;
@@ -63,7 +63,7 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
                                             + ADD_DISKS + " }"),
                     volumes));
         }
-        if (FailureSimulator.standInStorage(context.design()).isPresent()) {
+        if (SimulationCoverage.standInStorage(context.design()).isPresent()) {
             return List.of(
                     manual(),
                     check(volumes)
@@ -86,7 +86,7 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
         boolean onSan = isProduction()
                 && !volumes().isEmpty()
                 && !common().hasPool()
-                && FailureSimulator.standInStorage(context.design()).isEmpty();
+                && SimulationCoverage.standInStorage(context.design()).isEmpty();
         return onSan ? List.of(provide("Present the shared disks to every host", FORMAT)) : List.of();
     }
 

@@ -5,11 +5,9 @@ import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 
-import io.faultline.advisor.ActualLayout.HostRole;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Holdings;
 import io.faultline.fabric.VmId;
-import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
@@ -18,11 +16,9 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
-import io.faultline.planning.simulation.Fabric;
-import io.faultline.planning.simulation.FailureSimulator;
+import io.faultline.planning.simulation.SimulationCoverage;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +43,7 @@ public final class AnalysisSubject {
         design = assessed.design();
         tiers = design.groups().stream().map(group -> Tier.of(assessed, group)).toList();
         design.vms().forEach(vm -> vms.put(vm.name(), vm));
-        standInStorage = FailureSimulator.standInStorage(design);
+        standInStorage = SimulationCoverage.standInStorage(design);
         hash = design.hashCode();
     }
 
@@ -108,7 +104,7 @@ public final class AnalysisSubject {
     ///
     /// @throws io.faultline.source.ProblemException if it cannot be simulated
     public String blueprint() {
-        return fabric().text();
+        return DesignBlueprint.fabricWithReserve(design).text();
     }
 
     /// Returns whether one array that never fails takes the place of redundant storage which is not simulated.
@@ -128,29 +124,6 @@ public final class AnalysisSubject {
                         ? "Not simulated: one array stands in for its redundant storage."
                         : "Has no such shared storage. A host failure includes the local disks.";
         };
-    }
-
-    Fabric fabric() {
-        return DesignBlueprint.fabricWithReserve(design);
-    }
-
-    /// Returns the values with which it is simulated.
-    Holdings values() {
-        return design.values().resolved();
-    }
-
-    /// Returns the names of its own hosts, beginning at the primary site. A blueprint can have more, such as Azure.
-    List<String> hosts() {
-        return design.hosts().stream()
-                .sorted(Comparator.comparing(host -> !host.primarySite()))
-                .map(DesignHost::name)
-                .filter(name -> design.layout().host(name).role() != HostRole.STAND_IN)
-                .toList();
-    }
-
-    /// Returns the name of the array that takes the place of redundant storage which is not simulated.
-    Optional<String> standInStorage() {
-        return standInStorage;
     }
 
     /// Returns a VM of the blueprint, unless it is a replica or belongs to another cluster.

@@ -14,13 +14,14 @@ import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.FailureSummary;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.SingleFailure.Kind;
 import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.planning.result.failure.VmOutcome.Target;
-import io.faultline.planning.simulation.FailureSimulator.FailureRun;
+import io.faultline.planning.simulation.FailureRun;
 import io.faultline.planning.simulation.Interruption;
 import io.faultline.planning.simulation.SimulationCoverage;
 import io.faultline.planning.simulation.sweep.Tier.UnsimulatedRecovery;
@@ -38,6 +39,8 @@ import java.util.stream.Stream;
 
 /// Compares what a finished failure did to each VM with the targets of its tier.
 final class FailureEvaluator {
+
+    static final String UNSUPPORTED = "The design's technology does not support its disks or its guest.";
 
     private static final Comparator<VmOutcome> WORST_FIRST = Comparator.comparing(
                     (VmOutcome vm) -> vm.recovery().isPresent())
@@ -59,7 +62,7 @@ final class FailureEvaluator {
     }
 
     /// @param decision the time until operators act
-    FailureResult evaluate(Duration decision) {
+    FailureResult evaluate(Duration decision, Optional<FailureImpact> impact) {
         List<VmOutcome> outcomes = run.interruptions().stream()
                 .map(this::outcome)
                 .sorted(WORST_FIRST)
@@ -86,7 +89,8 @@ final class FailureEvaluator {
                         .map(line -> new FailureResult.Command(line.at(), line.text()))
                         .toList(),
                 String.join(" ", notes),
-                assumed());
+                assumed(),
+                impact);
     }
 
     private List<String> assumed() {
@@ -144,7 +148,7 @@ final class FailureEvaluator {
                     Duration.ZERO,
                     "",
                     Target.MISSED,
-                    "The design's technology does not support its disks or its guest.");
+                    UNSUPPORTED);
         }
         Duration dataLoss = replicationLoss(vm);
         if (failure.kind() == Kind.SITE && vm.recovery().isPresent()) {
@@ -205,14 +209,11 @@ final class FailureEvaluator {
     }
 
     private static String describe(UnsimulatedRecovery recovery) {
-        String means = recovery.technology() == Technology.STORAGE_REPLICA
-                ? "Storage Replica or SAN replication"
-                : recovery.technology().displayName();
         String figures = Stream.concat(
                         recovery.rto().map(time -> "recovery in " + FailureSummary.time(time)).stream(),
                         recovery.rpo().map(time -> "data loss up to " + FailureSummary.time(time)).stream())
                 .collect(Collectors.joining(", "));
-        return means + " is not simulated" + (figures.isEmpty() ? "." : " (calculated: " + figures + ").");
+        return recovery.means() + " is not simulated" + (figures.isEmpty() ? "." : " (calculated: " + figures + ").");
     }
 
     /// Returns a sentence, or nothing if no known figure exceeds its target.

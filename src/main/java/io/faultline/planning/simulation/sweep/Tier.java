@@ -42,7 +42,29 @@ record Tier(
             List.of(Technology.BACKUP, Technology.STORAGE_REPLICA, Technology.APPLICATION_AVAILABILITY);
 
     /// A way to recover VMs that the simulator does not have, with its calculated figures as far as they are known.
-    record UnsimulatedRecovery(Technology technology, Optional<Duration> rto, Optional<Duration> rpo) {}
+    ///
+    /// @param manual whether an operator has to start it
+    record UnsimulatedRecovery(Technology technology, Optional<Duration> rto, Optional<Duration> rpo, boolean manual) {
+
+        UnsimulatedRecovery(Technology technology, Optional<Duration> rto, Optional<Duration> rpo) {
+            this(technology, rto, rpo, technology != Technology.APPLICATION_AVAILABILITY);
+        }
+
+        String means() {
+            return technology == Technology.STORAGE_REPLICA
+                    ? "Storage Replica or SAN replication"
+                    : technology.displayName();
+        }
+
+        /// Returns whether it decides when a service returns, given when the simulated VM did.
+        boolean replaces(Optional<Duration> simulated) {
+            return simulated.isEmpty()
+                    || technology == Technology.STORAGE_REPLICA
+                    || (technology == Technology.APPLICATION_AVAILABILITY
+                            && rto.filter(time -> time.compareTo(simulated.get()) < 0)
+                                    .isPresent());
+        }
+    }
 
     static Tier of(DesignResult assessed, VmGroup group) {
         InfrastructureDesign design = assessed.design();
@@ -60,7 +82,13 @@ record Tier(
             Optional<Technology> technology = verdict.technology().filter(UNSIMULATED::contains);
             if (technology.isPresent()) {
                 var calculated = new UnsimulatedRecovery(
-                        technology.get(), verdict.expected().flatMap(RecoveryEstimate::knownRto), rpo);
+                        technology.get(),
+                        verdict.expected().flatMap(RecoveryEstimate::knownRto),
+                        rpo,
+                        technology.get() != Technology.APPLICATION_AVAILABILITY
+                                || verdict.expected()
+                                        .filter(RecoveryEstimate::isManual)
+                                        .isPresent());
                 unsimulated.merge(verdict.need(), calculated, (stated, _) -> rpo.isPresent() ? calculated : stated);
             } else if (verdict.need() == Need.SITE_DISASTER
                     && design.topology().stretched()

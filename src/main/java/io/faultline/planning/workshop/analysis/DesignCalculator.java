@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Calculates the designs of a workshop's clusters, all with the same rules. A call can take seconds per cluster.
-public record DesignCalculator(Advisor advisor, AnalysisQueue analyses) {
+public record DesignCalculator(Advisor advisor, ScenarioAnalyses analyses) {
 
     private static final String NOT_ASSESSED = "Not assessed";
 

@@ -95,8 +95,8 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
                 designs.inputs().scenario().withPrices(prices),
                 withFinishedSweeps(),
                 index,
-                Optional.of(progress.proofs().get(index)),
-                progress.thresholds().get(index),
+                Optional.ofNullable(progress.proofs().get(index)),
+                progress.thresholds().getOrDefault(index, List.of()),
                 findings,
                 notes);
     }

@@ -2,10 +2,7 @@ package io.faultline.planning.workshop.analysis;
 
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
-import io.faultline.coordination.gate.SteppedWork;
-import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkRequest;
-import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.runbook.RunbookRun;
@@ -13,20 +10,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Runs runbooks in the background, once for all pages that show the same design. An unfinished run is discarded when
-/// the last page leaves. The latest results are kept for pages that return from a record or a rehearsal. Thread-safe.
+/// Keeps one run of a runbook for all pages that show the same design. The [SimulationQueue] runs them. An unfinished
+/// run is discarded when the last page leaves. The latest results are kept for pages that return from a record or a
+/// rehearsal. Thread-safe.
 @Component
 public final class RunbookSimulations {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RunbookSimulations.class);
+    private static final long SLICE_NANOS = 20_000_000L;
 
     /// How far a run is.
     public sealed interface State {}
@@ -45,14 +39,14 @@ public final class RunbookSimulations {
 
     private static final int MOST_KEPT = 8;
 
-    private final WorkGate gate;
+    private final SimulationQueue queue;
     private final IdentityHashMap<DesignResult, Job> jobs = new IdentityHashMap<>();
 
     /// The finished runs that no page shows, oldest first.
     private final Deque<Job> kept = new ArrayDeque<>();
 
-    RunbookSimulations(WorkGate gate) {
-        this.gate = gate;
+    RunbookSimulations(SimulationQueue queue) {
+        this.queue = queue;
     }
 
     /// Starts or joins the run for a design.
@@ -65,56 +59,57 @@ public final class RunbookSimulations {
         Job job = jobs.get(design);
         if (job == null || job.state instanceof Refused) {
             job = new Job(design, () -> new RunbookRun(scenario, design, limits));
-            job.work = gate.submitSteps(request, job, job::fail);
-            jobs.put(design, job);
         }
+        var queued = queue.subscribe(job, request, design, _ -> changed.run());
+        if (queued.refusal().isPresent()) {
+            throw queued.refusal().get();
+        }
+        jobs.put(design, job);
         kept.remove(job);
-        var subscription = new Subscription(job, changed);
-        job.subscriptions.add(subscription);
-        return subscription;
+        return new Subscription(job, queued);
     }
 
     /// One page's interest in a run.
     public final class Subscription {
         private final Job job;
-        private final Runnable changed;
+        private final SimulationQueue.Subscription<DesignResult> queued;
 
-        private Subscription(Job job, Runnable changed) {
+        private Subscription(Job job, SimulationQueue.Subscription<DesignResult> queued) {
             this.job = job;
-            this.changed = changed;
+            this.queued = queued;
         }
 
         public State state() {
-            return job.work != null && job.work.position() > 0 ? new Waiting() : job.state;
+            return queued.status() == SimulationQueue.Status.WAITING ? new Waiting() : job.state;
         }
 
         public void cancel() {
             synchronized (RunbookSimulations.this) {
-                if (job.subscriptions.remove(this) && job.subscriptions.isEmpty()) {
-                    release(job);
+                queued.cancel();
+                if (!queue.hasPages(job) && !kept.contains(job)) {
+                    keepIfFinished(job);
                 }
             }
         }
     }
 
-    private void release(Job job) {
+    private void keepIfFinished(Job job) {
         if (job.state instanceof Finished) {
             kept.addLast(job);
             if (kept.size() > MOST_KEPT) {
-                jobs.remove(kept.removeFirst().design);
+                Job oldest = kept.removeFirst();
+                jobs.remove(oldest.design, oldest);
             }
         } else {
-            Objects.requireNonNull(job.work).cancel();
             jobs.remove(job.design, job);
         }
     }
 
-    private static final class Job implements WorkSteps {
+    /// Every page wants the whole runbook of its design.
+    private static final class Job extends QueuedSimulation<DesignResult> {
         private final DesignResult design;
         private final Supplier<RunbookRun> start;
-        private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
         private volatile State state = new Running(0, 0);
-        private @Nullable SteppedWork work;
         private @Nullable RunbookRun run;
 
         Job(DesignResult design, Supplier<RunbookRun> start) {
@@ -123,40 +118,35 @@ public final class RunbookSimulations {
         }
 
         @Override
-        public boolean next() {
-            if (run == null) {
-                run = start.get();
-            }
-            publish(run.step() ? new Running(run.done(), run.size()) : new Finished(run.result()));
+        boolean isNeededFor(DesignResult focus) {
             return state instanceof Running;
         }
 
+        /// A runbook has millions of tiny steps, so it runs until there is something to show or its slice is over.
         @Override
-        public void close() {
+        boolean advance(List<DesignResult> focuses) {
+            if (run == null) {
+                run = start.get();
+            }
+            State before = state;
+            long began = System.nanoTime();
+            do {
+                state = run.step() ? new Running(run.done(), run.size()) : new Finished(run.result());
+            } while (state.equals(before) && System.nanoTime() - began < SLICE_NANOS);
+            return !state.equals(before);
+        }
+
+        @Override
+        void abandon(String reason) {
+            release();
+            state = new Refused(reason);
+        }
+
+        @Override
+        void release() {
             if (run != null) {
                 run.close();
                 run = null;
-            }
-        }
-
-        void fail(Throwable failure) {
-            close();
-            publish(new Refused(SimulationFailures.explain(failure)));
-        }
-
-        private void publish(State next) {
-            if (!next.equals(state)) {
-                state = next;
-                subscriptions.forEach(Job::notifyPage);
-            }
-        }
-
-        /// A page that fails must not stop the run that others share.
-        private static void notifyPage(Subscription subscription) {
-            try {
-                subscription.changed.run();
-            } catch (RuntimeException fault) {
-                LOG.warn("A page could not show the progress of a runbook", fault);
             }
         }
     }

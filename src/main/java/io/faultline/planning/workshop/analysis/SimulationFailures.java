@@ -20,7 +20,17 @@ public final class SimulationFailures {
         if (failure instanceof ProblemException impossible) {
             return impossible.problems().getFirst().message();
         }
-        LOG.error("A simulation failed", SweepJob.withoutMessage(failure));
+        if (failure instanceof OutOfMemoryError) {
+            return "The simulation needs more memory than the server has free.";
+        }
+        LOG.error("A simulation failed", withoutMessage(failure));
         return "The simulation stopped with an internal error.";
+    }
+
+    /// Returns the type and stack trace of an exception, whose message could quote a confidential inventory.
+    static Throwable withoutMessage(Throwable fault) {
+        var anonymous = new IllegalStateException(fault.getClass().getName());
+        anonymous.setStackTrace(fault.getStackTrace());
+        return anonymous;
     }
 }

@@ -4,19 +4,22 @@ import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.simulation.sweep.AnalysisSubject;
 import io.faultline.planning.simulation.sweep.FailureSweep;
-import io.faultline.source.ProblemException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The sweep of one subject. One thread at a time advances it; any thread may read its progress.
-final class SweepJob {
+final class SweepJob extends QueuedSimulation<SweepJob.Focus> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SweepJob.class);
+    /// What a page wants of a sweep.
+    ///
+    /// @param all   whether to simulate every failure, or only the requested one for a group that waits to watch it
+    /// @param first simulated before the others
+    record Focus(boolean all, Optional<SingleFailure> first) {}
+
     private static final long SLICE_NANOS = 30_000_000L;
 
     private final AnalysisSubject subject;
@@ -36,10 +39,28 @@ final class SweepJob {
         return progress;
     }
 
+    @Override
+    boolean isNeededFor(Focus focus) {
+        SweepProgress now = progress;
+        return !now.isFinished()
+                && (focus.all() || !now.isPrepared() || openRequest(focus).isPresent());
+    }
+
+    @Override
+    boolean isUrgentFor(Focus focus) {
+        return !focus.all() && isNeededFor(focus);
+    }
+
+    private Optional<SingleFailure> openRequest(Focus focus) {
+        return focus.first().filter(failure -> progress.result(failure).isEmpty());
+    }
+
     /// Reads the blueprint if that is still to do, or else works on a failure for a few hundredths of a second.
-    ///
-    /// @param preferred simulated before the others
-    void advance(Optional<SingleFailure> preferred) {
+    @Override
+    boolean advance(List<Focus> focuses) {
+        SweepProgress before = progress;
+        Optional<SingleFailure> preferred =
+                focuses.stream().flatMap(focus -> openRequest(focus).stream()).findFirst();
         try {
             if (sweep == null) {
                 sweep = new FailureSweep(subject);
@@ -47,19 +68,18 @@ final class SweepJob {
             } else {
                 simulate(sweep, preferred.orElseGet(this::firstOpen));
             }
-        } catch (ProblemException impossible) {
-            progress = progress.stopped(impossible.problems().getFirst().message());
-        } catch (RuntimeException | Error bug) {
-            LOG.error("A failure sweep stopped", withoutMessage(bug));
-            progress = progress.stopped("The simulation stopped with an internal error.");
+        } catch (RuntimeException | Error failure) {
+            progress = progress.stopped(SimulationFailures.explain(failure));
         }
         if (progress.isFinished()) {
             sweep = null;
             begun.clear();
         }
+        return !progress.equals(before);
     }
 
     /// Ends an unfinished sweep without results, so that a part of them is not taken for all.
+    @Override
     void abandon(String reason) {
         if (!progress.isFinished()) {
             progress = new SweepProgress(progress.failures(), Map.of(), Optional.of(reason));
@@ -86,12 +106,5 @@ final class SweepJob {
             begun.remove(failure);
             progress = progress.with(result.get());
         }
-    }
-
-    /// Returns the type and stack trace of an exception, whose message could quote a confidential inventory.
-    static Throwable withoutMessage(Throwable fault) {
-        var anonymous = new IllegalStateException(fault.getClass().getName());
-        anonymous.setStackTrace(fault.getStackTrace());
-        return anonymous;
     }
 }

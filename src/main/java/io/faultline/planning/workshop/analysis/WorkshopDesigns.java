@@ -22,20 +22,20 @@ import java.util.Optional;
 /// @param sizing   the figures of the current state; none without an inventory
 public record WorkshopDesigns(
         WorkshopInputs inputs,
-        Optional<AnalysisQueue.Job> job,
+        Optional<ScenarioAnalyses.Job> job,
         List<AnalysisSubject> subjects,
         List<SizingFigure> sizing,
         RuleLibrary library,
         String problem) {
 
     public static WorkshopDesigns of(
-            WorkshopInputs inputs, Advisor advisor, AnalysisQueue analyses, CalculationProgress progress) {
+            WorkshopInputs inputs, Advisor advisor, ScenarioAnalyses analyses, CalculationProgress progress) {
         progress.report(0, 0);
 
         String problem = whyNone(inputs);
         if (problem.isEmpty()) {
             try {
-                AnalysisQueue.Job job = analyses.open(advisor, inputs.scenario(), progress);
+                ScenarioAnalyses.Job job = analyses.open(advisor, inputs.scenario(), progress);
                 List<AnalysisSubject> subjects = new ArrayList<>();
                 List<SizingFigure> sizing = new ArrayList<>();
                 inputs.environment().ifPresent(environment -> {

@@ -68,19 +68,17 @@ public record DesignSelection(ScenarioAnalysis analysis, int index, Optional<Loc
         return analysis.assessment().screening();
     }
 
-    /// Returns the selected design, with its simulation if that has finished.
+    /// Returns the selected design, with the failures that are simulated so far.
     public DesignResult design() {
         return analysis.designs().get(index);
     }
 
     public Optional<DesignProof> proof() {
-        List<DesignProof> proofs = analysis.progress().proofs();
-        return index < proofs.size() ? Optional.of(proofs.get(index)) : Optional.empty();
+        return Optional.ofNullable(analysis.progress().proofs().get(index));
     }
 
     public Optional<List<Threshold>> thresholds() {
-        List<List<Threshold>> all = analysis.progress().thresholds();
-        return index < all.size() ? Optional.of(all.get(index)) : Optional.empty();
+        return Optional.ofNullable(analysis.progress().thresholds().get(index));
     }
 
     /// Returns the decision record of the selected design, with the results that are available so far.

@@ -7,7 +7,8 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Aside;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.planning.report.BillOfMaterials;
-import io.faultline.planning.workshop.analysis.AnalysisQueue;
+import io.faultline.planning.workshop.analysis.CardFocus;
+import io.faultline.planning.workshop.analysis.ScenarioAnalyses;
 import io.faultline.planning.workshop.link.Asking;
 import io.faultline.planning.workshop.link.Decision;
 import io.faultline.planning.workshop.link.DesignSelection;
@@ -45,7 +46,7 @@ public final class RecordPage extends Div {
     private boolean thresholdsShown;
 
     /// @param said nothing where the record is to be written
-    public RecordPage(AnalysisQueue.Job job, Asking.Answered asked, Optional<Decision> said, LocalDate today) {
+    public RecordPage(ScenarioAnalyses.Job job, Asking.Answered asked, Optional<Decision> said, LocalDate today) {
         record = new LinkedRecord(job.analysis(), asked, said, today);
         DesignSelection selection = record.selection();
         if (!record.isDesignFound() && !record.hasEarlierDesign()) {
@@ -58,7 +59,7 @@ public final class RecordPage extends Div {
         revisited = new Revisited(() -> updateHandler.accept(record.decision()));
         save = new SaveMarkdown(record.report());
         bill = new SaveWorkbook(BillOfMaterials.of(selection.design()));
-        simulation = new SimulationStatus(job, this::progressed);
+        simulation = new SimulationStatus(job, new CardFocus(record.selection().index(), ""), this::progressed);
         addClassName("record");
         var back = new Anchor(
                 "/" + AdvisorView.ROUTE + "?" + Asking.query(selection) + "&step=decision", "‹ Back to the decision");

@@ -8,8 +8,10 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.coordination.gate.WorkKind;
-import io.faultline.planning.workshop.analysis.AnalysisQueue;
+import io.faultline.planning.workshop.analysis.CardFocus;
+import io.faultline.planning.workshop.analysis.ScenarioAnalyses;
 import io.faultline.planning.workshop.analysis.ScenarioAnalysis;
+import io.faultline.planning.workshop.analysis.SimulationQueue;
 import io.faultline.ui.work.BusyRetry;
 import io.faultline.ui.work.PageWork;
 import java.util.List;
@@ -18,16 +20,18 @@ import org.jspecify.annotations.Nullable;
 /// Follows the simulation of a scenario while it is on the page, and says how far it is.
 public final class SimulationStatus extends Div {
 
-    private final AnalysisQueue.Job job;
+    private final ScenarioAnalyses.Job job;
     private final Runnable progressed;
     private final BusyRetry retry = new BusyRetry();
     private final Span text = new Span();
     private final NativeButton action = new NativeButton();
-    private AnalysisQueue.@Nullable Subscription subscription;
+    private CardFocus focus;
+    private SimulationQueue.@Nullable Subscription<CardFocus> subscription;
 
     /// @param progressed is called in the page's session when more may be known
-    public SimulationStatus(AnalysisQueue.Job job, Runnable progressed) {
+    public SimulationStatus(ScenarioAnalyses.Job job, CardFocus focus, Runnable progressed) {
         this.job = job;
+        this.focus = focus;
         this.progressed = progressed;
         addClassName("simulation-status");
         text.getElement().setAttribute("role", "status");
@@ -43,6 +47,14 @@ public final class SimulationStatus extends Div {
         add(text, action);
     }
 
+    /// Has another card or failure simulated first.
+    public void focusOn(CardFocus other) {
+        focus = other;
+        if (subscription != null) {
+            subscription.focusOn(other);
+        }
+    }
+
     @Override
     protected void onAttach(AttachEvent event) {
         subscribe(event.getUI());
@@ -55,14 +67,14 @@ public final class SimulationStatus extends Div {
 
     private boolean isFollowing() {
         return subscription != null
-                && List.of(AnalysisQueue.Status.WAITING, AnalysisQueue.Status.RUNNING, AnalysisQueue.Status.SERVER_BUSY)
+                && List.of(SimulationQueue.Status.WAITING, SimulationQueue.Status.RUNNING, SimulationQueue.Status.SERVER_BUSY)
                         .contains(subscription.status());
     }
 
     private void subscribe(UI ui) {
         unsubscribe();
-        subscription = job.subscribe(PageWork.advisorRequest(WorkKind.DESIGN_SIMULATION), () -> push(ui));
-        if (subscription.status() == AnalysisQueue.Status.SERVER_BUSY) {
+        subscription = job.subscribe(PageWork.advisorRequest(WorkKind.DESIGN_SIMULATION), focus, () -> push(ui));
+        if (subscription.status() == SimulationQueue.Status.SERVER_BUSY) {
             retry.schedule(() -> subscribe(ui));
         }
         show();
@@ -87,14 +99,14 @@ public final class SimulationStatus extends Div {
         progressed.run();
     }
 
-    private String describe(AnalysisQueue.Subscription following) {
+    private String describe(SimulationQueue.Subscription<CardFocus> following) {
         ScenarioAnalysis.Progress progress = job.analysis().progress();
         int designs = job.analysis().assessment().allDesigns().size();
         return switch (following.status()) {
             case FINISHED -> "Simulation finished.";
             case WAITING -> "Waiting for the simulator: position " + (following.position() + 1) + " in the queue.";
             case RUNNING -> "Simulating " + Math.min(designs, progress.proofs().size() + 1) + " of " + designs + "…";
-            case FAILED -> following.failure() + " Select Simulate to continue.";
+            case FAILED -> following.failure().orElseThrow() + " Select Simulate to continue.";
             case SERVER_BUSY -> ServerBusyException.MESSAGE;
         };
     }

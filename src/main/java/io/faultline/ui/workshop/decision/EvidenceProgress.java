@@ -5,6 +5,7 @@ import com.vaadin.flow.component.html.Div;
 import io.faultline.coordination.gate.BudgetExceededException;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.planning.report.EnvironmentFindings;
+import io.faultline.planning.workshop.analysis.CardFocus;
 import io.faultline.planning.workshop.analysis.RecordDraft;
 import io.faultline.ui.advisor.simulation.ProgressIndicator;
 import io.faultline.ui.advisor.simulation.SimulationStatus;
@@ -53,7 +54,8 @@ final class EvidenceProgress extends Div {
         var simulated = new CompletableFuture<Boolean>();
         var bar = new ProgressIndicator("Progress of the failure results");
         status.show("Waiting for the simulations. Close cancels.");
-        progress.add(bar, new SimulationStatus(draft.designs().job().orElseThrow(), () -> {
+        var focus = new CardFocus(state.selectedIndex(), state.failure());
+        progress.add(bar, new SimulationStatus(draft.designs().job().orElseThrow(), focus, () -> {
             if (draft.isSimulated()) {
                 simulated.complete(true);
             }

@@ -14,6 +14,7 @@ import io.faultline.planning.workshop.Workshop;
 import io.faultline.planning.workshop.WorkshopInputs;
 import io.faultline.planning.workshop.WorkshopSelection;
 import io.faultline.planning.workshop.analysis.CalculationProgress;
+import io.faultline.planning.workshop.analysis.CardFocus;
 import io.faultline.planning.workshop.analysis.DesignCalculator;
 import io.faultline.planning.workshop.analysis.DesignChoices;
 import io.faultline.planning.workshop.analysis.DesignKey;
@@ -39,6 +40,7 @@ abstract class AbstractFlowState implements FlowState {
     private final Div simulation = new Div();
     private final LiveSummary summary = new LiveSummary(this::publishResult);
     private Optional<WorkshopDesigns> designs = Optional.empty();
+    private Optional<SimulationStatus> status = Optional.empty();
     private DesignChoices choices = DesignChoices.NONE;
     private int requestedRevision;
     private int resultVersion;
@@ -86,6 +88,7 @@ abstract class AbstractFlowState implements FlowState {
                 assessment.start(work, this::show);
             }
         }
+        status.ifPresent(shown -> shown.focusOn(focus()));
         listeners.notifyChange();
     }
 
@@ -96,8 +99,13 @@ abstract class AbstractFlowState implements FlowState {
         summary.start(calculated, services.sweeps());
         resultVersion++;
         designsCalculated();
-        calculated.job().ifPresent(job -> simulation.add(new SimulationStatus(job, summary::readSimulation)));
+        status = calculated.job().map(job -> new SimulationStatus(job, focus(), summary::readSimulation));
+        status.ifPresent(simulation::add);
         update();
+    }
+
+    private CardFocus focus() {
+        return new CardFocus(selectedIndex(), failure());
     }
 
     private void publishResult() {

@@ -3,8 +3,8 @@ package io.faultline.ui.workshop.flow;
 import com.vaadin.flow.component.UI;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.failure.FailureResult;
-import io.faultline.planning.workshop.analysis.AnalysisQueue;
 import io.faultline.planning.workshop.analysis.FailureSweeps;
+import io.faultline.planning.workshop.analysis.ScenarioAnalyses;
 import io.faultline.planning.workshop.analysis.ScenarioAnalysis;
 import io.faultline.planning.workshop.analysis.SweepProgress;
 import io.faultline.planning.workshop.analysis.WorkshopDesigns;
@@ -36,7 +36,7 @@ final class LiveSummary {
         next.start(UI.getCurrent(), true);
         follower = Optional.of(next);
         sweeps = finishedSweeps(next);
-        analysis = calculated.job().map(AnalysisQueue.Job::analysis);
+        analysis = calculated.job().map(ScenarioAnalyses.Job::analysis);
         summarize();
     }
 
@@ -49,8 +49,7 @@ final class LiveSummary {
 
     private int countSimulationResults() {
         return analysis.map(ScenarioAnalysis::progress)
-                .map(progress ->
-                        progress.proofs().size() + progress.thresholds().size())
+                .map(ScenarioAnalysis.Progress::version)
                 .orElse(0);
     }
 

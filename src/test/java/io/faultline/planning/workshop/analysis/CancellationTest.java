@@ -68,9 +68,9 @@ class CancellationTest {
         WorkshopInputs inputs = services.workshops.inputs(id, BrowserToken.NONE);
         accounts.actAsNobody();
         Deque<WorkSteps> steps = new ArrayDeque<>();
-        var calculator = new DesignCalculator(Advisor.shipped(), new AnalysisQueue(TestGates.stepping(steps::add)));
+        var calculator = new DesignCalculator(Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(steps::add))));
         var writer = new RecordDraft(
-                new FailureSweeps(TestGates.stepping(steps::add)), calculator.designs(inputs, (_, _) -> {}), 0);
+                new FailureSweeps(new SimulationQueue(TestGates.stepping(steps::add))), calculator.designs(inputs, (_, _) -> {}), 0);
 
         var cancelled = writer.findings(WorkOwner.SERVER, calculator, _ -> {}, (_, _) -> {});
         assertThat(steps.element().next()).isTrue();
@@ -114,7 +114,7 @@ class CancellationTest {
     @Test
     void aSweepBeyondItsBudgetHasNoResults() {
         var nanos = new AtomicLong();
-        var sweeps = new FailureSweeps(TestGates.timedBy(nanos::get));
+        var sweeps = new FailureSweeps(new SimulationQueue(TestGates.timedBy(nanos::get)));
         var subject = AnalysisSubject.current(
                 TestInventories.environment(TestInventories.cluster(2, 4), "needs: { unplannedHostFailure: yes }"));
         var ended = new CompletableFuture<SweepProgress>();

@@ -34,7 +34,7 @@ class WorkshopRecordTest {
     private final WorkshopServicesFixture services = new WorkshopServicesFixture(accounts);
     private final Deque<WorkSteps> steps = new ArrayDeque<>();
     private final DesignCalculator calculator =
-            new DesignCalculator(Advisor.shipped(), new AnalysisQueue(TestGates.stepping(steps::add)));
+            new DesignCalculator(Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(steps::add))));
     private final WorkshopId id;
 
     WorkshopRecordTest() {
@@ -91,7 +91,7 @@ class WorkshopRecordTest {
         while (analysis.progress().proofs().isEmpty()) {
             analysis.step();
         }
-        var draft = new RecordDraft(new FailureSweeps(TestGates.stepping(steps::add)), designs, 0);
+        var draft = new RecordDraft(new FailureSweeps(new SimulationQueue(TestGates.stepping(steps::add))), designs, 0);
         var writer = new RecordWriter(services.workshops, services.facilitation, id, draft);
         var findings = draft.findings(WorkOwner.SERVER, calculator, _ -> {}, (_, _) -> {});
         while (!steps.isEmpty()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
+import io.faultline.planning.workshop.analysis.CardFocus;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
@@ -16,7 +17,7 @@ class SimulationStatusTest extends BrowserlessTest {
     @Test
     void aStoppedSimulationCanBeResumedAndIsHiddenOnceFinished() {
         var fixture = new AnswerFixture();
-        var status = new SimulationStatus(fixture.open(Founding.STORAGE_MOVE.scenario()), () -> {});
+        var status = new SimulationStatus(fixture.open(Founding.STORAGE_MOVE.scenario()), CardFocus.RECOMMENDED, () -> {});
         UI.getCurrent().add(status);
 
         AnswerFixture.press(status, "Stop");

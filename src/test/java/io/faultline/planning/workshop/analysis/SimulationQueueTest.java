@@ -9,8 +9,8 @@ import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkKind;
 import io.faultline.coordination.gate.WorkLimits;
 import io.faultline.coordination.gate.WorkRequest;
-import io.faultline.planning.workshop.analysis.AnalysisQueue.Status;
-import io.faultline.planning.workshop.analysis.AnalysisQueue.Subscription;
+import io.faultline.planning.workshop.analysis.SimulationQueue.Status;
+import io.faultline.planning.workshop.analysis.SimulationQueue.Subscription;
 import io.faultline.ui.advisor.AnswerFixture;
 import java.util.HashSet;
 import java.util.List;
@@ -19,19 +19,19 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class AnalysisQueueTest {
+class SimulationQueueTest {
     private final AnswerFixture fixture = new AnswerFixture();
 
     @Test
     void fiftyPagesOfOneScenarioShareOneSimulation() {
         AnswerFixture alone = new AnswerFixture();
-        alone.open(scenario(0)).subscribe(request("visitor"), () -> {});
+        alone.open(scenario(0)).subscribe(request("visitor"), CardFocus.RECOMMENDED, () -> {});
         int stepsForOnePage = alone.runOldest();
 
         Set<Integer> notified = new HashSet<>();
-        List<Subscription> pages = IntStream.range(0, 50)
+        List<Subscription<CardFocus>> pages = IntStream.range(0, 50)
                 .mapToObj(page ->
-                        fixture.open(scenario(0)).subscribe(request("visitor " + page), () -> notified.add(page)))
+                        fixture.open(scenario(0)).subscribe(request("visitor " + page), CardFocus.RECOMMENDED, () -> notified.add(page)))
                 .toList();
 
         assertThat(pages).extracting(Subscription::status).containsOnly(Status.RUNNING);
@@ -45,9 +45,9 @@ class AnalysisQueueTest {
 
     @Test
     void aPageThatThrowsDoesNotKeepItsSlot() {
-        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(AnalysisQueue.class))
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(SimulationQueue.class))
                 .setLevel(ch.qos.logback.classic.Level.OFF);
-        Subscription page = fixture.open(scenario(0)).subscribe(request("visitor"), () -> {
+        Subscription<CardFocus> page = fixture.open(scenario(0)).subscribe(request("visitor"), CardFocus.RECOMMENDED, () -> {
             throw new AssertionError("planted");
         });
         fixture.runOldest();
@@ -58,8 +58,8 @@ class AnalysisQueueTest {
     @Test
     void differentScenariosWaitInOrder() {
         occupyAllSlots();
-        Subscription first = subscribe(10, "Ada");
-        Subscription second = subscribe(11, "Grace");
+        Subscription<CardFocus> first = subscribe(10, "Ada");
+        Subscription<CardFocus> second = subscribe(11, "Grace");
         assertThat(List.of(first, second)).extracting(Subscription::status).containsOnly(Status.WAITING);
         assertThat(List.of(first, second)).extracting(Subscription::position).containsExactly(0, 1);
 
@@ -86,8 +86,8 @@ class AnalysisQueueTest {
     @Test
     void aScenarioLeavesTheQueueWithItsLastPage() {
         occupyAllSlots();
-        Subscription leaving = subscribe(10, "Ada");
-        Subscription staying = subscribe(11, "Grace");
+        Subscription<CardFocus> leaving = subscribe(10, "Ada");
+        Subscription<CardFocus> staying = subscribe(11, "Grace");
 
         leaving.cancel();
 
@@ -100,17 +100,17 @@ class AnalysisQueueTest {
         assertThat(fixture.runOldest()).isOne();
         assertThat(fixture.open(scenario(0)).analysis().isFinished()).isFalse();
 
-        Subscription again = subscribe(0, "Ada");
+        Subscription<CardFocus> again = subscribe(0, "Ada");
         fixture.runOldest();
         assertThat(again.status()).isEqualTo(Status.FINISHED);
     }
 
     @Test
     void aGateThatRefusesIsReportedAsBusy() {
-        AnalysisQueue queue =
-                new AnalysisQueue(new WorkGate().withLimits(WorkKind.DESIGN_SIMULATION, WorkLimits.of(0, 0, 3)));
+        ScenarioAnalyses queue =
+                new ScenarioAnalyses(new SimulationQueue(new WorkGate().withLimits(WorkKind.DESIGN_SIMULATION, WorkLimits.of(0, 0, 3))));
         assertThat(queue.open(Advisor.shipped(), scenario(0), CalculationProgress.NONE)
-                        .subscribe(request("Ada"), () -> {})
+                        .subscribe(request("Ada"), CardFocus.RECOMMENDED, () -> {})
                         .status())
                 .isEqualTo(Status.SERVER_BUSY);
     }
@@ -119,8 +119,8 @@ class AnalysisQueueTest {
         IntStream.range(0, 3).forEach(number -> subscribe(number, "visitor " + number));
     }
 
-    private Subscription subscribe(int number, String visitor) {
-        return fixture.open(scenario(number)).subscribe(request(visitor), () -> {});
+    private Subscription<CardFocus> subscribe(int number, String visitor) {
+        return fixture.open(scenario(number)).subscribe(request(visitor), CardFocus.RECOMMENDED, () -> {});
     }
 
     private static Scenario scenario(int number) {
