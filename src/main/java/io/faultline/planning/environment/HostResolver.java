@@ -90,10 +90,11 @@ final class HostResolver {
 
     private List<NamedHost> assumedHosts(String cluster, UniqueNames names) {
         remarks.ask(HOSTS);
-        long usable = Math.max(MEMORY_STEP / 4, answers.get(HOST_MEMORY).orElse(USUAL_MEMORY) - vmMemory.largest());
-        int count = answers.get(HOSTS)
-                .orElse(Math.clamp(
-                        Math.ceilDiv(vmMemory.total(), usable) + 1, USUAL_HOSTS, InventoryClusters.MAX_NODES));
+        long size = answers.get(HOST_MEMORY).orElse(Math.max(USUAL_MEMORY, 2 * vmMemory.largest()));
+        // Each host leaves room for the largest VM, but any VMs can be packed so that hosts are half full.
+        long usable = Math.max(MEMORY_STEP / 4, size - Math.min(vmMemory.largest(), size / 2));
+        long needed = Math.min(Math.ceilDiv(vmMemory.total(), usable), vmMemory.count());
+        int count = answers.get(HOSTS).orElse(Math.clamp(needed + 1, USUAL_HOSTS, InventoryClusters.MAX_NODES));
         if (!answers.has(HOSTS)) {
             remarks.assume("The inventory names no hosts. " + count + " hosts are assumed.");
         }

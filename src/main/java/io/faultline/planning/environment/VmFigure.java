@@ -114,6 +114,10 @@ final class VmFigure {
         return values[vm];
     }
 
+    int count() {
+        return values.length;
+    }
+
     int gaps() {
         return (int) IntStream.range(0, read.length).filter(vm -> !read[vm]).count();
     }
