@@ -54,6 +54,26 @@ $pooled = @{
     Failures = @{}
 }
 
+# The counter instances of a host after some intervals, in units of 300 MB, so an increase of 1 is 1 MB/s.
+# LEDGER writes 2 MB/s, and 12 MB/s in intervals 3 and 4. ADDS-1 writes 1 MB/s, and 7 MB/s in interval 9.
+# ADDS-2 writes 1 MB/s, moves in interval 6 and gets a checkpoint in interval 10. The fourth VM has no counter.
+$pooled.Counters = {
+    param($Computer, $Interval)
+    $folder = 'C:-ClusterStorage-Fast'
+    if ($Computer -eq 'LYN-N4' -and $Interval -in 2, 3) { throw 'WinRM cannot complete the operation on LYN-N4.' }
+    $counters = @{ 'D:-Images-setup.iso' = 50 * $Interval }
+    if ($Computer -eq 'LYN-N1') {
+        $counters["$folder-LEDGER-os.vhdx"] = 9000 + $Interval
+        $counters["--?-${folder}Archive-LEDGER-data.vhdx"] = $Interval + 10 * [Math]::Clamp([int] $Interval - 2, 0, 2)
+    }
+    if ($Computer -eq 'LYN-N2') { $counters["$folder-ADDS-1-os_1.avhdx"] = $Interval + 6 * ($Interval -ge 9) }
+    if ($Computer -eq $(if ($Interval -lt 6) { 'LYN-N3' } else { 'LYN-N2' })) {
+        $file = if ($Interval -lt 10) { 'os.vhdx' } else { 'os_0AA1BB2C-1111-4222-8333-444455556666.avhdx' }
+        $counters["$folder-ADDS-2-$file"] = 500 + $Interval
+    }
+    $counters
+}
+
 $finance = 'C:\ClusterStorage\Finance'
 $older = @{ Memory = 274743689216; Speeds = 1e9, 10e9; Rdma = $false; Authentication = 'CredSSP'; Performance = 'Compression' }
 $san = @{

@@ -7,9 +7,12 @@ $estates = & "$PSScriptRoot/Estates.ps1"
 Get-ChildItem "$PSScriptRoot/modules/*.psm1" | ForEach-Object { Import-Module $_.FullName }
 $env:USERNAME = 'mrossi'
 $env:USERDOMAIN = 'FABRIKAM'
+# The stand-ins need no compatibility session, so the collector may use them on Windows too.
+$env:OS = ''
 
 function Invoke-Scenario($Estate, $File, $Arguments = @{}) {
     $global:Estate = $estates[$Estate]
+    $global:Seconds = 0
     $env:COMPUTERNAME = $global:Estate.Computer
     & $Script @Arguments -Path "$Folder/$File.json" -WarningAction SilentlyContinue 6> $null
 }
@@ -41,5 +44,24 @@ foreach ($keyFile in "$Folder/short.key", "$Folder/missing.key", '') {
 }
 # This cluster does not exist, so the error shows that the path is checked before the first query.
 try { Invoke-Scenario standalone 'missing/file' @{ Cluster = 'NONE' } } catch { Set-Content "$Folder/unwritable.txt" $_.Exception.Message }
+
+$env:OS = 'Windows_NT'
+try { Invoke-Scenario pooled 'powershell7' } catch { Set-Content "$Folder/powershell7.txt" $_.Exception.Message }
+$env:OS = ''
+$estates.pooled.Flattened = $true
+Invoke-Scenario pooled 'flattened'
+$estates.pooled.Flattened = $false
+
+Invoke-Scenario pooled 'sampled' @{ SampleMinutes = 60 }
+$null = Invoke-Scenario pooled 'sampled-anonymized' @{ SampleMinutes = 20; Anonymize = $true }
+try { Invoke-Scenario pooled 'too-short' @{ SampleMinutes = 9 } } catch { Set-Content "$Folder/too-short.txt" $_.Exception.Message }
+# The copy is what a process leaves that is killed in the fifth interval.
+$global:WhileSleeping = {
+    if ($global:Seconds -gt 1200) {
+        Copy-Item "$Folder/stopped.json" "$Folder/killed.json"
+        throw 'Stopped'
+    }
+}
+try { Invoke-Scenario pooled 'stopped' @{ SampleMinutes = 60 } } catch { if ("$_" -ne 'Stopped') { throw } }
 
 & "$PSScriptRoot/Get-ScriptFacts.ps1" $Script $Folder

@@ -10,15 +10,26 @@ function Find-Cluster([string] $Name) {
     $global:Estate.Cluster
 }
 
+# A compatibility session returns a nested object as its name.
+function Get-NestedObject([string] $Name) {
+    if ($global:Estate.Flattened) { $Name } else { [pscustomobject]@{ Name = $Name } }
+}
+
 function Get-NetworkId([int] $Index) { 'a1b2c3d4-0000-4000-8000-{0:000000000000}' -f $Index }
 
 function Get-Cluster {
     [CmdletBinding()] param([string] $Name)
     $found = Find-Cluster $Name
+    $isRecent = $global:Estate.Hosts[0].Build -ge 20348
     [pscustomobject]@{
         Name = $found.Name; S2DEnabled = [uint32] $found.S2D; PreferredSite = $found.PreferredSite
         SameSubnetDelay = [uint32] 1000; SameSubnetThreshold = [uint32] $found.Threshold; DynamicQuorum = [uint32] 1
         ResiliencyLevel = [ClusterResiliencyLevel]::AlwaysIsolate; ResiliencyDefaultPeriod = [uint32] $found.Period
+        CrossSubnetDelay = 1000; CrossSubnetThreshold = 20; CrossSiteDelay = 1000; CrossSiteThreshold = 20
+        QuarantineThreshold = 3; QuarantineDuration = 7200; DrainOnShutdown = 1; BlockCacheSize = 1024
+        ClusterEnforcedAntiAffinity = 0; AutoBalancerMode = 2; AutoBalancerLevel = 1
+        MaximumParallelMigrations = $(if ($isRecent) { 1 }); SetSMBBandwidthLimit = $(if ($isRecent) { 1 })
+        SMBBandwidthLimitFactor = $(if ($isRecent) { 2500 })
     }
 }
 
@@ -35,7 +46,7 @@ function Get-ClusterNode {
 
 function Get-ClusterQuorum {
     [CmdletBinding()] param([string] $Cluster)
-    $type = [pscustomobject]@{ Name = (Find-Cluster $Cluster).Witness }
+    $type = Get-NestedObject (Find-Cluster $Cluster).Witness
     [pscustomobject]@{ QuorumResource = [pscustomobject]@{ Name = 'Witness'; ResourceType = $type } }
 }
 
@@ -84,7 +95,7 @@ function Get-ClusterResource {
         }
         foreach ($type in 'Virtual Machine', 'Virtual Machine Configuration') {
             [pscustomobject]@{
-                Name = "$type $($vm.Name)"; ResourceType = [pscustomobject]@{ Name = $type }; OwnerGroup = $group
+                Name = "$type $($vm.Name)"; ResourceType = Get-NestedObject $type; OwnerGroup = $group
                 State = $(if ($vm.State -eq 'Running') { 'Online' } else { 'Offline' })
                 StandInParameters = @{ VmId = "$($vm.Id)" }
             }

@@ -4,6 +4,14 @@ function Get-Service {
     else { Write-Error "Cannot find any service with service name '$Name'." }
 }
 
+# The clock advances only while the collector sleeps.
+function Get-Date { [datetime]::new(2026, 3, 2, 8, 0, 0, [DateTimeKind]::Utc).AddSeconds($global:Seconds) }
+
+function Start-Sleep([int] $Seconds) {
+    $global:Seconds += $Seconds
+    if ($global:WhileSleeping) { & $global:WhileSleeping }
+}
+
 function Get-KvpItem($Name, $Data) {
     '<INSTANCE CLASSNAME="Msvm_KvpExchangeDataItem"><PROPERTY NAME="Caption" TYPE="string"></PROPERTY>' +
         "<PROPERTY NAME=`"Data`" TYPE=`"string`"><VALUE>$Data</VALUE></PROPERTY>" +
@@ -11,7 +19,8 @@ function Get-KvpItem($Name, $Data) {
 }
 
 function Get-CimInstance {
-    [CmdletBinding()] param([Parameter(Mandatory)] [string] $ClassName, [string] $Namespace = 'root/cimv2', [string[]] $ComputerName)
+    [CmdletBinding()] param([Parameter(Mandatory)] [string] $ClassName, [string] $Namespace = 'root/cimv2', [string[]] $ComputerName,
+        [uint32] $OperationTimeoutSec)
     if (-not (Test-StandInQuery $PSCmdlet "$ClassName $ComputerName" "$ComputerName")) { return }
     $found = Get-StandInHost "$ComputerName"
     switch ("${Namespace}:$ClassName") {
@@ -37,6 +46,15 @@ function Get-CimInstance {
                 [pscustomobject]@{
                     Name = $name; PercentTotalRunTime = [uint64] (2e15 + $found.Samples * 35e8)
                     PercentIdleTime = [uint64] (3e16 + $found.Samples * 65e8)
+                }
+            }
+        }
+        'root/cimv2:Win32_PerfRawData_Counters_HyperVVirtualStorageDevice' {
+            $counters = & $global:Estate.Counters $found.Name ($global:Seconds / 300)
+            foreach ($name in $counters.Keys) {
+                [pscustomobject]@{
+                    Name = $name; WriteBytesPersec = [uint64] (300MB * $counters[$name])
+                    Timestamp_PerfTime = [uint64] (1e7 * (86400 + $global:Seconds)); Frequency_PerfTime = [uint64] 1e7
                 }
             }
         }

@@ -84,7 +84,7 @@ record ActualEnvironmentBuilder(
                 readings());
         return new ActualEnvironment(
                 all,
-                vms.indexes(current).stream().map(vm -> vm(vm, tiers, index)).toList(),
+                vms.indexes(current).stream().map(vm -> vm(vm, tiers, index, current)).toList(),
                 volumes.kind(),
                 false,
                 layout);
@@ -164,7 +164,7 @@ record ActualEnvironmentBuilder(
         return new HostDetails(role, site, votes, host.memoryKnown(), processor, residents);
     }
 
-    private ActualVm vm(int vm, List<String> tiers, ToIntFunction<String> hostIndex) {
+    private ActualVm vm(int vm, List<String> tiers, ToIntFunction<String> hostIndex, boolean current) {
         InventoryVm source = vms.source(vm);
         InventoryVm.Settings role = source.settings();
         List<String> owners = role.possibleOwners().stream()
@@ -205,7 +205,7 @@ record ActualEnvironmentBuilder(
                 hostIndex.applyAsInt(source.host()),
                 vms.memory.of(vm),
                 vms.disks.of(vm),
-                vms.writeRates.of(vm),
+                vms.writeRates(current).of(vm),
                 List.copyOf(restrictions),
                 settings);
     }

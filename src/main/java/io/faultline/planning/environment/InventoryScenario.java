@@ -43,6 +43,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -148,6 +149,8 @@ final class InventoryScenario {
             have = have.with(
                     AVERAGE_WRITES, averages.stream().mapToLong(Long::longValue).sum());
         }
+        Optional<Duration> peak = selection.peakDuration(current);
+        have = peak.isPresent() ? have.with(ScenarioField.PEAK_DURATION, peak.get()) : have;
         List<ExistingReplica> replicas = indexes.stream()
                 .flatMap(vm -> actual.replicas().of(vm).stream())
                 .toList();
@@ -213,7 +216,7 @@ final class InventoryScenario {
         }
         Holdings have = start.with(VM_COUNT, vms.size());
         have = have.with(VM_MEMORY, selection.memory.totalWithShares(indexes))
-                .with(WRITES, selection.writeRates.totalWithShares(indexes));
+                .with(WRITES, selection.writeRates(current).totalWithShares(indexes));
         if (indexes.stream().allMatch(selection.memory::isRead)) {
             have = have.with(
                     LARGEST_VM,
@@ -266,7 +269,7 @@ final class InventoryScenario {
                 tier.name(),
                 tier.kind(),
                 tier.demands(),
-                tier.writes().isKnown() ? tier.writes() : selection.writeRates.totalOf(own),
+                tier.writes().isKnown() ? tier.writes() : selection.writeRates(current).totalOf(own),
                 selection.memory.totalOf(own),
                 Answer.of(own.size()),
                 tier.applicationReplication(),

@@ -4,6 +4,7 @@ import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WRITES;
 
+import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
@@ -17,6 +18,7 @@ import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVm.Status;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,8 +27,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The VMs of a cluster that run, with their tiers, their scope and the figures that the inventory lacks filled in.
@@ -41,7 +44,11 @@ final class VmSelection {
     final List<String> tierNames;
     final VmFigure memory;
     final VmFigure disks;
-    final VmFigure writeRates;
+    
+    private final Writes writesToday;
+    private final Writes writesInScope;
+
+    private record Writes(VmFigure rates, MeasuredWrites measured) {}
 
     private final List<NamedVm> stopped = new ArrayList<>();
     private final Set<String> outOfScope = new HashSet<>();
@@ -62,9 +69,11 @@ final class VmSelection {
         have = scenario.have();
         select(vms, includePoweredOff);
         tierNames = tiers(included);
-        memory = figure(included, InventoryVm::memoryBytes, Map.of(), VM_MEMORY, 4 * GB, 2 * MB);
-        disks = figure(included, VmSelection::diskBytes, Map.of(), VM_STORAGE, 60 * GB, MB);
-        writeRates = writes(included, tierNames);
+        memory = figure(vm -> source(vm).memoryBytes(), Map.of(), VM_MEMORY, 4 * GB, 2 * MB, remarks);
+        disks = figure(vm -> diskBytes(source(vm)), Map.of(), VM_STORAGE, 60 * GB, MB, remarks);
+        writesInScope = writes(false, remarks);
+        boolean sampled = included.stream().anyMatch(vm -> vm.source().writeSamples() != null);
+        writesToday = sampled ? writes(true, new ImportRemarks()) : writesInScope;
         remark();
     }
 
@@ -139,6 +148,30 @@ final class VmSelection {
                 .sum();
     }
 
+    /// Returns the peak write rates. Measured ones depend on the VMs that are replicated, today or in a design.
+    VmFigure writeRates(boolean current) {
+        return (current ? writesToday : writesInScope).rates();
+    }
+
+    /// Returns how long the measured peak lasts, unless the scenario states another peak.
+    Optional<Duration> peakDuration(boolean current) {
+        boolean stated = have.has(WRITES)
+                || scenario.workloads().stream().anyMatch(tier -> tier.writes().isKnown());
+        return stated ? Optional.empty() : (current ? writesToday : writesInScope).measured().peakDuration();
+    }
+
+    private boolean isReplicated(int vm, boolean current) {
+        return !source(vm).settings().replicaServer().isEmpty()
+                || (!current && (needsSecondSite(scenario.demands()) || scenario.workloads().stream()
+                        .anyMatch(tier -> tier.name().equals(tierNames.get(vm)) && needsSecondSite(tier.demands()))));
+    }
+
+    private static boolean needsSecondSite(Map<Need, Demand> demands) {
+        return Stream.of(Need.SITE_DISASTER, Need.PLANNED_SITE_MOVE)
+                .map(demands::get)
+                .anyMatch(demand -> demand != null && demand.wanted() == Told.YES);
+    }
+
     /// Earlier releases stored the collector's average in the place of the peak.
     Optional<Long> averageWrites(InventoryVm vm) {
         return Optional.ofNullable(vm.averageWriteBytesPerSecond())
@@ -156,9 +189,19 @@ final class VmSelection {
 
     /// A stated total fills the gaps. If there are none, or it is too small for that, it scales the rates of the
     /// VMs. The VMs of a tier with its own rate keep that.
-    private VmFigure writes(List<NamedVm> vms, List<String> tiers) {
-        Map<Integer, Long> ofTiers = tierWrites(vms, tiers);
-        VmFigure writes = figure(vms, VmSelection::simulatedWrites, ofTiers, WRITES, USUAL_WRITES, 1);
+    private Writes writes(boolean current, ImportRemarks remarks) {
+        List<NamedVm> vms = included;
+        var measured = new MeasuredWrites(
+                vms.stream().map(NamedVm::source).toList(), indexes(current), vm -> isReplicated(vm, current));
+        measured.remark(remarks);
+        Map<Integer, Long> ofTiers = tierWrites(vms, tierNames);
+        VmFigure writes = figure(
+                vm -> measured.shareOf(vm).orElse(simulatedWrites(source(vm))),
+                ofTiers,
+                WRITES,
+                USUAL_WRITES,
+                1,
+                remarks);
         remarks.ask(WRITES);
         long listed = writes.total();
         have.get(WRITES)
@@ -170,14 +213,15 @@ final class VmSelection {
                             + "are scaled to the stated peak of " + Units.byteRate(stated.longValue()) + ".");
                 });
         for (int vm = 0; vm < vms.size(); vm++) {
-            boolean peak = source != InventorySource.COLLECTOR && source(vm).writeBytesPerSecond() != null;
+            boolean peak = source(vm).writeSamples() != null
+                    || (source != InventorySource.COLLECTOR && source(vm).writeBytesPerSecond() != null);
             if (!peak && !ofTiers.containsKey(vm) && averageWrites(source(vm)).isPresent()) {
                 writes.markEstimated(vm, have.has(WRITES));
                 remarks.assume("The inventory has average write rates. They are simulated, and count only as a lower "
                         + "bound for the peak.");
             }
         }
-        return writes;
+        return new Writes(writes, measured);
     }
 
     /// Divides the stated rate of each tier among its VMs, and returns the shares by the index of the VM.
@@ -202,22 +246,22 @@ final class VmSelection {
     }
 
     private VmFigure figure(
-            List<NamedVm> vms,
-            Function<InventoryVm, @Nullable Long> value,
+            IntFunction<@Nullable Long> value,
             Map<Integer, Long> stated,
             ScenarioField<Long> total,
             long usual,
-            long least) {
+            long least,
+            ImportRemarks remarks) {
         var figure = new VmFigure(
-                vms.stream()
-                        .map(vm -> Optional.ofNullable(value.apply(vm.source())))
+                IntStream.range(0, included.size())
+                        .mapToObj(vm -> Optional.ofNullable(value.apply(vm)))
                         .toList(),
                 stated,
                 have.get(total).map(bytes -> total == VM_STORAGE ? bytes - stoppedDiskBytes(true) : bytes),
                 usual,
                 least);
         if (total == VM_MEMORY
-                && figure.raiseGapsTo(vm -> leastMemory(vms.get(vm).source(), least), least)) {
+                && figure.raiseGapsTo(vm -> leastMemory(source(vm), least), least)) {
             remarks.ask(total);
             remarks.assume("The memory of " + Plural.grouped(figure.gaps(), "VM")
                     + (figure.isKnown()

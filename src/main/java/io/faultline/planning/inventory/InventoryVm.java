@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param dynamicMemory       null if memory is static, or if the file does not say
 /// @param replication         null if the VM is not replicated, or if the file does not say
 /// @param usedMemoryBytes     the memory reported in use; read only if `memoryBytes` is unknown
+/// @param writeSamples        null unless the collector sampled its disk writes
 public record InventoryVm(
         String name,
         String host,
@@ -29,7 +30,8 @@ public record InventoryVm(
         @Nullable Replication replication,
         @Nullable Long averageWriteBytesPerSecond,
         @Nullable Long usedMemoryBytes,
-        Devices devices) {
+        Devices devices,
+        @Nullable WriteSamples writeSamples) {
 
     public InventoryVm {
         // Inventories that earlier releases stored have no IDs or devices.
@@ -69,7 +71,8 @@ public record InventoryVm(
                 replication,
                 averageWriteBytesPerSecond,
                 null,
-                Devices.UNKNOWN);
+                Devices.UNKNOWN,
+                null);
     }
 
     /// Creates a VM without an ID, Dynamic Memory, replication status or an average write rate.
@@ -118,7 +121,8 @@ public record InventoryVm(
                 replication,
                 averageWriteBytesPerSecond,
                 usedMemoryBytes,
-                devices);
+                devices,
+                writeSamples);
     }
 
     public InventoryVm withCluster(String newCluster) {
@@ -138,7 +142,8 @@ public record InventoryVm(
                 replication,
                 averageWriteBytesPerSecond,
                 usedMemoryBytes,
-                devices);
+                devices,
+                writeSamples);
     }
 
     public InventoryVm withDevices(Devices newDevices) {
@@ -158,7 +163,30 @@ public record InventoryVm(
                 replication,
                 averageWriteBytesPerSecond,
                 usedMemoryBytes,
-                newDevices);
+                newDevices,
+                writeSamples);
+    }
+
+    /// Returns the VM with samples, whose average replaces any other.
+    public InventoryVm withWriteSamples(WriteSamples samples) {
+        return new InventoryVm(
+                name,
+                host,
+                cluster,
+                status,
+                memoryBytes,
+                processors,
+                disks,
+                writeBytesPerSecond,
+                operatingSystem,
+                settings,
+                id,
+                dynamicMemory,
+                replication,
+                WriteLoad.of(List.of(samples)).average(),
+                usedMemoryBytes,
+                devices,
+                samples);
     }
 
     public enum Firmware {

@@ -31,8 +31,7 @@ public record ReplicationTraffic(
         GroupFigure.Total writes = design.writes(sent);
         boolean replicatesVolumes = target == ReplicaTarget.SECONDARY_SITE
                 && (design.topology().stretched() || design.technologies().contains(Technology.STORAGE_REPLICA));
-        long average =
-                replicatesVolumes ? 0 : design.values().bounds(AVERAGE_WRITES).figure();
+        long average = replicatesVolumes ? 0 : averageOf(design, sent);
         if (!design.replicatesTo(target) || (!writes.complete() && average == 0)) {
             return Optional.empty();
         }
@@ -56,6 +55,21 @@ public record ReplicationTraffic(
                 reserved,
                 UnevenWrites.of(peaking.stream().mapToLong(DesignVm::writeBytesPerSecond)),
                 fullLog(design.values().isStated(VM_STORAGE) ? peaking : List.of())));
+    }
+
+    /// Returns the average of some groups if the inventory has one for each VM, and otherwise that of all VMs.
+    private static long averageOf(InfrastructureDesign design, Predicate<VmGroup> selected) {
+        long all = design.values().bounds(AVERAGE_WRITES).figure();
+        if (all == 0 || !design.values().read().has(AVERAGE_WRITES)) {
+            return all;
+        }
+        double own = 0;
+        double total = 0;
+        for (DesignVm vm : design.vms()) {
+            total += (double) vm.settings().averageWrites();
+            own += selected.test(design.group(vm)) ? (double) vm.settings().averageWrites() : 0;
+        }
+        return own == total ? all : Math.max(1, Math.round((double) all * own / total));
     }
 
     /// Selects the groups that the design replicates to a target, by any technology.

@@ -25,9 +25,14 @@ record CellNumber(List<BigDecimal> meanings, String digits, Optional<SizeUnit> u
     private static final Pattern AMBIGUOUS = Pattern.compile("\\+?[1-9]\\d{0,2}[.,]\\d{3}");
     private static final Pattern SCIENTIFIC = Pattern.compile("\\d+([.,]\\d+)?[eE][+-]?\\d{1,2}");
 
+    /// Parses a number, a sum of sizes, or the total in `900 GiB / 2 TiB`.
     static CellNumber parse(String text) {
         CellNumber number = parseSingle(text);
-        return number.meanings.isEmpty() ? SizeExpression.parse(text).orElse(number) : number;
+        return number.meanings.isEmpty()
+                ? SizeExpression.parse(text)
+                        .or(() -> SizeExpression.usedOfTotal(text).map(SizeExpression.UsedOfTotal::total))
+                        .orElse(number)
+                : number;
     }
 
     private static CellNumber parseSingle(String text) {

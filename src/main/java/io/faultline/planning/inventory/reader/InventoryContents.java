@@ -2,6 +2,7 @@ package io.faultline.planning.inventory.reader;
 
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.reader.collector.CollectorReader;
+import io.faultline.planning.inventory.reader.collector.InterruptedFile;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.SavedText;
@@ -184,7 +185,7 @@ final class InventoryContents {
                             + page.words() + ". If names look wrong, save it as UTF-8."));
             JsonText.in(text)
                     .ifPresentOrElse(
-                            json -> readJson(file.name(), json),
+                            json -> readJson(file.name(), InterruptedFile.complete(json)),
                             () -> readTables(file.name(), text.replace("\u001A", "")));
         }
     }

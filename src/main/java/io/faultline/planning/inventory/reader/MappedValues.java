@@ -1,20 +1,29 @@
 package io.faultline.planning.inventory.reader;
+import java.util.regex.Pattern;
+import java.util.HashSet;
+import java.util.Set;
 
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVm.Status;
 import io.faultline.planning.inventory.reader.ColumnMapping.MappedColumn;
+import io.faultline.planning.inventory.reader.SizeExpression.UsedOfTotal;
 import io.faultline.planning.inventory.reader.TableCursor.Measure;
 import io.faultline.planning.inventory.reader.TableCursor.SizeColumn;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the mapped columns of the current row into a VM.
 final class MappedValues {
 
+    /// Headings that give another meaning to a cell with two sizes, such as `Free / total` or `Disk (OS / data)`.
+    private static final Pattern OTHER_PAIR = Pattern.compile("(?i)\\b(free|avail\\w*|os|system|data)\\b.*/");
+
     private final TableCursor table;
+    private final Set<Integer> otherPairs = new HashSet<>();
     private final Map<VmField, Integer> indexes = new EnumMap<>(VmField.class);
     private final Map<VmField, List<SizeColumn>> sizes = new EnumMap<>(VmField.class);
     private final List<MappedColumn> memoryInUse;
@@ -58,6 +67,9 @@ final class MappedValues {
     }
 
     private void addSize(VmField field, MappedColumn column) {
+        if (field == VmField.WRITES || OTHER_PAIR.matcher(column.heading()).find()) {
+            otherPairs.add(table.column(column.heading()));
+        }
         sizes.computeIfAbsent(field, _ -> new ArrayList<>()).add(sizeColumn(table, field, column));
     }
 
@@ -98,7 +110,7 @@ final class MappedValues {
                 indexes.containsKey(VmField.PROCESSORS) ? processors() : vm.processors(),
                 new InventoryVm.Disks(
                         bytes(VmField.DISK, vm.disks().provisionedBytes()),
-                        bytes(VmField.USED, vm.disks().usedBytes()),
+                        usedStorage(vm.disks().usedBytes()),
                         indexes.containsKey(VmField.DISK) ? null : vm.disks().largestBytes(),
                         text(VmField.VOLUME, vm.disks().volume())),
                 bytes(VmField.WRITES, vm.writeBytesPerSecond()),
@@ -109,7 +121,8 @@ final class MappedValues {
                 vm.replication(),
                 vm.averageWriteBytesPerSecond(),
                 memory == null ? usedMemory() : null,
-                vm.devices());
+                vm.devices(),
+                vm.writeSamples());
     }
 
     private @Nullable Long usedMemory() {
@@ -134,7 +147,34 @@ final class MappedValues {
             return otherwise;
         }
         var total = new SizeTotal();
-        sizes.getOrDefault(field, List.of()).forEach(column -> total.add(table.bytes(column)));
+        for (SizeColumn column : sizes.getOrDefault(field, List.of())) {
+            Optional<UsedOfTotal> pair = SizeExpression.usedOfTotal(table.text(column.index()));
+            if (pair.isEmpty()) {
+                total.add(table.bytes(column));
+            } else if (otherPairs.contains(column.index())) {
+                table.noteValue(column.index(), "has two sizes, so it is unknown. Put each in a column of its own.");
+            } else {
+                table.noteValue(column.index(), "is read as the used and the total size.");
+                total.add(table.bytes(column, field == VmField.USED ? pair.get().used() : pair.get().total()));
+            }
+        }
+        return total.sum();
+    }
+
+    /// Without a column for it, the used storage is known if each disk is written as "used of total".
+    private @Nullable Long usedStorage(@Nullable Long otherwise) {
+        if (indexes.containsKey(VmField.USED) || otherwise != null) {
+            return bytes(VmField.USED, otherwise);
+        }
+        var total = new SizeTotal();
+        for (SizeColumn column : sizes.getOrDefault(VmField.DISK, List.of())) {
+            Optional<UsedOfTotal> pair = SizeExpression.usedOfTotal(table.text(column.index()));
+            if (pair.isPresent() && !otherPairs.contains(column.index())) {
+                total.add(table.bytes(column, pair.get().used()));
+            } else if (!table.word(column.index()).isEmpty()) {
+                return null;
+            }
+        }
         return total.sum();
     }
 }

@@ -4,6 +4,7 @@ import io.faultline.planning.inventory.reader.RvToolsDisks.VmKey;
 import io.faultline.source.table.SourceTable;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -18,8 +19,8 @@ final class RvToolsSizes {
 
     private final List<SourceTable> memorySheets = new ArrayList<>();
     private final List<SourceTable> processorSheets = new ArrayList<>();
-    private final Map<String, Map<VmKey, Long>> memory = new HashMap<>();
-    private final Map<String, Map<VmKey, Integer>> processors = new HashMap<>();
+    private final Map<VmKey, List<Long>> memory = new HashMap<>();
+    private final Map<VmKey, List<Integer>> processors = new HashMap<>();
 
     /// Keeps a sheet for later if it is one of the two.
     void offer(SourceTable sheet) {
@@ -30,21 +31,26 @@ final class RvToolsSizes {
     }
 
     void readMissing(List<VmwareVms.VmRow> rows, ImportNotes notes) {
+        Map<VmKey, Long> sizes = new LinkedHashMap<>();
+        Map<VmKey, Integer> counts = new LinkedHashMap<>();
         if (rows.stream().anyMatch(row -> row.vm().memoryBytes() == null)) {
             for (TableCursor table : open(memorySheets, notes)) {
                 var size =
                         table.sizeColumn(TableCursor.Measure.MEMORY, SizeUnit.MB, true, "Size MiB", "vMemorySizeMiB");
                 Function<String, VmKey> keys = VmwareVms.keys(table);
-                table.forEachRow(table.column(VM), name -> put(memory, keys.apply(name), table.bytes(size)));
+                table.forEachRow(table.column(VM), name -> put(sizes, keys.apply(name), table.bytes(size)));
             }
         }
         if (rows.stream().anyMatch(row -> row.vm().processors() == null)) {
             for (TableCursor table : open(processorSheets, notes)) {
                 int count = table.column("CPUs", "vCPUCPUs");
                 Function<String, VmKey> keys = VmwareVms.keys(table);
-                table.forEachRow(table.column(VM), name -> put(processors, keys.apply(name), table.count(count)));
+                table.forEachRow(table.column(VM), name -> put(counts, keys.apply(name), table.count(count)));
             }
         }
+        List<VmKey> vms = rows.stream().map(VmwareVms.VmRow::key).toList();
+        memory.putAll(RvToolsDisks.join(vms, sizes, _ -> {}));
+        processors.putAll(RvToolsDisks.join(vms, counts, _ -> {}));
     }
 
     private static List<TableCursor> open(List<SourceTable> sheets, ImportNotes notes) {
@@ -57,19 +63,21 @@ final class RvToolsSizes {
                 .toList();
     }
 
-    private static <T> void put(Map<String, Map<VmKey, T>> values, VmKey vm, @Nullable T value) {
+    private static <T> void put(Map<VmKey, T> values, VmKey vm, @Nullable T value) {
         if (value != null) {
-            values.computeIfAbsent(vm.name(), _ -> new HashMap<>(2)).putIfAbsent(vm, value);
+            values.putIfAbsent(vm, value);
         }
     }
 
     @Nullable
-    Long memory(VmKey vm, boolean uniqueName) {
-        return RvToolsDisks.find(memory, vm, uniqueName);
+    Long memory(VmKey vm) {
+        List<Long> values = memory.get(vm);
+        return values == null ? null : values.getFirst();
     }
 
     @Nullable
-    Integer processors(VmKey vm, boolean uniqueName) {
-        return RvToolsDisks.find(processors, vm, uniqueName);
+    Integer processors(VmKey vm) {
+        List<Integer> values = processors.get(vm);
+        return values == null ? null : values.getFirst();
     }
 }

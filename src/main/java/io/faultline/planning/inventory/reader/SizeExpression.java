@@ -23,7 +23,30 @@ final class SizeExpression {
     /// Memory is never added to another size, as in `8 GB RAM + 100 GB disk` or `8 GB + 2 GB swap`.
     private static final Pattern MEMORY = Pattern.compile("(?i)ram|memory|ddr|swap");
 
+    private static final String SIZE = "(\\d[\\d.,]{0,12} *[kmgt](?:i?b|i|o)?)";
+    private static final Pattern USED_OF_TOTAL = Pattern.compile(
+            "(?i)" + SIZE + "(?: used)?(?: */ *| (?:out )?of )" + SIZE + "(?: total| used)?(?: *\\([\\d.,]+ ?%\\))?");
+
+    /// The two sizes in a cell such as `900 GiB / 2 TiB`.
+    record UsedOfTotal(CellNumber used, CellNumber total) {}
+
     private SizeExpression() {}
+
+    /// Returns empty unless both sizes have a unit, and the first can be a part of the second.
+    static Optional<UsedOfTotal> usedOfTotal(String text) {
+        Matcher sizes = USED_OF_TOTAL.matcher(text);
+        if (!sizes.matches()) {
+            return Optional.empty();
+        }
+        var pair = new UsedOfTotal(CellNumber.parse(sizes.group(1)), CellNumber.parse(sizes.group(2)));
+        return leastBytes(pair.used()) <= leastBytes(pair.total()) ? Optional.of(pair) : Optional.empty();
+    }
+
+    private static double leastBytes(CellNumber size) {
+        return size.meanings().isEmpty() || size.unit().isEmpty()
+                ? Double.NaN
+                : size.meanings().getFirst().doubleValue() * size.unit().get().bytes();
+    }
 
     /// Returns the sum in the unit of the first part; empty for a range, alternatives or any other text.
     static Optional<CellNumber> parse(String text) {

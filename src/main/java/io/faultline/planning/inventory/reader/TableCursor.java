@@ -282,11 +282,13 @@ final class TableCursor {
     /// Returns a size in bytes. Zero is unknown, except for a write rate.
     @Nullable
     Long bytes(SizeColumn column) {
+        return word(column.index()).isEmpty() ? null : bytes(column, number(column.index()));
+    }
+
+    /// Returns the bytes of a number that is a part of the column's cell.
+    @Nullable
+    Long bytes(SizeColumn column, CellNumber number) {
         int index = column.index();
-        if (word(index).isEmpty()) {
-            return null;
-        }
-        CellNumber number = number(index);
         BigDecimal value = resolve(column, number);
         if (value == null || (value.signum() == 0 && column.measure() != Measure.WRITE_RATE)) {
             return null;

@@ -21,7 +21,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The VMs of an RVTools or Live Optics export, with their disks and write rates. All sizes are MiB.
@@ -192,12 +191,6 @@ final class VmwareVms {
                     table.flag(raw),
                     (table.text(bus).isEmpty() && table.text(sharing).isEmpty()) ? null : shared);
             target.add(keys.apply(name), table.text(label), disk);
-            if (Boolean.TRUE.equals(disk.raw())) {
-                noteOn.accept("Raw device mappings are simulated as virtual hard disks", name);
-            }
-            if (shared) {
-                noteOn.accept("Shared disks suggest a guest cluster, but each VM is simulated by itself", name);
-            }
         });
     }
 
@@ -227,22 +220,36 @@ final class VmwareVms {
 
     /// Returns the VMs with what the other tables state about them.
     List<InventoryVm> complete(RvToolsClusters clusters, Map<String, InventoryVolume> volumes) {
-        Map<String, Long> namesakes =
-                vms.stream().collect(Collectors.groupingBy(row -> row.key().name(), Collectors.counting()));
+        List<VmKey> keys = vms.stream().map(VmRow::key).toList();
+        Map<VmKey, List<Disk>> ownDisks = disks.byVm(
+                keys, name -> noteOn.accept("Rows of vDisk that match no single VM by ID or name are left out", name));
+        Map<VmKey, List<Disk>> ownPartitions = partitions.byVm(
+                keys,
+                name -> noteOn.accept("Rows of vPartition that match no single VM by ID or name are left out", name));
         return vms.stream()
                 .map(row -> complete(
                         row,
                         clusters.name(row.place()),
-                        namesakes.getOrDefault(row.key().name(), 1L) == 1,
+                        ownDisks.getOrDefault(row.key(), List.of()),
+                        RvToolsDisks.totals(ownPartitions.getOrDefault(row.key(), List.of())),
                         volumes))
                 .toList();
     }
 
-    private InventoryVm complete(VmRow row, String cluster, boolean uniqueName, Map<String, InventoryVolume> volumes) {
+    private InventoryVm complete(
+            VmRow row,
+            String cluster,
+            List<Disk> own,
+            InventoryVm.Disks inGuest,
+            Map<String, InventoryVolume> volumes) {
         InventoryVm vm = row.vm();
-        List<Disk> own = disks.of(row.key(), uniqueName);
         InventoryVm.Disks listed = RvToolsDisks.totals(own);
-        InventoryVm.Disks inGuest = RvToolsDisks.totals(partitions.of(row.key(), uniqueName));
+        if (Boolean.TRUE.equals(RvToolsDisks.any(own, Disk::raw))) {
+            noteOn.accept("Raw device mappings are simulated as virtual hard disks", vm.name());
+        }
+        if (Boolean.TRUE.equals(RvToolsDisks.any(own, Disk::shared))) {
+            noteOn.accept("Shared disks suggest a guest cluster, but each VM is simulated by itself", vm.name());
+        }
         String datastore = listed.volume().isEmpty() ? vm.disks().volume() : listed.volume();
         InventoryVolume volume = volumes.get(datastore);
         InventoryVolume.Kind kind = volume == null ? null : volume.kind();
@@ -274,14 +281,19 @@ final class VmwareVms {
             settings = new InventoryVm.Settings(false, null, null, List.of(), List.of(), "", null);
         }
         Long sum = listed.provisionedBytes();
+        if (sum != null
+                && vm.disks().provisionedBytes() == null
+                && own.stream().anyMatch(disk -> disk.capacity() == null)) {
+            noteOn.accept("Disks without a capacity in vDisk are missing from the storage of their VM", vm.name());
+        }
         // Each disk is rounded to whole MiB.
         if (capacity != null
                 && sum != null
                 && Math.abs(capacity - sum) > Math.max(capacity / 100, own.size() * SizeUnit.MB.bytes())) {
             noteOn.accept("The disks in vDisk do not add up to the capacity in vInfo, which is used", vm.name());
         }
-        Long memory = SizeTotal.firstKnown(vm.memoryBytes(), sizes.memory(row.key(), uniqueName));
-        Integer processors = vm.processors() != null ? vm.processors() : sizes.processors(row.key(), uniqueName);
+        Long memory = SizeTotal.firstKnown(vm.memoryBytes(), sizes.memory(row.key()));
+        Integer processors = vm.processors() != null ? vm.processors() : sizes.processors(row.key());
         if (!Objects.equals(memory, vm.memoryBytes()) || !Objects.equals(processors, vm.processors())) {
             noteOn.accept("Memory or processors that vInfo does not state are read from vMemory or vCPU", vm.name());
         }
@@ -305,6 +317,7 @@ final class VmwareVms {
                 new InventoryVm.Devices(
                         vm.devices().firmware(),
                         RvToolsDisks.any(own, Disk::raw),
-                        RvToolsDisks.any(own, Disk::shared)));
+                        RvToolsDisks.any(own, Disk::shared)),
+                null);
     }
 }

@@ -47,7 +47,8 @@ class FormattedTablesTest {
         "4-8 GB,",
         "500 GB+,",
         "5 GB free,",
-        "20 GB / 40 GB,"
+        "40 GB / 20 GB,",
+        "20 GB / 40 GB,40"
     })
     void onlyDefiniteSizesAreAdded(String cell, @Nullable Long gigabytes) {
         assertThat(read(text("a.csv", "VM,RAM GB,Disk GB\na,4," + cell))

@@ -121,6 +121,27 @@ final class CollectedObject {
                 .toList();
     }
 
+    /// Returns a list of whole numbers from zero, with -1 for each that is null or invalid.
+    long[] numbers(String key, long most) {
+        List<JsonNode> items = items(key);
+        long[] numbers = new long[items.size()];
+        for (int i = 0; i < numbers.length; i++) {
+            JsonNode item = items.get(i);
+            boolean valid =
+                    item.isIntegralNumber() && item.canConvertToLong() && item.asLong() >= 0 && item.asLong() <= most;
+            numbers[i] = valid ? item.asLong() : -1;
+            if (!valid && !item.isNull()) {
+                reject(key + "[" + i + "]", "a whole number from 0 to " + most);
+            }
+        }
+        return numbers;
+    }
+
+    /// Returns where the object is in the file, such as `vms[3]`.
+    String path() {
+        return path;
+    }
+
     void reject(String key, String expected) {
         notes.accept(pathOf(key) + " is not " + expected + ", so it is unknown.");
     }

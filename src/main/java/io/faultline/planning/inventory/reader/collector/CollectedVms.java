@@ -54,7 +54,7 @@ final class CollectedVms {
         }
     }
 
-    List<InventoryVm> read(List<CollectedObject> collected) {
+    List<InventoryVm> read(List<CollectedObject> collected, CollectedWrites writes) {
         Map<String, CollectedObject> rolesById = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         roles.forEach(role -> rolesById.put(role.text("vmId"), role));
         rolesById.remove("");
@@ -64,7 +64,10 @@ final class CollectedVms {
             String id = vm.text("id");
             // A VM that migrates during the collection is listed by two nodes. Standalone hosts may share an ID.
             if (seen.add(id) || !rolesById.containsKey(id)) {
-                vms.add(vm(vm, Optional.ofNullable(rolesById.get(id))));
+                InventoryVm read = vm(vm, Optional.ofNullable(rolesById.get(id)));
+                vms.add(writes.of(vm, read.status() == InventoryVm.Status.RUNNING)
+                        .map(read::withWriteSamples)
+                        .orElse(read));
             }
         }
         rolesById.forEach((id, role) -> {
@@ -72,6 +75,10 @@ final class CollectedVms {
                 vms.add(roleWithoutVm(role).withId(id));
             }
         });
+        if (vms.stream().anyMatch(vm -> vm.averageWriteBytesPerSecond() != null && vm.writeSamples() == null)) {
+            note.accept("The write rates of replicated VMs are averages from the Hyper-V Replica statistics. "
+                    + "Enter the peak write rate if you know it, or run the collector with -SampleMinutes.");
+        }
         return vms;
     }
 
@@ -88,10 +95,6 @@ final class CollectedVms {
         Optional<Long> writes = replication
                 .flatMap(one -> one.positive("averageBytes"))
                 .flatMap(bytes -> seconds.map(interval -> Math.ceilDiv(bytes, interval)));
-        if (writes.isPresent()) {
-            note.accept("The write rates of replicated VMs are averages from the Hyper-V Replica statistics. "
-                    + "Enter the peak write rate if you know it.");
-        }
         return new InventoryVm(
                         vm.name(),
                         vm.text("host"),

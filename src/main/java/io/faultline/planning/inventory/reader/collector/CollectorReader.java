@@ -52,13 +52,23 @@ public final class CollectorReader {
         Consumer<String> note = text -> notes.add(file + ": " + text);
         var collected = new CollectedObject(root, "", note);
         Optional<CollectedObject> cluster = collected.object("cluster");
+        if (cluster.filter(one -> one.has("witness") && one.text("witness").isEmpty()).isPresent()) {
+            note.accept("The witness type is empty, as when the collector ran in PowerShell 7. Roles and volumes may "
+                    + "be wrong too. Run the current collector in Windows PowerShell.");
+        }
+        List<CollectedObject> parts = new ArrayList<>(List.of(collected));
+        parts.addAll(collected.objects("writeSamples"));
+        // These come first, because they explain the notes on single VMs, which can exceed the limit.
+        parts.forEach(part -> CollectedProblems.reportUnread(part, note));
         String name = cluster.map(one -> one.name().isEmpty() ? "Cluster" : one.name())
                 .orElse("");
         List<CollectedObject> hosts = collected.named("hosts");
         List<InventoryHost> inventoryHosts =
                 hosts.stream().map(host -> host(host, name, note)).toList();
         List<CollectedObject> vms = collected.named("vms");
-        List<InventoryVm> inventoryVms = new CollectedVms(cluster, name, note).read(vms);
+        var writes = new CollectedWrites(collected, note);
+        List<InventoryVm> inventoryVms = new CollectedVms(cluster, name, note).read(vms, writes);
+        writes.addNotes();
         if (collected.flag("anonymized").orElse(false)
                 && !collected.flag("stableNames").orElse(false)) {
             // Id001 is another VM in every such file.
@@ -74,10 +84,7 @@ public final class CollectorReader {
         InventoryCluster settings = new CollectedSettings(hosts, note).read(cluster, name, storage, inventoryVms);
         List<InventoryVolume> volumes = storage.volumes(name);
         Optional<LocalDate> date = collected.time("collected").map(time -> LocalDate.ofInstant(time, ZoneOffset.UTC));
-        for (CollectedObject failure : collected.objects("failures")) {
-            note.accept(
-                    failure.text("query") + " failed for " + failure.text("target") + ": " + failure.text("message"));
-        }
+        parts.forEach(part -> CollectedProblems.reportFailures(part, note));
         return new Inventory(
                 InventorySource.COLLECTOR,
                 List.of(settings),

@@ -131,7 +131,8 @@ public final class VmMerger {
                 first.averageWriteBytesPerSecond(),
                 notes.largest("memory in use", rows, InventoryVm::usedMemoryBytes, Units::size),
                 new InventoryVm.Devices(
-                        firmware.isEmpty() ? null : InventoryVm.Firmware.valueOf(firmware), null, null));
+                        firmware.isEmpty() ? null : InventoryVm.Firmware.valueOf(firmware), null, null),
+                null);
     }
 
     private Status status(List<VmRow> rows) {

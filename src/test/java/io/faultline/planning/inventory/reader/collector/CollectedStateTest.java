@@ -85,7 +85,12 @@ class CollectedStateTest {
                 "c.json", CollectorFiles.json(CollectorFiles.FOLDER.resolve("earlier/san-cluster-anonymized.json")));
         Inventory current = CollectorReader.read("c.json", CollectorFiles.recorded("san-cluster-anonymized"));
 
-        assertThat(earlier.clusters()).isEqualTo(current.clusters());
+        // The stand-in for Get-Cluster had fewer settings when the earlier file was recorded.
+        assertThat(earlier.clusters())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("settings")
+                .isEqualTo(current.clusters());
+        assertThat(current.clusters().getFirst().settings())
+                .containsAllEntriesOf(earlier.clusters().getFirst().settings());
         assertThat(earlier.vms())
                 .allMatch(vm -> vm.id().isEmpty() && vm.replication() == null)
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("replication")

@@ -28,7 +28,7 @@ class CollectorReadOnlyTest {
         assertThat(named("command "))
                 .allMatch(name -> name.matches("(Get|Measure|ConvertTo|Select|Sort|Where)-\\w+|Test-Path"
                         + "|(Hyper-V|FailoverClusters|Storage)\\\\(Get|Measure)-\\w+"
-                        + "|Write-(Host|Progress|Warning)|Set-StrictMode"));
+                        + "|Write-(Host|Progress|Warning)|Set-StrictMode|Start-Sleep"));
         assertThat(named("function ")).allMatch(name -> SCRIPT.contains("\nfunction " + name));
     }
 

@@ -1,4 +1,9 @@
 package io.faultline.planning.inventory.reader.collector;
+import java.time.Instant;
+import io.faultline.planning.inventory.reader.SampleFiles;
+import io.faultline.planning.inventory.reader.InventoryReader;
+import io.faultline.planning.inventory.WriteSamples;
+import io.faultline.planning.inventory.Inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,7 +56,8 @@ class CollectorScriptTest {
                 "san-cluster-anonymized",
                 "standalone-host",
                 "unreachable-host",
-                "recovery-cluster"
+                "recovery-cluster",
+                "sampled"
             })
     void theScriptWritesTheRecordedFile(String name) throws IOException {
         Path file = output.resolve(name + ".json");
@@ -67,6 +73,50 @@ class CollectorScriptTest {
         written.remove("collected");
         recorded.remove("collected");
         assertThat(written.toPrettyString()).isEqualTo(recorded.toPrettyString());
+    }
+
+    @Test
+    void powerShell7OnWindowsAndATooShortTimeAreRefusedBeforeAFileIsCreated() {
+        assertThat(output.resolve("powershell7.txt")).content().contains("PowerShell 7", "powershell.exe");
+        assertThat(output.resolve("too-short.txt")).content().contains("from 10 to 10080", "not 9");
+        assertThat(output.resolve("powershell7.json")).doesNotExist();
+        assertThat(output.resolve("too-short.json")).doesNotExist();
+    }
+
+    @Test
+    void propertiesThatCannotBeReadAreRecordedAndShown() {
+        assertThat(imported("flattened").notes())
+                .contains(
+                        "flattened: The collector could not read the property QuorumResource.ResourceType.Name of "
+                                + "Get-ClusterQuorum for LYN-HCI.",
+                        "flattened: The collector could not read the property ResourceType.Name of "
+                                + "Get-ClusterResource for LYN-HCI.");
+        assertThat(CollectorFiles.json(output.resolve("s2d-cluster.json")).path("unread"))
+                .isEmpty();
+    }
+
+    @Test
+    void anInterruptedRunKeepsItsSamples() {
+        for (String name : List.of("stopped", "killed")) {
+            assertThat(imported(name).vms().getFirst().writeSamples())
+                    .isEqualTo(new WriteSamples(
+                            Instant.parse("2026-03-02T08:00:00Z"), 1_200, List.of(2_048, 2_048, 12_288, 12_288)));
+        }
+        assertThat(CollectorFiles.json(output.resolve("stopped.json")).has("writeSummary"))
+                .isTrue();
+    }
+
+    @Test
+    void failuresOfSamplesAreAnonymized() {
+        assertThat(output.resolve("sampled-anonymized.json"))
+                .content()
+                .contains("operation on Host004")
+                .doesNotContainIgnoringCase("LYN", "LEDGER", "ADDS");
+    }
+
+    private static Inventory imported(String name) {
+        String text = CollectorFiles.read(output.resolve(name + ".json"));
+        return InventoryReader.read(List.of(SampleFiles.text(name, text)));
     }
 
     @Test

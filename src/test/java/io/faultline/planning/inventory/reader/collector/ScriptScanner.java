@@ -26,7 +26,7 @@ final class ScriptScanner {
             "(?<dash>(?<=[\\s(])-[A-Za-z]+(?=\\s|\\)))",
             "(?<word>[A-Za-z][^\\s(){};,|]*)",
             "(?<number>\\d+(?![\\w.]))",
-            "(?<sign>@\\(|@\\{|\\+?=|\\+(?= )|[(){}\\[\\],;|\\n])",
+            "(?<sign>@\\(|@\\{|\\+?=|\\+(?= )|(?<= )[-*/](?= )|[(){}\\[\\],;|\\n])",
             "(?<syntax>(?s:.))"));
     private static final List<String> KINDS = List.of(
             "skip", "output", "string", "variable", "member", "type", "dash", "word", "number", "sign", "syntax");
