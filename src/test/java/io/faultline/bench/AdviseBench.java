@@ -12,6 +12,10 @@ final class AdviseBench {
     private AdviseBench() {}
 
     static void run(Options options) throws IOException, InterruptedException {
+        if (options.has("--visible-failure")) {
+            AdviseComparison.run(options);
+            return;
+        }
         WhatIfBench.run(options);
         if (options.has("--what-if")) {
             return;

@@ -26,7 +26,7 @@ final class AdviseComparison {
         }
     }
 
-    private interface TimedRun {
+    interface TimedRun {
         double millis() throws IOException, InterruptedException;
     }
 
@@ -42,6 +42,10 @@ final class AdviseComparison {
         Path current = Path.of("").toAbsolutePath();
         String baselineClassPath = FabricBench.classPathOf(baseline, HOW_TO_GET_A_BASELINE);
         int turns = Math.max(1, options.number("--times", FreshJvm.TIMES));
+        if (options.has("--visible-failure")) {
+            VisibleFailureBench.run(baselineClassPath, turns);
+            return;
+        }
         int rounds = Math.max(1, options.number("--rounds", ROUNDS));
         // Both builds read the baseline's scenarios, because it may not know the keys of later ones.
         Path scenario = baseline.resolve(AdviseBench.SCENARIO);
@@ -55,6 +59,7 @@ final class AdviseComparison {
         currentProcess.millis();
         report(assessment, inTurns(turns * PROCESSES_PER_TURN, currentProcess, baselineProcess));
         comparePlanning(baselineClassPath, turns, Math.min(rounds, NEW_HARDWARE_ROUNDS));
+        VisibleFailureBench.run(baselineClassPath, turns);
     }
 
     private static void comparePlanning(String baseline, int turns, int rounds)
@@ -97,7 +102,7 @@ final class AdviseComparison {
         Goal.noRegression("cold advise process, to the baseline", process.ratio());
     }
 
-    private static Medians inTurns(int turns, TimedRun current, TimedRun baseline)
+    static Medians inTurns(int turns, TimedRun current, TimedRun baseline)
             throws IOException, InterruptedException {
         double[] currentMillis = new double[turns];
         double[] baselineMillis = new double[turns];

@@ -104,6 +104,7 @@ public final class Bench {
                         bench desk [--baseline DIR]        exam deadline, regrade, grid and export of a large class
                         bench advise [--baseline DIR]      compared with another checkout; ten times the workloads or VMs
                         bench advise --what-if             only what-if answers and their start, compared with a full assessment
+                        bench advise --visible-failure --baseline DIR   only the visible failure of a card for 700 VMs
                         bench designs [--seeds N --from N --full-size N]   random scenarios, each design replayed
                         bench import [--vms N --runs N]    20,000 VMs compared with fastexcel; every host failure of a cluster
                         bench console                      Tab completion in a large cluster, and the cost of a command

@@ -6,7 +6,9 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.result.verdict.RequirementVerdict;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The advisor's answer to a scenario.
@@ -37,12 +39,18 @@ public record Assessment(
                 .filter(this::standsForNoPurchases)
                 .findFirst()
                 .map(same -> withoutPurchases
-                        .withSimulation(same.requirements().stream()
-                                .flatMap(verdict -> verdict.simulated().stream())
-                                .toList())
+                        .withVerdicts(withRunsOf(same))
                         .withSweep(same.failures()))
                 .orElse(withoutPurchases);
         return new Assessment(scenario, current, simulated, screening);
+    }
+
+    private List<RequirementVerdict> withRunsOf(DesignResult same) {
+        List<RequirementVerdict> own = withoutPurchases.requirements();
+        return IntStream.range(0, own.size())
+                .mapToObj(index -> own.get(index)
+                        .with(same.requirements().get(index).simulated().orElseThrow()))
+                .toList();
     }
 
     /// Returns the designs, followed by the one without purchases if it covers anything and is not among them.

@@ -28,7 +28,6 @@ import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.DesignFinding;
 import io.faultline.planning.result.verdict.RequirementVerdict;
-import io.faultline.planning.result.verdict.SimulatedResult;
 import io.faultline.planning.result.verdict.TopicVerdict;
 import io.faultline.planning.result.verdict.VerdictAdvice;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -41,7 +40,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Everything that the advisor decided about one design. Cards, records, JSON and runbooks read it.
@@ -330,12 +328,7 @@ public record DesignResult(
                         .allMatch(change -> DesignCondition.of(change).isEmpty());
     }
 
-    /// Returns the design with the results of its simulation, one for each requirement in order.
-    public DesignResult withSimulation(List<SimulatedResult> results) {
-        return withVerdicts(IntStream.range(0, requirements.size())
-                .mapToObj(index -> requirements.get(index).with(results.get(index)))
-                .toList());
-    }
+    /// Returns the design with verdicts that take its simulation into account, one for each requirement in order.
 
     public DesignResult withVerdicts(List<RequirementVerdict> verdicts) {
         return copy(name, verdicts, failures, impacts);

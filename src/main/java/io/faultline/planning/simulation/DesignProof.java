@@ -4,7 +4,6 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.SimulatedResult;
 import io.faultline.source.ProblemException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,7 +30,9 @@ public record DesignProof(DesignResult design, Optional<Fabric> fabric, List<Evi
     public static DesignProof failed(DesignResult design, String problem) {
         SimulatedResult none = SimulatedResult.notSimulated(problem);
         return new DesignProof(
-                design.withSimulation(Collections.nCopies(design.requirements().size(), none)),
+                design.withVerdicts(design.requirements().stream()
+                        .map(verdict -> verdict.with(none))
+                        .toList()),
                 Optional.empty(),
                 List.of(),
                 problem);
