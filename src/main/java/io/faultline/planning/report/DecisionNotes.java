@@ -8,6 +8,7 @@ import java.util.Optional;
 ///
 /// @param title  of the workshop; if empty, the record uses the scenario's name
 /// @param review when the decision is to be reviewed
+/// @param rehearsals the result of each rehearsed procedure of the design, as sentences
 /// @param version under which a workshop freezes the record; 0 if it is not frozen
 public record DecisionNotes(
         String title,
@@ -18,6 +19,7 @@ public record DecisionNotes(
         Optional<LocalDate> review,
         List<Position> positions,
         List<Action> actions,
+        List<String> rehearsals,
         int version) {
 
     public static final DecisionNotes NONE =
@@ -33,6 +35,7 @@ public record DecisionNotes(
     public DecisionNotes {
         positions = List.copyOf(positions);
         actions = List.copyOf(actions);
+        rehearsals = List.copyOf(rehearsals);
     }
 
     public DecisionNotes(
@@ -44,10 +47,16 @@ public record DecisionNotes(
             Optional<LocalDate> review,
             List<Position> positions,
             List<Action> actions) {
-        this(title, date, decidedBy, reason, objections, review, positions, actions, 0);
+        this(title, date, decidedBy, reason, objections, review, positions, actions, List.of(), 0);
     }
 
     public DecisionNotes withVersion(int number) {
-        return new DecisionNotes(title, date, decidedBy, reason, objections, review, positions, actions, number);
+        return new DecisionNotes(
+                title, date, decidedBy, reason, objections, review, positions, actions, rehearsals, number);
+    }
+
+    public DecisionNotes withRehearsals(List<String> results) {
+        return new DecisionNotes(
+                title, date, decidedBy, reason, objections, review, positions, actions, results, version);
     }
 }

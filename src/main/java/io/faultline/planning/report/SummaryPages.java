@@ -41,6 +41,8 @@ record SummaryPages(
         out.section("Results");
         new WorstCaseTable(design, findings, out).write();
         out.bullets(design.coverage().notes());
+        out.section("Rehearsals");
+        out.bullets(notes.rehearsals());
         out.section("Open questions");
         out.bullets(design.questions().stream().map(Check::text).toList());
         out.section("Conditions");

@@ -90,6 +90,28 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
     }
 
     @Test
+    void theNextRecordCitesARehearsalAndEarlierRecordsStay() {
+        SimulatedBrowser page = rehearsePatching();
+        String sandbox = page.path();
+        assertThat(record(page, 1)).doesNotContain("Rehearsals");
+        awaitStatus(page.open(sandbox), "No result yet");
+        awaitStatus(page.press("Finish"), "Rehearsal: Failed");
+
+        assertThat(record(page, 2)).contains("Rehearsals", ": failed in the simulator on ", FIGURES);
+        assertThat(page.follow("/workshops/" + workshop.value() + "/record/1").text())
+                .doesNotContain("Rehearsals");
+    }
+
+    private String record(SimulatedBrowser page, int version) {
+        runbookCard(page);
+        page.press("Record the decision")
+                .fill("Rationale", "It fits.")
+                .press("Record")
+                .await(() -> assertThat(page.path()).endsWith("/record/" + version));
+        return page.text();
+    }
+
+    @Test
     void aResultOutlivesItsProcedureAndNamesChangedInputs() {
         SimulatedBrowser page = rehearsePatching();
         long sandbox = id(page.path());

@@ -4,14 +4,13 @@ import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.runbook.rehearse.RehearsalVerdict;
 import io.faultline.planning.workshop.StoredRehearsal;
-import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -78,9 +77,9 @@ public record DesignRehearsal(String procedure, StoredRehearsal.Result result, S
     }
 
     /// Returns the sentences with which a record cites the rehearsal.
-    public String cite(Function<Instant, LocalDate> localDate) {
+    public String cite(ZoneId zone) {
         String date = result.finishedAt()
-                .map(time -> " on " + DecisionReport.day(localDate.apply(time)))
+                .map(time -> " on " + DecisionReport.day(LocalDate.ofInstant(time, zone)))
                 .orElse("");
         String verdict = result.verdict().kind().title().toLowerCase(Locale.ROOT);
         return (procedure + ": " + verdict + " in the simulator" + date + ". " + summary()).strip();

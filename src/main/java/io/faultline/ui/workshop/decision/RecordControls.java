@@ -11,6 +11,7 @@ import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.EnvironmentFindings;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.workshop.Workshop;
+import io.faultline.planning.workshop.analysis.DesignRehearsal;
 import io.faultline.planning.workshop.analysis.RecordDraft;
 import io.faultline.planning.workshop.analysis.RecordWriter;
 import io.faultline.ui.advisor.element.Pieces;
@@ -80,6 +81,16 @@ final class RecordControls extends Div {
                 LocalTimes.ofBrowser().local(state.services().clock().instant()).toLocalDate()));
     }
 
+    private DecisionNotes notes(RecordDraft draft, Workshop workshop) {
+        var finished = state.services()
+                .rehearsals()
+                .results(workshop.id(), state.context().orElseThrow().browser());
+        return draft.complete(notes(), workshop)
+                .withRehearsals(DesignRehearsal.select(finished, draft.designs(), draft.index()).stream()
+                        .map(rehearsal -> rehearsal.cite(LocalTimes.ofBrowser().zone()))
+                        .toList());
+    }
+
     private void preview(Consumer<Report> show) {
         var evidence = new EvidenceProgress(state);
         var dialog = new FlowDialog("Preview PDF", evidence);
@@ -88,7 +99,7 @@ final class RecordControls extends Div {
         evidence.gather((draft, findings) -> {
             dialog.close();
             DecisionNotes notes = state.workshop()
-                    .map(workshop -> draft.complete(notes(), workshop))
+                    .map(workshop -> notes(draft, workshop))
                     .orElseGet(this::notes);
             show.accept(draft.write(findings, state.inputs().given().prices(), notes));
         });
@@ -126,7 +137,7 @@ final class RecordControls extends Div {
     private Optional<String> freeze(RecordDraft draft, Optional<EnvironmentFindings> findings) {
         return state.change(c -> {
             var writer = new RecordWriter(c.services().workshops(), c.facilitation(), c.id(), draft);
-            int version = writer.freeze(findings, workshop -> draft.complete(notes(), workshop));
+            int version = writer.freeze(findings, workshop -> notes(draft, workshop));
             UI.getCurrent().navigate(WorkshopRecordView.path(c.id(), version));
         });
     }

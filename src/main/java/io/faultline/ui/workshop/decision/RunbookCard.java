@@ -104,7 +104,7 @@ final class RunbookCard extends Div {
     }
 
     private void show(Runbook runbook) {
-        List<DesignRehearsal> results = rehearsals(state);
+        List<DesignRehearsal> results = rehearsals();
         if (results.equals(rehearsed)) {
             return;
         }
@@ -134,7 +134,7 @@ final class RunbookCard extends Div {
     }
 
     /// Returns the finished rehearsals of the selected design; none in the Advisor.
-    static List<DesignRehearsal> rehearsals(FlowState state) {
+    private List<DesignRehearsal> rehearsals() {
         return state.context()
                 .flatMap(c -> state.designs()
                         .map(designs -> DesignRehearsal.select(
