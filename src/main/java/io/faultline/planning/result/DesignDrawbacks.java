@@ -127,7 +127,7 @@ public record DesignDrawbacks(DesignResult assessed) {
     }
 
     /// Returns the groups that have no copy on other storage to fail over to.
-    public List<VmGroup> withoutReplica() {
+    List<VmGroup> withoutReplica() {
         return assessed.design().groups().stream()
                 .filter(group -> assessed.requirements().stream()
                         .filter(verdict -> verdict.group() == group.index() && verdict.state() != VerdictState.NOT_MET)

@@ -26,16 +26,13 @@ import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.SegmentedControl;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// The evidence behind the cards: every single failure with its VMs, the simulated runs, and double failures.
+/// What the cards leave out: each single failure with its VMs and the runs that can be replayed, and double failures.
 final class FailureDetails extends Div {
 
     private enum View {
         SINGLE("Single failures"),
-        RUNS("Simulated runs"),
-        DOUBLE("Double failures"),
-        VERDICTS("Requirements by design");
+        DOUBLE("Double failures");
 
         private final String title;
 
@@ -48,13 +45,15 @@ final class FailureDetails extends Div {
     private final SegmentedControl<View> views = new SegmentedControl<>("View", one -> one.title, this::select);
     private final ActionStatus status = new ActionStatus();
     private final Div content = Pieces.div("failure-view flow-result");
+    private final Div runs = Pieces.div("failure-view flow-result");
     private View view = View.SINGLE;
     private List<?> shown = List.of();
+    private List<?> shownRuns = List.of();
 
     private FailureDetails(FlowState state) {
         this.state = state;
         addClassName("failure-view");
-        add(Pieces.div("flow-row", views, status), content);
+        add(Pieces.div("flow-row", views, status), content, runs);
         state.observe(this, this::refresh);
     }
 
@@ -73,47 +72,40 @@ final class FailureDetails extends Div {
         if (selection == null) {
             shown = List.of();
             content.setText("There is no design to simulate.");
+            content.setVisible(true);
+            runs.setVisible(false);
             return;
         }
         WorkshopDesigns designs = state.designs().orElseThrow();
-        List<View> offered = Stream.of(View.values())
-                .filter(one -> one != View.SINGLE || !designs.subjects().isEmpty())
-                .filter(one -> one != View.DOUBLE || selection.design().isBuilt())
-                .toList();
-        view = offered.contains(view) ? view : View.RUNS;
+    List<View> offered = selection.design().isBuilt() ? List.of(View.values()) : List.of(View.SINGLE);
+        view = offered.contains(view) ? view : View.SINGLE;
         views.setItems(offered);
         views.setValue(view);
-        List<?> next = List.of(
-                view,
-                designs.inputs().revision(),
-                switch (view) {
-                    case SINGLE -> 0;
-                    case RUNS -> List.of(selection.index(), selection.proof().isPresent());
-                    case DOUBLE -> selection.index();
-                    case VERDICTS -> state.resultVersion();
-                });
+        boolean withVms = !designs.subjects().isEmpty();
+        List<?> next = List.of(view, designs.inputs().revision(), view == View.DOUBLE ? selection.index() : 0);
         if (!next.equals(shown)) {
             shown = next;
             content.removeAll();
             if (view == View.DOUBLE) {
                 content.add(
                         Controls.hint(
-                                "The test limit is your host or site failure target, or else 5 min and 1 h. It also applies to failures without a requirement, and changes no result."));
-            } else if (view == View.SINGLE) {
-                content.add(Controls.hint("Each result is one simulated run. The cards show the worst case."));
+                                "The test limit is your host or site failure target, or else 5 min and 1 h. It also applies to failures without a requirement, and changes no result."),
+                        new Breaking(
+                                selection.design().label() + ": single and double failures",
+                                () -> Breaker.of(selection.design().design()),
+                                state.services().player()));
+            } else if (withVms) {
+                content.add(singleFailures(designs));
             }
-            content.add(
-                    switch (view) {
-                        case SINGLE -> singleFailures(designs);
-                        case RUNS -> runs(selection);
-                        case DOUBLE ->
-                            new Breaking(
-                                    selection.design().label() + ": single and double failures",
-                                    () -> Breaker.of(selection.design().design()),
-                                    state.services().player());
-                        case VERDICTS -> new RequirementComparison(designs, state.summary());
-                    });
+            content.setVisible(content.getComponentCount() > 0);
         }
+        List<?> nextRuns = List.of(
+                designs.inputs().revision(), selection.index(), selection.proof().isPresent());
+        if (!nextRuns.equals(shownRuns)) {
+            shownRuns = nextRuns;
+            showRuns(selection, !withVms);
+        }
+        runs.setVisible(view == View.SINGLE);
     }
 
     private Component singleFailures(WorkshopDesigns designs) {
@@ -131,14 +123,18 @@ final class FailureDetails extends Div {
                         status::fail, () -> findAncestor(FlowDialog.class).close());
     }
 
-    private Component runs(DesignSelection selection) {
-        Div runs = Pieces.div("failure-view", new H2(selection.design().label()));
+    /// Lists the runs of each requirement.
+    ///
+    /// @param open whether to expand those of the selected failure
+    private void showRuns(DesignSelection selection, boolean open) {
+        runs.removeAll();
+        runs.add(new H2("Simulated runs: " + selection.design().label()));
         DesignProof proof = selection.proof().orElse(null);
         if (proof == null) {
             runs.add(Controls.hint("The simulation of this design has not finished."));
-            return runs;
+            return;
         }
-        runs.add(Controls.hint("The cards show the worst of all runs and the calculation."));
+        runs.add(Controls.hint("The worst case on a card is the worst of these runs and the calculation."));
         for (RequirementSummary result : state.selectedDesign().orElseThrow().byNeed()) {
             boolean simulated = result.verdicts().stream().anyMatch(RequirementVerdict::isSimulated);
             Div body = simulated
@@ -151,9 +147,8 @@ final class FailureDetails extends Div {
                     .forEach(note -> body.add(Controls.hint(note)));
             var details =
                     new NativeDetails(ScenarioTerms.title(result.need()) + (simulated ? "" : ": not simulated"), body);
-            details.setOpen(OptionsStep.selectedFailure(state).need().orElse(result.need()) == result.need());
+            details.setOpen(open && OptionsStep.selectedFailure(state).need().orElse(result.need()) == result.need());
             runs.add(details);
         }
-        return runs;
     }
 }

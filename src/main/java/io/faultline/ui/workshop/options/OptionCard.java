@@ -11,7 +11,7 @@ import io.faultline.planning.result.ArchitectureChoice;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.TopicSummary;
 import io.faultline.planning.result.diagram.FailedPart;
-import io.faultline.planning.result.diagram.FailureEffect;
+import io.faultline.planning.result.diagram.FailureOutcome;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.whatif.WhatIfTopic;
@@ -36,11 +36,7 @@ final class OptionCard extends Article {
     private final H2 name = new H2();
     private final Span badge = Pieces.span("flow-badge", "Recommended");
     private final Div diagram = new Div();
-    private final RecoveryBars bars;
-    private final Div effectIcon = Pieces.div("flow-slot");
-    private final Span effectText = new Span();
-    private final Div effectLine;
-    private final Span group = Pieces.span("faint", "");
+    private final ImpactRow impact;
     private final NativeButton cpu;
     private final NativeButton quorum;
     private final Span noQuorum = new Span();
@@ -66,21 +62,12 @@ final class OptionCard extends Article {
         conditions = Controls.link("", () -> ConditionsDialog.open(state, index));
         cpu = whatIfLink("", WhatIfTopic.CPU);
         quorum = whatIfLink("", WhatIfTopic.QUORUM);
-        bars = new RecoveryBars(() -> state.openWhatIf(WhatIfTopic.RECOVERY, index));
-        effectLine = Pieces.div(
-                "flow-line",
-                effectIcon,
-                new Div(effectText, whatIfLink(WhatIfTopic.RECOVERY.title(), WhatIfTopic.RECOVERY)));
+        impact = new ImpactRow(() -> state.openWhatIf(WhatIfTopic.RECOVERY, index));
         addClassName("option-card");
         add(
                 Pieces.div("option-name", name, badge, remove),
                 diagram,
-                Pieces.div(
-                        "option-row option-recovery",
-                        Pieces.div("option-label", new Div("Impact")),
-                        bars,
-                        effectLine,
-                        group),
+                impact,
                 row("CPU, quorum", Pieces.div("option-platform", cpu, quorum, noQuorum)),
                 row("Purchases", purchases),
                 row("Drawback", drawback),
@@ -146,26 +133,9 @@ final class OptionCard extends Article {
 
     /// Shows the effect of a failure, and returns the kinds of bars that it needed.
     Set<RecoveryBars.Basis> showFailure(DesignResult design, FailedPart part) {
-        FailureEffect effect = FailureEffect.of(design, part);
         diagram.removeAll();
-        diagram.add(new ArchitectureDiagram(design, part, effect.failedOver()));
-        group.setText(effect.requirement()
-                .map(result -> result.verdicts().getFirst().workload())
-                .filter(workload -> !workload.isEmpty())
-                .map(workload -> "Group: " + workload)
-                .orElse(""));
-
-        StatusIcon icon = switch (effect.status()) {
-            case TOLERATED -> StatusIcon.MET;
-            case NOT_COVERED, UNKNOWN -> StatusIcon.UNCHECKED;
-            case NOT_MET -> StatusIcon.FAILED;
-        };
-        effectIcon.removeAll();
-        effectIcon.add(icon.create());
-        effectText.setText(effect.text() + " ");
-        effectLine.setVisible(effect.requirement().isEmpty());
-        bars.setVisible(effect.requirement().isPresent());
-        return effect.requirement().map(bars::show).orElse(Set.of());
+        diagram.add(new ArchitectureDiagram(design, part));
+        return impact.show(design.name(), FailureOutcome.of(design, part));
     }
 
     private NativeButton whatIfLink(String text, WhatIfTopic topic) {

@@ -1,4 +1,5 @@
 package io.faultline.ui.workshop.options;
+import io.faultline.planning.workshop.analysis.CardFocus;
 
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
@@ -77,12 +78,8 @@ public final class OptionsStep extends StepPane {
 
     /// Returns the chosen failure if a design has that part, and otherwise the most severe one that is required.
     static FailedPart selectedFailure(FlowState state) {
-        return parts(state).stream()
-                .filter(part -> part.name().equals(state.failure()))
-                .findFirst()
-                .orElseGet(() -> state.selectedDesign()
-                        .map(FailedPart::mostSevereRequired)
-                        .orElse(FailedPart.NONE));
+        return new CardFocus(state.selectedIndex(), state.failure())
+                .shownFailure(state.summary().designs());
     }
 
     private static List<FailedPart> parts(FlowState state) {

@@ -1,4 +1,5 @@
 package io.faultline.ui.workshop.options;
+import io.faultline.planning.result.diagram.DiagramState.Vms;
 
 import io.faultline.planning.result.diagram.DesignDiagram.Hosts;
 import io.faultline.planning.result.diagram.FailedPart;
@@ -17,8 +18,8 @@ final class SiteDrawing {
 
     /// Returns a site with its hosts and storage.
     ///
-    /// @param running whether VMs run on the hosts that have not failed
-    static String site(Hosts hosts, FailedPart failed, boolean running) {
+    /// @param vms what the VMs do on the hosts that have not failed
+    static String site(Hosts hosts, FailedPart failed, Vms vms) {
         boolean array = hosts.hasArray();
         int places = Math.clamp(hosts.count(), 1, MOST_HOSTS);
         int step = Math.min(28, (WIDTH - 2 * GAP) / places);
@@ -35,9 +36,7 @@ final class SiteDrawing {
             boolean diskDown = failed == FailedPart.STORAGE && (array || place == 0);
             shapes.append(box(down ? "host is-failed" : "host", x, 14, step - GAP, 31));
             shapes.append(
-                    down || (diskDown && !hosts.hasPool())
-                            ? path("stopped", middle, "m-4 -4l8 8m0 -8l-8 8")
-                            : vm(middle, running));
+                    vm(middle, down || (diskDown && !array && !hosts.hasPool()) ? Vms.STOPPED : vms));
             if (!array) {
                 shapes.append(box(down || diskDown ? "disk is-failed" : "disk", x, 50, step - GAP, 8));
             }
@@ -53,10 +52,10 @@ final class SiteDrawing {
                         : shapes.toString());
     }
 
-    static String cloud(boolean running) {
+    static String cloud(Vms vms) {
         return svg("<path class='shape-host' d='M24 65a20 20 0 0 1 0-40a30 28 0 0 1 52-8a21 20 0 0 1 30 10"
                 + "a19 19 0 0 1-2 38z'/><g transform='translate(0 13)'>"
-                + vm(40, running) + vm(63, running) + vm(86, running) + "</g>");
+                + vm(40, vms) + vm(63, vms) + vm(86, vms) + "</g>");
     }
 
     static String backup() {
@@ -66,8 +65,12 @@ final class SiteDrawing {
                 + box("disk", 38, 45, 50, 9));
     }
 
-    private static String vm(int middle, boolean running) {
-        return running ? path("running", middle, "m-4 -5l9 5l-9 5z") : box("host", middle - 4, 26, 8, 8);
+    private static String vm(int middle, Vms vms) {
+        return switch (vms) {
+            case RUNNING -> path("running", middle, "m-4 -5l9 5l-9 5z");
+            case STOPPED -> path("stopped", middle, "m-4 -4l8 8m0 -8l-8 8");
+            case IDLE -> box("host", middle - 4, 26, 8, 8);
+        };
     }
 
     private static String path(String shape, int middle, String steps) {

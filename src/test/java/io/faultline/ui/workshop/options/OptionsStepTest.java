@@ -28,11 +28,10 @@ class OptionsStepTest extends FlowFixture {
         assertThat(browser.texts(".diagram-names")).allMatch(text -> text.matches(".*· (S2D|SAN|Local disks).*"));
         assertThat(browser.texts(".recovery-bars").getFirst()).contains("RPO", "15 min", "RTO", "1 h");
 
-        browser.press("Host");
+        awaitImpacts(browser.press("Host"));
         assertThat(diagrams(browser)).allMatch(label -> label.contains("Host down"));
-        assertThat(browser.texts(".option-recovery").getFirst()).contains("failed over to their replicas");
-        assertThat(browser.texts(".option-recovery").getLast()).contains("Not covered");
-        assertThat(browser.texts(".recovery-bars")).isEmpty();
+        assertThat(browser.texts(".option-recovery").getFirst()).contains("fail over to Secondary", "Simulated", "No target set");
+        assertThat(browser.texts(".option-recovery").getLast()).contains("No target set");
 
         String other = browser.texts(".option-name h2").get(1);
         browser.press("Select: " + other);
@@ -82,7 +81,7 @@ class OptionsStepTest extends FlowFixture {
         assertThat(diagrams(facilitator)).allMatch(label -> label.contains("Host down"));
         participant.await(() -> assertThat(participant.text()).contains("Worst of all hosts"));
         assertThat(participant.text())
-                .contains("one simulated run. The cards show the worst case.")
+                .contains("Simulated runs")
                 .doesNotContain("Play for everyone", "Open in sandbox");
 
         facilitator
@@ -102,11 +101,8 @@ class OptionsStepTest extends FlowFixture {
 
         browser.press("Failure details").press("Double failures").press("Test failures");
         browser.await(() -> assertThat(browser.text()).contains("Failure matrix", "Invoke-Fault"));
-        assertThat(browser.press("Requirements by design").texts(".failure-view tbody tr"))
-                .singleElement()
-                .asString()
-                .contains("RTO");
-        assertThat(browser.press("Simulated runs").texts(".runs tbody tr")).hasSize(20);
+        
+        assertThat(browser.press("Single failures").texts(".runs tbody tr")).hasSize(20);
         browser.press("Replay run 11 in the sandbox")
                 .await(() -> assertThat(browser.path()).contains("bench/"));
     }
@@ -125,6 +121,10 @@ class OptionsStepTest extends FlowFixture {
                 have: { sharedStorage: yes, secondSite: yes, azure: no, roundTrip: 2ms, writes: 2MB/s }
                 target: { strategy: replace }
                 """);
+    }
+
+    private static SimulatedBrowser awaitImpacts(SimulatedBrowser browser) {
+        return browser.await(() -> assertThat(browser.texts(".impact-line progress")).isEmpty());
     }
 
     private static List<String> diagrams(SimulatedBrowser browser) {

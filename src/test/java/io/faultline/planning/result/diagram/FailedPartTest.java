@@ -3,20 +3,20 @@ import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Need;
+
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.diagram.FailureEffect.Status;
+
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.advisor.AnswerFixture;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class FailureEffectTest {
+class FailedPartTest {
 
     private static final String SAN =
             "\nhave: { hosts: 2, sharedStorage: yes, witness: yes, secondSite: yes, azure: no,"
@@ -27,31 +27,17 @@ class FailureEffectTest {
         DesignResult cluster = design("needs: { unplannedHostFailure: yes }" + SAN, Technology.FAILOVER_CLUSTERING);
 
         assertThat(FailedPart.mostSevereRequired(cluster)).isEqualTo(FailedPart.HOST);
-        assertThat(FailureEffect.of(cluster, FailedPart.HOST).requirement())
-                .isPresent()
-                .isEqualTo(cluster.requirement(Need.UNPLANNED_HOST_FAILURE));
-        assertThat(List.of(FailedPart.STORAGE, FailedPart.SITE))
-                .map(part -> FailureEffect.of(cluster, part))
-                .allSatisfy(effect -> {
-                    assertThat(effect.text()).startsWith("Not covered. All VMs");
-                    assertThat(effect.requirement()).isEmpty();
-                });
-        assertThat(FailureEffect.of(cluster, FailedPart.WAN_LINK).text()).contains("has no WAN link");
+        assertThat(cluster.notCovered()).containsExactly("SAN failure", "site failure", "data corruption");
+        assertThat(FailedPart.WAN_LINK.existsIn(cluster)).isFalse();
     }
 
     @Test
-    void replicasRunAfterTheSiteOrItsArrayFails() {
+    void replicasCoverTheSiteAndItsArray() {
         DesignResult replicated =
                 design("needs: { unplannedHostFailure: yes, siteDisaster: yes }" + SAN, Technology.HYPER_V_REPLICA);
 
         assertThat(FailedPart.mostSevereRequired(replicated)).isEqualTo(FailedPart.SITE);
-        assertThat(FailedPart.values())
-                .filteredOn(part -> FailureEffect.of(replicated, part).failedOver())
-                .containsExactly(FailedPart.STORAGE, FailedPart.SITE);
-        assertThat(FailureEffect.of(replicated, FailedPart.STORAGE).text())
-                .isEqualTo("All VMs stop until they are failed over to their replicas.");
         assertThat(replicated.notCovered()).containsExactly("data corruption");
-        assertThat(FailureEffect.of(replicated, FailedPart.WAN_LINK).status()).isEqualTo(Status.TOLERATED);
     }
 
     @Test
@@ -63,29 +49,14 @@ class FailureEffectTest {
                 design("needs: { storageMoveWithoutDowntime: yes }" + have, Technology.STORAGE_LIVE_MIGRATION);
 
         assertThat(replicated.notCovered()).containsExactly("data corruption");
-        assertThat(FailureEffect.of(replicated, FailedPart.HOST).text())
-                .isEqualTo("VMs on this host stop until they are failed over to their replicas.");
         assertThat(alone.notCovered()).contains("host failure");
-        assertThat(FailureEffect.of(alone, FailedPart.HOST).status()).isEqualTo(Status.NOT_COVERED);
     }
 
     @Test
-    void aPoolToleratesADrive() {
+    void aPoolOpensWithAStorageFailure() {
         DesignResult pool = designs(Founding.NO_SAN.scenario()).getFirst();
 
         assertThat(FailedPart.mostSevereRequired(pool)).isEqualTo(FailedPart.STORAGE);
-        assertThat(FailureEffect.of(pool, FailedPart.STORAGE).status()).isEqualTo(Status.TOLERATED);
-    }
-
-    @Test
-    void aStretchClusterLosesNoDataButDependsOnItsLink() {
-        DesignResult stretched = design("""
-                needs: { siteDisaster: { rpo: 0s, rto: 6m } }
-                have: { hosts: 2, sharedStorage: yes, secondSite: yes, secondSiteHosts: 2, roundTrip: 2ms, decision: 30m }
-                """, Technology.STRETCHED_CLUSTER);
-
-        assertThat(FailureEffect.of(stretched, FailedPart.SITE).text()).contains("RPO 0 s");
-        assertThat(FailureEffect.of(stretched, FailedPart.WAN_LINK).status()).isEqualTo(Status.NOT_COVERED);
     }
 
     @Test

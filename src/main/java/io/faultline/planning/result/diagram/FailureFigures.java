@@ -1,0 +1,154 @@
+package io.faultline.planning.result.diagram;
+
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.planning.result.RequirementSummary;
+import io.faultline.planning.result.failure.FailureImpact;
+import io.faultline.planning.result.failure.FailureImpact.StoppedVm;
+import io.faultline.planning.result.failure.FailureSummary;
+import io.faultline.planning.result.verdict.RecoveryFigure;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.result.verdict.VerdictText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The data loss and the downtime of a failure. With a requirement, they are those of the group that does worst against
+/// its own targets.
+///
+/// @param group the name of that group; may be empty
+/// @param state of the requirement; empty without one
+public record FailureFigures(Figure dataLoss, Figure downtime, String group, Optional<VerdictState> state) {
+
+    /// One time beside its target.
+    ///
+    /// @param text      the result, or else the worst case, or else why there is no time
+    /// @param note      the worst case if it is longer than the result, or a condition; may be empty
+    /// @param result    of the failure; empty while it is pending, and if no VM returns
+    /// @param worstCase the longest calculated or simulated time, on which the verdict rests
+    public record Figure(
+            String text, String note, Optional<Duration> result, Optional<Duration> worstCase, Optional<Duration> target) {
+
+        /// Returns the longer of the result and the worst case.
+        public Optional<Duration> longest() {
+            return Stream.concat(result.stream(), worstCase.stream()).max(Duration::compareTo);
+        }
+
+        public boolean isMissed() {
+            return longest()
+                    .filter(time -> new RecoveryFigure(time, target).isMissed())
+                    .isPresent();
+        }
+
+        public String targetText() {
+            return target.map(FailureFigures::words).orElse("No target set");
+        }
+    }
+
+    /// Returns whether the requirement is not met. A time that rests on an open question does not decide that.
+    public boolean isMissed() {
+        return state.filter(known -> known == VerdictState.NOT_MET
+                        || (known != VerdictState.UNKNOWN && (dataLoss.isMissed() || downtime.isMissed())))
+                .isPresent();
+    }
+
+    /// Returns the figures of the requirement alone, for a failure that has no result.
+    static Optional<FailureFigures> calculated(Optional<RequirementSummary> required) {
+        return required.filter(summary -> summary.rpo().isPresent())
+                .map(_ -> build(Measurement.missing("Unknown"), Measurement.missing("Unknown"), required));
+    }
+
+    static FailureFigures of(FailureImpact impact, Optional<RequirementSummary> required) {
+        if (impact.stopped().isEmpty()) {
+            var none = Measurement.of(Duration.ZERO, words(Duration.ZERO));
+            return build(none, none, required);
+        }
+        String group = verdict(required).map(RequirementVerdict::workload).orElse("");
+        List<StoppedVm> vms = impact.stopped().stream()
+                .filter(vm -> group.isEmpty() || vm.workload().equals(group))
+                .toList();
+        if (!vms.isEmpty() && vms.stream().noneMatch(StoppedVm::returns)) {
+            // A calculated time would contradict VMs that stay down.
+            return build(
+                    new Measurement(Optional.empty(), "No recovery", true),
+                    new Measurement(Optional.empty(), "Until repair", true),
+                    required);
+        }
+        return build(measure(vms, StoppedVm::dataLoss), measure(vms, StoppedVm::downtime), required);
+    }
+
+    private record Measurement(Optional<Duration> time, String text, boolean staysDown) {
+
+        static Measurement of(Duration time, String text) {
+            return new Measurement(Optional.of(time), text, false);
+        }
+
+        static Measurement missing(String text) {
+            return new Measurement(Optional.empty(), text, false);
+        }
+    }
+
+    /// A simulated time is formatted as in the table of VMs, and a calculated one as in the record.
+    private static Measurement measure(List<StoppedVm> vms, Function<StoppedVm, Optional<Duration>> figure) {
+        List<StoppedVm> returning = vms.stream().filter(StoppedVm::returns).toList();
+        if (returning.isEmpty() || returning.stream().map(figure).anyMatch(Optional::isEmpty)) {
+            return Measurement.missing("Unknown");
+        }
+        Duration longest = returning.stream()
+                .flatMap(vm -> figure.apply(vm).stream())
+                .max(Duration::compareTo)
+                .orElseThrow();
+        boolean calculated = longest.isZero() || returning.stream().anyMatch(StoppedVm::calculated);
+        return Measurement.of(longest, calculated ? words(VerdictText.roundUp(longest)) : FailureSummary.time(longest));
+    }
+
+    private static FailureFigures build(
+            Measurement dataLoss, Measurement downtime, Optional<RequirementSummary> required) {
+        Optional<RequirementVerdict> verdict = verdict(required);
+        Optional<Demand> demand = verdict.map(RequirementVerdict::demand);
+        Optional<Duration> rtoTarget = demand.map(Demand::rto).flatMap(Answer::optional);
+        Optional<VerdictState> state = required.map(RequirementSummary::state);
+        return new FailureFigures(
+                figure(
+                        dataLoss,
+                        required.flatMap(RequirementSummary::rpo),
+                        demand.map(Demand::rpo).flatMap(Answer::optional)),
+                verdict.flatMap(RequirementVerdict::restoreTest)
+                        .filter(_ -> !downtime.staysDown)
+                        .map(test -> new Figure(
+                                "Not measured",
+                                state.orElseThrow() == VerdictState.MET_IF
+                                        ? "Met if " + test.clause()
+                                        : "Needs a test restore",
+                                Optional.empty(),
+                                Optional.empty(),
+                                rtoTarget))
+                        .orElseGet(() -> figure(downtime, required.flatMap(RequirementSummary::rto), rtoTarget)),
+                verdict.map(RequirementVerdict::workload).orElse(""),
+                state);
+    }
+
+    private static Figure figure(Measurement measured, Optional<RecoveryFigure> worst, Optional<Duration> target) {
+        Optional<Duration> worstCase = worst.map(RecoveryFigure::value).filter(_ -> !measured.staysDown);
+        if (worstCase.isEmpty()) {
+            return new Figure(measured.text, "", measured.time, worstCase, target);
+        }
+        String worstText = words(worstCase.orElseThrow());
+        if (measured.time.isEmpty()) {
+            return new Figure(worstText, "calculated", measured.time, worstCase, target);
+        }
+        boolean longer = worstCase.orElseThrow().compareTo(VerdictText.roundUp(measured.time.orElseThrow())) > 0;
+        return new Figure(measured.text, longer ? "up to " + worstText : "", measured.time, worstCase, target);
+    }
+
+    private static Optional<RequirementVerdict> verdict(Optional<RequirementSummary> required) {
+        return required.map(summary -> summary.verdicts().getFirst());
+    }
+
+    private static String words(Duration time) {
+        return new RecoveryFigure(time, Optional.empty()).text();
+    }
+}

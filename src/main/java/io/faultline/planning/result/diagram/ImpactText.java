@@ -1,0 +1,162 @@
+package io.faultline.planning.result.diagram;
+
+import io.faultline.advisor.ScenarioField;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.failure.FailureImpact;
+import io.faultline.planning.result.failure.FailureImpact.Location;
+import io.faultline.planning.result.failure.FailureImpact.StoppedVm;
+import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.units.Plural;
+import io.faultline.units.Units;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Describes a [FailureImpact] in words.
+final class ImpactText {
+
+    private static final List<Location> WORST_FIRST = List.of(
+            Location.NOWHERE, Location.RESTORED, Location.AZURE, Location.SECOND_SITE, Location.PRIMARY_SITE);
+
+    /// Causes can name a VM's own host or volume, so there can be as many as VMs.
+    private static final int MOST_CAUSES = 3;
+
+    private final InfrastructureDesign design;
+    private final FailureImpact impact;
+
+    ImpactText(DesignResult result, FailureImpact impact) {
+        this.design = result.design();
+        this.impact = impact;
+    }
+
+    /// Returns what happens to the VMs, the worst first, such as `3 of 92 VMs stay down; 89 fail over to Azure`.
+    String outcome() {
+        List<String> phrases = new ArrayList<>();
+        for (Location location : WORST_FIRST) {
+            int count = count(location);
+            if (count > 0) {
+                phrases.add(subject(count, phrases.isEmpty()) + " " + verb(location, count == 1 && isCounted()));
+            }
+        }
+        if (phrases.isEmpty()) {
+            phrases.add("All VMs keep running");
+        }
+        if (impact.failure().kind() == SingleFailure.Kind.WAN_LINK
+                && design.topology().stretched()) {
+            quorum().ifPresent(phrases::add);
+        }
+        return String.join("; ", phrases);
+    }
+
+    List<String> details() {
+        List<String> sentences = new ArrayList<>();
+        if (!impact.failure().component().isEmpty()) {
+            sentences.add(impact.failure().title() + ".");
+        }
+        sentences.add(outcome() + ".");
+        if (impact.failure().kind() != SingleFailure.Kind.WAN_LINK
+                || !design.topology().stretched()) {
+            quorum().ifPresent(text -> sentences.add(Phrases.upperFirst(text) + "."));
+        }
+        if (impact.needsOperator()) {
+            sentences.add("An operator has to act. The downtime includes the time to decide.");
+        }
+        sentences.addAll(causes());
+        if (!impact.reason().isEmpty()) {
+            sentences.add(impact.reason());
+        }
+        return List.copyOf(sentences);
+    }
+
+    /// VMs that a stretch cluster restarts at both of its sites are counted together.
+    private int count(Location location) {
+        int primary = impact.count(Location.PRIMARY_SITE);
+        if (!design.topology().stretched() || impact.needsOperator() || primary == 0) {
+            return impact.count(location);
+        }
+        return switch (location) {
+            case PRIMARY_SITE -> primary + impact.count(Location.SECOND_SITE);
+            case SECOND_SITE -> 0;
+            case AZURE, RESTORED, NOWHERE -> impact.count(location);
+        };
+    }
+
+    private List<String> causes() {
+        var byCause = impact.stopped().stream()
+                .filter(vm -> !vm.cause().isEmpty())
+                .collect(Collectors.groupingBy(
+                        StoppedVm::cause, LinkedHashMap::new, Collectors.mapping(StoppedVm::name, Collectors.toList())));
+        int others = byCause.values().stream()
+                .skip(MOST_CAUSES)
+                .mapToInt(List::size)
+                .sum();
+        return Stream.concat(
+                        byCause.entrySet().stream()
+                                .limit(MOST_CAUSES)
+                                .map(cause -> (design.hasActualVms() ? Phrases.shortList(cause.getValue()) + ": " : "")
+                                        + cause.getKey()),
+                        Stream.of("Other causes affect " + Plural.grouped(others, "VM") + ".")
+                                .filter(_ -> others > 0))
+                .toList();
+    }
+
+    private String subject(int count, boolean first) {
+        if (count == impact.runningVms()) {
+            return count == 1 && isCounted() ? "The VM" : "All VMs";
+        }
+        if (!isCounted()) {
+            return first ? "Some VMs" : "others";
+        }
+        return Units.count(count) + (first ? " of " + Plural.grouped(impact.runningVms(), "VM") : "");
+    }
+
+    /// An assumed number of VMs is not shown, as in the diagram.
+    private boolean isCounted() {
+        return design.hasActualVms()
+                || design.values().isStated(ScenarioField.VM_COUNT)
+                || design.groups().stream().allMatch(VmGroup::countStated);
+    }
+
+    private String verb(Location location, boolean one) {
+        String restart = one ? "restarts" : "restart";
+        String failOver = one ? "fails over" : "fail over";
+        return switch (location) {
+            case NOWHERE -> one ? "stays down" : "stay down";
+            case RESTORED -> (one ? "is" : "are") + " restored from backup";
+            case AZURE -> failOver + " to Azure";
+            case SECOND_SITE -> (impact.needsOperator() ? failOver + " to " : restart + " at ") + secondSite();
+            case PRIMARY_SITE -> isLocalFailoverManual() ? failOver + " manually" : restart;
+        };
+    }
+
+    /// If VMs also return elsewhere, the operator may be needed only for those.
+    private boolean isLocalFailoverManual() {
+        return impact.needsOperator()
+                && impact.stopped().stream().allMatch(vm -> !vm.returns() || vm.location() == Location.PRIMARY_SITE);
+    }
+
+    private Optional<String> quorum() {
+        return switch (impact.quorum()) {
+            case NO_CLUSTER -> Optional.empty();
+            case PRIMARY_SITE ->
+                Optional.of((design.topology().stretched() ? primarySite() : "the cluster") + " keeps quorum");
+            case SECOND_SITE -> Optional.of(secondSite() + " keeps quorum");
+            case BOTH_SITES -> Optional.of("the cluster keeps quorum");
+            case LOST -> Optional.of("the cluster loses quorum");
+        };
+    }
+
+    private String primarySite() {
+        return design.layout().primary().name();
+    }
+
+    private String secondSite() {
+        return design.layout().second().name();
+    }
+}

@@ -1,0 +1,246 @@
+package io.faultline.ui.workshop.options;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.vaadin.flow.component.html.Div;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.RequirementSummary;
+import io.faultline.planning.result.diagram.DesignDiagram;
+import io.faultline.planning.result.diagram.DesignDiagram.Role;
+import io.faultline.planning.result.diagram.DesignDiagram.Site;
+import io.faultline.planning.result.diagram.FailedPart;
+import io.faultline.planning.result.failure.FailureImpact;
+import io.faultline.planning.result.failure.FailureImpact.Basis;
+import io.faultline.planning.result.failure.FailureImpact.Location;
+import io.faultline.planning.result.failure.FailureImpact.Quorum;
+import io.faultline.planning.result.failure.FailureSummary;
+import io.faultline.planning.result.verdict.RecoveryFigure;
+import io.faultline.planning.result.verdict.VerdictText;
+import io.faultline.testing.Screens;
+import io.faultline.ui.advisor.AnswerFixture;
+import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.workshop.flow.FlowFixture;
+import io.faultline.ui.workshop.flow.FlowFrame;
+import io.faultline.ui.workshop.flow.FlowStep;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+
+/// Selects every failure for each architecture, and compares the card and its diagram with the simulation.
+class FailureCardsTest extends FlowFixture {
+
+    private static final String NO_TARGET = "No target set";
+    private static final String TWO_SITES = """
+            needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
+            have: { hosts: 3, vmCount: 12, vmMemory: 96GB, vmStorage: 2TB, sharedStorage: yes, witness: yes,
+              secondSite: yes, azure: yes, roundTrip: 2ms, writes: 2MB/s, decision: 15m }
+            target: { strategy: replace, architecture: %s }
+            """;
+
+    @Autowired
+    FailureCardsTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @Test
+    void aTwoNodePoolRestartsItsVmsWithoutATargetAndToleratesADrive() {
+        Cards cards = agreeingCards("""
+                needs: { noExternalSan: yes }
+                have: { windows: 2025, hosts: 2, hostMemory: 256GB, vmCount: 6, vmMemory: 48GB, datacenterEdition: yes,
+                  localDrives: yes, storageNetwork: 10Gbit/s, witness: yes, capacityDrives: 4, capacityDriveSize: 4TB }
+                """, FailedPart.HOST, FailedPart.STORAGE, FailedPart.WITNESS, FailedPart.SITE);
+
+        assertThat(cards.of(FailedPart.HOST).text()).contains("3 of 6 VMs restart", "Simulated", NO_TARGET);
+        assertThat(cards.of(FailedPart.STORAGE).text()).contains("All VMs keep running", "Simulated");
+        assertThat(cards.of(FailedPart.STORAGE).diagram()).contains("Drive down");
+    }
+
+    @Test
+    void aClusterOnOneArrayStaysDownWithoutIt() {
+        Cards cards = agreeingCards("""
+                needs: { unplannedHostFailure: { rto: 10m } }
+                have: { hosts: 2, hostMemory: 256GB, vmCount: 6, vmMemory: 48GB, sharedStorage: yes, witness: yes }
+                """, FailedPart.HOST, FailedPart.STORAGE, FailedPart.WITNESS, FailedPart.SITE);
+
+        assertThat(cards.of(FailedPart.HOST).text()).contains("3 of 6 VMs restart", "10 min");
+        assertThat(cards.of(FailedPart.STORAGE).text()).contains("All VMs stay down", "Until repair");
+        assertThat(cards.of(FailedPart.WITNESS).text()).contains("All VMs keep running");
+    }
+
+    @Test
+    void anArrayFailureIsAnOutageWithReplica() {
+        Card storage = twoSites("clusterWithReplica").of(FailedPart.STORAGE);
+
+        assertThat(storage.icon()).isEqualTo("Outage");
+        assertThat(storage.text()).contains("All VMs fail over to Secondary", "Simulated", NO_TARGET);
+        assertThat(storage.times()).containsExactly("4 min 59 s", "16 min 45 s");
+    }
+
+    @Test
+    void anArrayFailureIsAnOutageWithSiteRecovery() {
+        Card storage = twoSites("siteRecovery").of(FailedPart.STORAGE);
+
+        assertThat(storage.icon()).isEqualTo("Outage");
+        assertThat(storage.text()).contains("All VMs fail over to Azure", NO_TARGET);
+    }
+
+    @Test
+    void aStretchClusterNamesTheSiteThatKeepsQuorumWithoutItsLink() {
+        Cards cards = twoSites("stretchCluster");
+
+        assertThat(cards.of(FailedPart.STORAGE).icon()).isEqualTo("Outage");
+        assertThat(cards.of(FailedPart.WAN_LINK).text()).contains("6 of 12 VMs restart; Primary keeps quorum");
+        assertThat(cards.of(FailedPart.WAN_LINK).diagram()).contains("VMs run at Primary", "No VM runs at Secondary");
+        assertThat(cards.of(FailedPart.HOST).text()).contains("3 of 12 VMs restart");
+        assertThat(cards.of(FailedPart.SITE).diagram()).contains("No VM runs at Primary", "VMs run at Secondary");
+    }
+
+    @Test
+    void storageReplicaIsMarkedAsCalculatedAndSaysWhy() {
+        SimulatedBrowser browser = advisor(AnswerFixture.scenario(TWO_SITES.formatted("storageReplica")), FlowStep.OPTIONS);
+        Card site = select(browser, FailedPart.SITE);
+
+        assertAgreement(design(browser), FailedPart.SITE, site);
+        assertThat(site.text()).contains("Calculated").doesNotContain("Simulated");
+        assertThat(browser.press("Calculated: " + design(browser).name()).text())
+                .contains(site.impact().reason());
+    }
+
+    /// What the selected card shows for one failure.
+    ///
+    /// @param drawings the SVG of each site
+    private record Card(
+            FailureImpact impact, String text, String icon, List<String> times, String diagram, List<String> drawings) {}
+
+    private record Cards(Map<FailedPart, Card> byFailure) {
+
+        Card of(FailedPart part) {
+            return Objects.requireNonNull(byFailure.get(part));
+        }
+    }
+
+    private Cards twoSites(String architecture) {
+        return agreeingCards(
+                TWO_SITES.formatted(architecture),
+                FailedPart.HOST,
+                FailedPart.STORAGE,
+                FailedPart.WITNESS,
+                FailedPart.WAN_LINK,
+                FailedPart.SITE);
+    }
+
+    private Cards agreeingCards(String yaml, FailedPart... offered) {
+        SimulatedBrowser browser = advisor(AnswerFixture.scenario(yaml), FlowStep.OPTIONS);
+        assertThat(FailedPart.values())
+                .filteredOn(part -> part != FailedPart.NONE && part.existsIn(design(browser)))
+                .containsExactly(offered);
+        awaitSimulation(browser);
+        Map<FailedPart, Card> cards = new EnumMap<>(FailedPart.class);
+        for (FailedPart part : offered) {
+            Card card = select(browser, part);
+            assertAgreement(design(browser), part, card);
+            cards.put(part, card);
+        }
+        return new Cards(cards);
+    }
+
+    private static DesignResult design(SimulatedBrowser browser) {
+        return state(browser).selectedDesign().orElseThrow();
+    }
+
+    private static Card select(SimulatedBrowser browser, FailedPart part) {
+        browser.press(part.title())
+                .await(() -> assertThat(browser.texts(".selected .impact-line progress")).isEmpty());
+        List<String> drawings = browser.onView(
+                FlowFrame.class,
+                frame -> Screens.all(frame, OptionCard.class).stream()
+                        .filter(card -> card.hasClassName("selected"))
+                        .flatMap(card -> Screens.all(card, Div.class).stream())
+                        .filter(div -> div.hasClassName("diagram-drawing"))
+                        .map(div -> div.getElement().getProperty("innerHTML"))
+                        .toList());
+        return new Card(
+                design(browser).impact(part.kind().orElseThrow()).orElseThrow(),
+                browser.texts(".selected .option-recovery").getFirst(),
+                browser.attributes(".selected .impact-line .flow-icon", "aria-label").getFirst(),
+                browser.texts(".selected .recovery-value"),
+                browser.attributes(".selected .architecture-diagram", "aria-label").getFirst(),
+                drawings);
+    }
+
+    private static void assertAgreement(DesignResult design, FailedPart part, Card card) {
+        FailureImpact impact = card.impact();
+        String where = design.name() + ", " + part;
+        assertThat(impact.basis()).as(where).isNotEqualTo(Basis.UNAVAILABLE);
+        assertThat(card.text()).as(where).contains(impact.basis() == Basis.SIMULATED ? "Simulated" : "Calculated");
+        assertThat(card.icon().equals("No outage")).as(where).isEqualTo(impact.stopped().isEmpty());
+        assertThat(card.text().contains("keep running")).as(where).isEqualTo(impact.stopped().isEmpty());
+        assertThat(card.text().contains("stay down")).as(where).isEqualTo(impact.count(Location.NOWHERE) > 0);
+        assertTimes(design, part, card, where);
+        assertDiagram(design, card, where);
+    }
+
+    private static void assertTimes(DesignResult design, FailedPart part, Card card, String where) {
+        FailureImpact impact = card.impact();
+        if (impact.stopped().isEmpty()) {
+            assertThat(card.times()).as(where).containsExactly("0 s", "0 s");
+        } else if (impact.count(Location.NOWHERE) == impact.stopped().size()) {
+            assertThat(card.times()).as(where).containsExactly("No recovery", "Until repair");
+        } else {
+            assertThat(card.times().getFirst()).as(where).isIn(spellings(impact.dataLoss()));
+            assertThat(card.times().getLast()).as(where).isIn(spellings(impact.downtime()));
+        }
+        Optional<RequirementSummary> required = part.need().flatMap(design::requirement);
+        if (required.isEmpty()) {
+            assertThat(card.text()).as(where).contains(NO_TARGET);
+            return;
+        }
+        // The record shows the worst case, so the card must show it too and never exceed it.
+        RecoveryFigure rpo = required.orElseThrow().rpo().orElseThrow();
+        RecoveryFigure rto = required.orElseThrow().rto().orElseThrow();
+        assertThat(impact.dataLoss().orElseThrow()).as(where).isLessThanOrEqualTo(rpo.value());
+        assertThat(impact.downtime().orElseThrow()).as(where).isLessThanOrEqualTo(rto.value());
+        assertThat(card.text()).as(where).contains(rpo.text(), rto.text(), rto.targetText());
+    }
+
+    private static List<String> spellings(Optional<Duration> time) {
+        return List.of(FailureSummary.time(time.orElseThrow()), VerdictText.measured(time.orElseThrow()));
+    }
+
+    private static void assertDiagram(DesignResult design, Card card, String where) {
+        FailureImpact impact = card.impact();
+        DesignDiagram diagram = DesignDiagram.of(design);
+        int untouched = impact.runningVms() - impact.stopped().size();
+        boolean anyRunning = false;
+        for (int index = 0; index < card.drawings().size(); index++) {
+            Site site = diagram.sites().get(index);
+            boolean drawn = card.drawings().get(index).contains("shape-running");
+            int arrived = switch (site.role()) {
+                case PRIMARY -> impact.count(Location.PRIMARY_SITE);
+                case SECOND -> impact.count(Location.SECOND_SITE);
+                case AZURE -> impact.count(Location.AZURE);
+                case BACKUP -> 0;
+            };
+            // The VMs of a stretch cluster that keep running can be at either site.
+            if (!diagram.stretched() || untouched == 0 || arrived > 0) {
+                assertThat(drawn)
+                        .as(where + " at " + site.name())
+                        .isEqualTo(arrived > 0 || (site.role() == Role.PRIMARY && untouched > 0));
+            }
+            assertThat(card.diagram().contains("VMs run at " + site.name())).as(where).isEqualTo(drawn);
+            Quorum own = site.role() == Role.PRIMARY ? Quorum.PRIMARY_SITE : Quorum.SECOND_SITE;
+            assertThat(card.diagram().contains(site.name() + " keeps quorum"))
+                    .as(where)
+                    .isEqualTo(diagram.stretched() && impact.quorum() == own);
+            anyRunning |= drawn;
+        }
+        assertThat(anyRunning).as(where).isEqualTo(impact.count(Location.NOWHERE) < impact.runningVms());
+        assertThat(card.diagram().contains("Quorum is lost")).as(where).isEqualTo(impact.quorum() == Quorum.LOST);
+    }
+}
