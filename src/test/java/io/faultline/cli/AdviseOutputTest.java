@@ -181,4 +181,17 @@ class AdviseOutputTest {
                 .contains("| Number of VMs | 2 | From the inventory |", "| Quorum witness | yes | Given |")
                 .doesNotContain("targets are met", "| Quorum |");
     }
+
+    @Test
+    void theRecordAsPrintedHasNoRuleIdsAlsoForAnInventoryThatFailsARule() throws IOException {
+        String tight = HOST_FAILURE + "have: {hostMemoryReserve: 120GB}\n";
+
+        assertThat(withInventory(tight, "--format", "markdown").out())
+                .containsPattern("N\\+1 headroom.*\\(DME-002\\)")
+                .contains("```yaml", "## Sources", "## Rule trace");
+        assertThat(withInventory(tight, "--format", "markdown", "--as-printed").out())
+                .contains("## Options considered", "N+1 headroom")
+                .doesNotContainPattern("[A-Z]{2,3}-\\d{3}")
+                .doesNotContain("```yaml", "## Sources", "## Rule trace");
+    }
 }

@@ -40,7 +40,10 @@ record ChoiceSections(DecisionReasons reasons, DecisionNotes notes) {
         }
         return reasons.recommended()
                 .map(design -> "The decision differs from the advisor's recommendation, " + design.name() + ".")
-                .orElse("The advisor recommends none of the designs.");
+                .orElse(
+                        reasons.summary().isArchitectureNamed()
+                                ? "The advisor recommends no other architecture than the one that the scenario names."
+                                : "The advisor recommends none of the designs.");
     }
 
     private String agreement() {

@@ -36,7 +36,9 @@ final class EnvironmentSections {
                         // The verdict below states the quorum, also if the witness is not known.
                         .filter(figure -> findings.current().isEmpty() || figure.kind() != SizingFigure.Kind.QUORUM)
                         .map(figure -> TableRow.of(
-                                figure.topic(), figure.value().orElse(DecisionReport.UNKNOWN), figure.detail()))
+                                figure.topic(),
+                                figure.value().orElse(DecisionReport.UNKNOWN),
+                                out.isFull() ? figure.detail() : figure.text()))
                         .toList());
         findings.current().ifPresent(today -> {
             out.subsection("Verdicts on the current state");

@@ -4,7 +4,6 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Phrases;
-import io.faultline.planning.result.verdict.ReasonKind;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
@@ -42,18 +41,13 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
     }
 
     private Optional<Integer> recommendedIndex() {
-        return indexes()
-                .filter(index -> reason(summary.designs().get(index))
-                        .filter(reason -> reason.kind() == ReasonKind.RECOMMENDED_UNLESS_NAMED)
-                        .isPresent())
-                .findFirst()
-                .or(() -> Optional.of(0).filter(_ -> summary.hasRecommendation()));
+        return indexes().filter(summary::isRecommended).findFirst();
     }
 
     /// Returns the sentences in favor of the chosen design; empty if the assessment found none.
     public String inFavor() {
-        if (selected == 0 && followsRecommendation() && !summary.isArchitectureNamed()) {
-            return reason(chosen()).map(Check::text).orElse("");
+        if (selected == 0 && followsRecommendation()) {
+            return chosen().choice().map(choice -> choice.reason().text()).orElse("");
         }
         String named = selected == 0 && summary.isArchitectureNamed() ? "The scenario names this architecture." : "";
         String advantages = recommended()
@@ -139,7 +133,7 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
                 .filter(check -> isObjection(check) && !appliesToChosen(check))
                 .findFirst()
                 // A warning such as "More complex" compares with the recommendation.
-                .map(check -> (check.result() == CheckOutcome.WARNING && !followsRecommendation()
+                .map(check -> (check.result() == CheckOutcome.WARNING && recommended().isPresent() && !followsRecommendation()
                                 ? "Ranked below the recommendation. "
                                 : "")
                         + check.text());
@@ -164,10 +158,6 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
 
     private static boolean isObjection(Check check) {
         return check.result() == CheckOutcome.WARNING || check.result() == CheckOutcome.FAILED;
-    }
-
-    private static Optional<Check> reason(DesignResult design) {
-        return design.choice().map(ArchitectureChoice::reason);
     }
 
     private Stream<Integer> indexes() {

@@ -113,8 +113,7 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
     Check ofAlternative(DesignPlan other) {
         DesignPlan best = plans.getFirst();
         if (other.equals(best) && fits(best)) {
-            return statement(CheckOutcome.PASSED, "This is the recommendation if no architecture is named.")
-                    .withKind(ReasonKind.RECOMMENDED_UNLESS_NAMED);
+            return statement(CheckOutcome.PASSED, "This is the recommendation if no architecture is named.");
         }
         if (other.ignoresStatedSecondSite() && !best.ignoresStatedSecondSite() && other.unmet() == 0) {
             return statement(CheckOutcome.WARNING, "It does not use the second site that the target states.");

@@ -62,10 +62,13 @@ class ChoiceSectionsTest {
         assertThat(signed(report)).contains("differs from the advisor's recommendation, Cluster with Site Recovery.");
         assertThat(option(report, "Stretch cluster"))
                 .contains("The scenario names this architecture.", "No rationale is recorded.");
-        assertThat(option(report, "Cluster with Replica")).contains("The chosen design has a similar drawback.");
+        // Both need a second site, so that is no reason against the other.
+        assertThat(option(report, "Cluster with Replica"))
+                .contains("The chosen design loses less data in a site failure (RPO 0 s instead of ")
+                .doesNotContain("second site");
         assertThat(option(report, "Stretch cluster, smaller hosts")).contains("needs fewer hosts (4 instead of 6)");
         assertThat(signed(report(named.replace("stretchCluster", "siteRecovery"), RECOMMENDED, DecisionNotes.NONE)))
-                .contains("The decision follows the advisor's recommendation.");
+                .contains("The advisor recommends no other architecture");
     }
 
     @Test

@@ -20,8 +20,12 @@ class DesignConditionsTest {
                 DecisionNotes.NONE);
     }
 
+    /// Returns what the signed part says about the chosen design.
     private static String summary(String needs, String have) {
-        return report(needs, have).summary().toString();
+        return report(needs, have).summary().stream()
+                .filter(section -> !section.title().equals("Options considered"))
+                .toList()
+                .toString();
     }
 
     @Test

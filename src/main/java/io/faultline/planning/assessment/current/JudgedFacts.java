@@ -61,8 +61,8 @@ record JudgedFacts(InfrastructureDesign design, List<DesignFact> facts, List<Rul
         return new SizingFigure(
                 topic,
                 Optional.of(value),
-                failure.map(result -> result.text() + " (" + result.rule() + ")")
-                        .orElse(detail),
+                failure.map(RuleResult::text).orElse(detail),
+                failure.map(RuleResult::rule).orElse(""),
                 failure.isPresent());
     }
 }

@@ -181,7 +181,7 @@ public final class SizingFigures {
                         + Plural.grouped(cpu.cores(), "core") + "."
                         + (measured ? "" : " The CPU load is unknown and not assessed."));
         return measured && !environment.scenario().have().has(PEAK_CPU_CORES)
-                ? new SizingFigure(topic, figure.value(), figure.detail() + UNRELATED_LOAD, figure.weak())
+                ? new SizingFigure(topic, figure.value(), figure.text() + UNRELATED_LOAD, figure.rule(), figure.weak())
                 : figure;
     }
 

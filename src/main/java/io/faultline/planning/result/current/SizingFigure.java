@@ -5,9 +5,14 @@ import java.util.Optional;
 /// One calculated answer about an environment, such as its N+1 headroom.
 ///
 /// @param value  with its unit; empty if the inventory and the scenario lack what it needs
-/// @param detail how it was calculated, or what is missing
+/// @param text   how it was calculated, or what is missing
+/// @param rule   the ID of the rule that `text` quotes; may be empty
 /// @param weak   whether a design rule fails it
-public record SizingFigure(Kind kind, Optional<String> value, String detail, boolean weak) {
+public record SizingFigure(Kind kind, Optional<String> value, String text, String rule, boolean weak) {
+
+    public SizingFigure(Kind kind, Optional<String> value, String text, boolean weak) {
+        this(kind, value, text, "", weak);
+    }
 
     public enum Kind {
         QUORUM("Quorum"),
@@ -24,6 +29,11 @@ public record SizingFigure(Kind kind, Optional<String> value, String detail, boo
         Kind(String title) {
             this.title = title;
         }
+    }
+
+    /// Returns the text with the ID of its rule.
+    public String detail() {
+        return text + (rule.isEmpty() ? "" : " (" + rule + ")");
     }
 
     public String topic() {

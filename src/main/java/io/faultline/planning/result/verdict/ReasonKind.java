@@ -12,8 +12,6 @@ public enum ReasonKind {
     NAMED,
     /// The user chose an architecture that does not apply to the scenario.
     NAMED_NOT_JUDGED,
-    /// The rules would recommend the design, but the user chose another architecture.
-    RECOMMENDED_UNLESS_NAMED,
     SIMULATION,
     /// No rule has reported on the subject.
     NO_RULE
