@@ -1,14 +1,19 @@
 package io.faultline.planning.report;
 
+import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.report.DecisionNotes.Position;
 import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.report.price.CheaperDesign;
+import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.result.DecisionReasons;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Writes into the signed part which options were considered, why each was chosen or rejected, and who objected.
-record ChoiceSections(DecisionReasons reasons, DecisionNotes notes) {
+record ChoiceSections(DecisionReasons reasons, UnitPrices prices, DecisionNotes notes) {
 
     void write(SectionWriter out) {
         List<Position> dissent =
@@ -19,7 +24,9 @@ record ChoiceSections(DecisionReasons reasons, DecisionNotes notes) {
         rows.add(TableRow.of(reasons.chosen().name(), "Chosen", inFavor()));
         reasons.rejected()
                 .forEach(option -> rows.add(TableRow.of(
-                        option.name() + (option.recommended() ? " (recommended)" : ""), "Rejected", option.reason())));
+                        option.name() + (option.recommended() ? " (recommended)" : ""),
+                        "Rejected",
+                        option.reason() + option.design().flatMap(this::price).orElse(""))));
         out.table(List.of("Option", "Decision", "Why"), rows);
 
         out.section("Objections");
@@ -32,6 +39,17 @@ record ChoiceSections(DecisionReasons reasons, DecisionNotes notes) {
                 .map(position -> new ReportBlock.Bullet(describe(position), List.of()))
                 .toList());
         out.quote(notes.objections());
+    }
+
+    /// Compares the totals, if both are complete. The reader must also see that a rejected design is cheaper.
+    private Optional<String> price(DesignResult other) {
+        return cheaper(reasons.chosen(), other)
+                .map(saving -> " The chosen design " + saving.costs())
+                .or(() -> cheaper(other, reasons.chosen()).map(saving -> " This option " + saving.costs()));
+    }
+
+    private Optional<CheaperDesign> cheaper(DesignResult design, DesignResult reference) {
+        return new PriceList(List.of(design), prices).cheaperThan(reference);
     }
 
     private String standing() {

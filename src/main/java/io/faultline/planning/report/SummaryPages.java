@@ -37,7 +37,7 @@ record SummaryPages(
     List<ReportSection> write(String subject) {
         var out = new SectionWriter();
         decision(out);
-        new ChoiceSections(reasons, notes).write(out);
+        new ChoiceSections(reasons, bill.prices(), notes).write(out);
         out.section("Results");
         new WorstCaseTable(design, findings, out).write();
         out.bullets(design.coverage().notes());

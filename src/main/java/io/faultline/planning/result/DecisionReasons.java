@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public record DecisionReasons(AssessmentSummary summary, int selected) {
 
     /// An option that was not chosen. Architectures without a design share an entry if they have the same reason.
-    public record RejectedOption(String name, boolean recommended, String reason) {}
+    public record RejectedOption(String name, Optional<DesignResult> design, boolean recommended, String reason) {}
 
     public DesignResult chosen() {
         return summary.designs().get(selected);
@@ -75,7 +75,8 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
         Optional<Integer> recommended = recommendedIndex();
         indexes().filter(index -> index != selected && isOption(index)).forEach(index -> {
             DesignResult other = summary.designs().get(index);
-            options.add(new RejectedOption(other.name(), recommended.equals(Optional.of(index)), against(other)));
+            options.add(new RejectedOption(
+                    other.name(), Optional.of(other), recommended.equals(Optional.of(index)), against(other)));
         });
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         summary.designs().getFirst().choice().stream()
@@ -84,7 +85,8 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
                                 objection(other.reason(), other.trace()).orElseGet(() -> sharedReason(other.reason())),
                                 _ -> new ArrayList<>())
                         .add(other.name().text()));
-        byReason.forEach((reason, names) -> options.add(new RejectedOption(String.join("; ", names), false, reason)));
+        byReason.forEach((reason, names) ->
+                options.add(new RejectedOption(String.join("; ", names), Optional.empty(), false, reason)));
         return options;
     }
 

@@ -101,6 +101,26 @@ class ChoiceSectionsTest {
         assertThat(option(upgrade, "No purchases")).contains("Rejected", " is not met. ");
     }
 
+    @Test
+    void completePricesSayWhichOptionIsCheaper() {
+        String unpriced = """
+                needs: {unplannedHostFailure: {rto: 10m}}
+                have: {hosts: 3, sharedStorage: yes, vmCount: 40, vcpus: 160, vmMemory: 1400GB, vmStorage: 4TB}
+                target: {strategy: replace}
+                """;
+        String priced = unpriced + """
+                prices: {currency: EUR, host: 20000, bootDrive: 0, networkSwitch: 0, datacenterCorePack: 0, witness: 0}
+                """;
+        String fewer = "Cluster on shared storage";
+        String smaller = fewer + ", smaller hosts";
+
+        assertThat(option(report(priced, fewer, DecisionNotes.NONE), smaller))
+                .containsPattern("The chosen design costs [\\d,]+ EUR less to buy");
+        assertThat(option(report(priced, smaller, DecisionNotes.NONE), fewer + " (recommended)"))
+                .containsPattern("This option costs [\\d,]+ EUR less to buy");
+        assertThat(option(report(unpriced, fewer, DecisionNotes.NONE), smaller)).doesNotContain("costs");
+    }
+
     private static Report report(String yaml, String name, DecisionNotes notes) {
         Scenario scenario = TestReports.scenario(yaml);
         List<DesignResult> designs = new Assessor(Advisor.shipped()).assess(scenario).allDesigns();

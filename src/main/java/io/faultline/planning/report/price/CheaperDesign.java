@@ -66,6 +66,13 @@ public record CheaperDesign(
 
     /// Names the design and the difference, including what would reduce the saving.
     public String sentence() {
+        return design.name() + " meets every requirement" + design.coverage().qualifier()
+                + (design.finalState() == VerdictState.MET_IF ? ", with its purchases and conditions." : ".")
+                + " Compared with " + reference.name() + ", it " + costs();
+    }
+
+    /// Returns the difference as the rest of a sentence, such as `costs 7,704 EUR less to buy.`
+    public String costs() {
         String once = difference(oneTimeSaving()) + " to buy";
         String monthly = difference(monthlySaving()) + " per " + bill.period();
         boolean savesOnce = oneTimeSaving().signum() > 0;
@@ -73,9 +80,7 @@ public record CheaperDesign(
                 ? ""
                 : (isTradeOff() ? ", but " : " and ") + (savesOnce ? monthly : once);
         BigDecimal licenses = saving(BillOfMaterials::toConfirm);
-        return design.name() + " meets every requirement" + design.coverage().qualifier()
-                + (design.finalState() == VerdictState.MET_IF ? ", with its purchases and conditions." : ".")
-                + " Compared with " + reference.name() + ", it costs " + (savesOnce ? once : monthly) + other + "."
+        return "costs " + (savesOnce ? once : monthly) + other + "."
                 + (licenses.signum() < 0
                         ? " With the licenses to confirm, it costs "
                                 + difference(oneTimeSaving().add(licenses)) + " to buy."
