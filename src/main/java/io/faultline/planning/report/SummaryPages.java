@@ -146,6 +146,7 @@ record SummaryPages(
         return count == 0
                 ? Optional.empty()
                 : Optional.of("Unsupported guests: Microsoft does not list " + Plural.grouped(count, "guest")
-                        + " for this Hyper-V version. Upgrade, reconfigure or retire each before the conversion.");
+                        + " for Windows Server " + plan.windows()
+                        + ". Upgrade, reconfigure or retire each before the conversion.");
     }
 }

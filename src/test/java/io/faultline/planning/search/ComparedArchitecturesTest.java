@@ -1,4 +1,5 @@
 package io.faultline.planning.search;
+import io.faultline.planning.result.DecisionReasons;
 
 import static io.faultline.planning.search.Assessments.ASSESSOR;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,6 +55,9 @@ class ComparedArchitecturesTest {
         assertThat(AssessmentSummary.of(open.designs()).headline())
                 .endsWith("; no answer yet for “Upload bandwidth to Azure”.");
         assertThat(AdviceSummary.write(open)).contains("Cluster with Replica has no open question: 2 requirements met.");
+        assertThat(new DecisionReasons(AssessmentSummary.of(open.designs()), 0).rejected())
+                .anyMatch(option -> option.name().equals("Cluster with Replica")
+                        && option.reason().startsWith("2 requirements met."));
         assertThat(ConfirmedAlternative.of(assess(ANSWERED, "target: replace").designs()))
                 .isEmpty();
     }
