@@ -65,6 +65,11 @@ public final class SimulationStatus extends Div {
         unsubscribe();
     }
 
+    /// Returns whether no more results arrive until the user selects Simulate.
+    public boolean isStopped() {
+        return subscription == null || subscription.status() == SimulationQueue.Status.FAILED;
+    }
+
     private boolean isFollowing() {
         return subscription != null
                 && List.of(SimulationQueue.Status.WAITING, SimulationQueue.Status.RUNNING, SimulationQueue.Status.SERVER_BUSY)

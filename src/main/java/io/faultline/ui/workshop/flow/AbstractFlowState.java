@@ -44,6 +44,7 @@ abstract class AbstractFlowState implements FlowState {
     private DesignChoices choices = DesignChoices.NONE;
     private int requestedRevision;
     private int resultVersion;
+    private boolean simulationStopped;
 
     private String section = "";
 
@@ -99,13 +100,26 @@ abstract class AbstractFlowState implements FlowState {
         summary.start(calculated, services.sweeps());
         resultVersion++;
         designsCalculated();
-        status = calculated.job().map(job -> new SimulationStatus(job, focus(), summary::readSimulation));
+        status = calculated.job().map(job -> new SimulationStatus(job, focus(), this::readSimulation));
         status.ifPresent(simulation::add);
         update();
     }
 
     private CardFocus focus() {
         return new CardFocus(selectedIndex(), failure());
+    }
+
+    private void readSimulation() {
+        summary.readSimulation();
+        if (status.filter(SimulationStatus::isStopped).isPresent() != simulationStopped) {
+            simulationStopped = !simulationStopped;
+            publishResult();
+        }
+    }
+
+    @Override
+    public boolean isSimulationStopped() {
+        return simulationStopped;
     }
 
     private void publishResult() {

@@ -39,6 +39,9 @@ public interface FlowState {
     /// Returns a number that grows when designs, simulation results or thresholds arrive.
     int resultVersion();
 
+    /// Returns whether the simulation has failed or the user has stopped it.
+    boolean isSimulationStopped();
+
     /// Returns the results of [#designs()] in a few words, with the figures that every step and the record show.
     AssessmentSummary summary();
 

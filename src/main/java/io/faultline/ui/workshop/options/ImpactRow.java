@@ -41,17 +41,20 @@ final class ImpactRow extends Div {
     }
 
     /// Shows an outcome, and returns the kinds of bars that it needed.
-    Set<RecoveryBars.Basis> show(String designName, FailureOutcome outcome) {
+    ///
+    /// @param stopped whether a pending outcome waits for the user to resume the simulation
+    Set<RecoveryBars.Basis> show(String designName, FailureOutcome outcome, boolean stopped) {
+        boolean pending = outcome.source() == Source.PENDING;
         design = designName;
         details = outcome.details();
         icon.removeAll();
         icon.add(icon(outcome.severity()));
-        text.setText(outcome.text());
+        text.setText(pending && stopped ? "Simulation stopped" : outcome.text());
         source.setText(outcome.source().title());
         source.setAriaLabel(outcome.source().title() + ": " + designName);
         source.setVisible(!details.isEmpty());
         progress.getElement().setAttribute("aria-label", "Simulating: " + designName);
-        progress.setVisible(outcome.source() == Source.PENDING);
+        progress.setVisible(pending && !stopped);
         whatIf.setVisible(outcome.figures().isEmpty());
         bars.setVisible(outcome.figures().isPresent());
         group.setText(outcome.figures()

@@ -135,7 +135,7 @@ final class OptionCard extends Article {
     Set<RecoveryBars.Basis> showFailure(DesignResult design, FailedPart part) {
         diagram.removeAll();
         diagram.add(new ArchitectureDiagram(design, part));
-        return impact.show(design.name(), FailureOutcome.of(design, part));
+        return impact.show(design.name(), FailureOutcome.of(design, part), state.isSimulationStopped());
     }
 
     private NativeButton whatIfLink(String text, WhatIfTopic topic) {
