@@ -14,8 +14,9 @@ New-Module -Name Hyper-V {
 function Get-VM { throw 'PowerCLI was called.' }
 function Read-Host { 'YES' }
 
-$session, $failOver, $wait = Get-Content -Raw -LiteralPath $Steps | ConvertFrom-Json
+$session, $select, $failOver, $wait = Get-Content -Raw -LiteralPath $Steps | ConvertFrom-Json
 Invoke-Expression $session
+Invoke-Expression $select
 foreach ($step in $failOver, $failOver, $wait) {
     try { Invoke-Expression $step } catch { "$_" }
 }

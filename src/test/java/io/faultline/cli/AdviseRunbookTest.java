@@ -41,7 +41,7 @@ class AdviseRunbookTest {
                         "Patch a host",
                         "Cluster CLU1",
                         "Suspend-ClusterNode",
-                        "Simulation: Passed in");
+                        "Expected result");
     }
 
     @ParameterizedTest

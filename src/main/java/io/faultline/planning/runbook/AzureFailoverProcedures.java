@@ -39,7 +39,7 @@ record AzureFailoverProcedures(RunbookContext context, List<Vm> vms, String loca
                         new ProcedurePlan(
                                         Kind.FAILBACK,
                                         "Failback from Azure",
-                                        "The simulator does not support failback from Azure.",
+                                        "These steps return the VMs to the primary site.",
                                         List.of(StepPlan.manual(
                                                 "Fail back and replicate to Azure again",
                                                 location,
@@ -54,7 +54,8 @@ record AzureFailoverProcedures(RunbookContext context, List<Vm> vms, String loca
                 start("Start test copies of", "TestFailover", TESTING, found -> Optional.ofNullable(found.test()));
         steps.getFirst()
                 .note(
-                        "Add -AzureVMNetworkId with the ID of an isolated virtual network. Azure networks are not simulated.");
+                        "Add -AzureVMNetworkId with the ID of an isolated virtual network. ")
+                .inSimulation("Azure networks are not simulated.");
         context.batches(vms)
                 .forEach(batch -> steps.add(finish("Delete the test copies of", batch, "TestFailoverCleanup", TESTING)
                         .expect(
@@ -81,6 +82,7 @@ record AzureFailoverProcedures(RunbookContext context, List<Vm> vms, String loca
                 steps.getFirst(),
                 "All hosts of the production VMs fail.",
                 context.siteFailure(context.productionHosts()));
+        DomainControllerProcedure.checkBeforeFailover(context).ifPresent(steps::addFirst);
         steps.add(StepPlan.manual(
                 "Select another recovery point if needed",
                 location,
@@ -143,7 +145,7 @@ record AzureFailoverProcedures(RunbookContext context, List<Vm> vms, String loca
         steps.add(StepPlan.manual(
                 "Check the applications",
                 location,
-                "Check the applications and their data in Azure. Applications are not simulated.",
+                "Check the applications and their data in Azure. ",
                 "The application owners accept the result."));
         return steps;
     }

@@ -1,13 +1,12 @@
 package io.faultline.planning.runbook;
 
-import static io.faultline.planning.runbook.PowerShellText.literal;
-
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.ClusterProperty;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.design.DesignHost;
+import io.faultline.planning.runbook.ClusterSteps.Nodes;
 import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.util.List;
 
@@ -35,15 +34,15 @@ public final class ClusterMoveSteps {
                         == 1;
     }
 
-    StepPlan moveBack(VmBatch batch, HostId node) {
-        return moveTo("Move " + batch.title() + " back to " + node, batch, node);
+    StepPlan moveBack(VmBatch batch, Nodes node) {
+        return moveTo("Move " + batch.title() + " back to " + node.title(), batch, node);
     }
 
     /// VM load balancing fills a node when it rejoins, so its own VMs might no longer fit.
-    StepPlan makeRoom(VmBatch batch, HostId node) {
-        return move("Move " + batch.title() + " of other nodes off " + node, batch.vms(), node, false)
+    StepPlan makeRoom(VmBatch batch, Nodes node) {
+        return move("Move " + batch.title() + " off " + node.title(), batch, node, false)
                 .expect(
-                        "Each VM is running, and " + node + " has memory for its own VMs.",
+                        "Each VM is running, and " + node.title() + " has memory for its own VMs.",
                         "VMs",
                         batch.vms(),
                         (state, vm) -> RunbookContext.hasCopy(state, vm, cluster.nodes(), Vm::isRunning));
@@ -97,26 +96,30 @@ public final class ClusterMoveSteps {
     }
 
     public StepPlan moveTo(String title, VmBatch batch, HostId node) {
-        boolean rebalanced = isRebalanced(node);
-        return move(title, batch.vms(), node, true)
+        return moveTo(title, batch, Nodes.named(List.of(node)));
+    }
+
+    private StepPlan moveTo(String title, VmBatch batch, Nodes node) {
+        boolean rebalanced = isRebalanced(node.ids().getFirst());
+        return move(title, batch, node, true)
                 .expect(
-                        "Each VM is running on " + node
+                        "Each VM is running on " + node.title()
                                 + (rebalanced
                                         ? ", or on another node if VM load balancing has moved it off this nearly full one."
                                         : "."),
                         "VMs",
                         batch.vms(),
                         (state, vm) -> RunbookContext.hasCopy(
-                                state, vm, rebalanced ? cluster.nodes() : List.of(node), Vm::isRunning));
+                                state, vm, rebalanced ? cluster.nodes() : node.ids(), Vm::isRunning));
     }
 
     /// Moves VMs to a node, or away from it. A move without live migration is made offline, because a saved VM
     /// needs a compatible processor too.
-    private StepPlan move(String title, List<Vm> vms, HostId node, boolean toNode) {
+    private StepPlan move(String title, VmBatch batch, Nodes node, boolean toNode) {
 
         String move = "$role | Move-ClusterVirtualMachineRole" + (toNode ? " -Node $node" : "") + " -MigrationType ";
-        VmLoop loop = VmLoop.planned(vms)
-                .group(vms.getFirst().owner().equals(node) ? node.name() : "Other nodes")
+        VmLoop loop = VmLoop.planned(batch)
+                .group(batch.filter().isPresent() ? "Moved" : node.title())
                 .find("$hosts")
                 .run(
                         "$role = Get-ClusterGroup -Cluster $cluster -VMId $vm.VMId",
@@ -127,7 +130,7 @@ public final class ClusterMoveSteps {
                                 ? ""
                                 : "Live migration is not possible between all nodes, so one VM at a time is shut down for the move.")
                 .hosts(cluster.nodes())
-                .run("$node = (Get-ClusterNode -Cluster $cluster -Name " + literal(node) + ").Name")
+                .run("$node = (Get-ClusterNode -Cluster $cluster -Name " + node.expression() + ").Name")
                 .confirm()
                 .forEach(
                         live
@@ -135,13 +138,13 @@ public final class ClusterMoveSteps {
                                 : loop.whileOff(context.startLimit(), move + "Quick | Out-Null"));
     }
 
-    StepPlan moveOff(VmBatch batch, HostId node) {
-        return move("Move " + batch.title() + " off " + node, batch.vms(), node, false)
+    StepPlan moveOff(VmBatch batch, Nodes node) {
+        return move("Move " + batch.title() + " off " + node.title(), batch, node, false)
                 .expect(
                         "Each VM is running on another node.",
                         "VMs",
                         batch.vms(),
                         (state, vm) -> state.vm(vm.id()).isRunning()
-                                && !state.vm(vm.id()).owner().equals(node));
+                                && !node.ids().contains(state.vm(vm.id()).owner()));
     }
 }

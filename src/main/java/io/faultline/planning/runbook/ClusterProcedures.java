@@ -9,6 +9,7 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.design.DesignHost;
+import io.faultline.planning.runbook.ClusterSteps.Nodes;
 import io.faultline.planning.runbook.ProcedurePlan.Kind;
 import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class ClusterProcedures {
                             "Host " + node + " loses power.",
                             "Invoke-Fault -PowerLoss " + literal(node))
                     .measuring(context.vmsOn(node), Need.UNPLANNED_HOST_FAILURE, Technology.FAILOVER_CLUSTERING));
-            procedures.add(failback("host", List.of(node)));
+            procedures.add(hostFailback(node));
         }
         List<HostId> site = context.hosts(DesignHost::primarySite);
         if (context.design().topology().stretched()
@@ -55,8 +56,8 @@ final class ClusterProcedures {
                             "These steps live migrate all VMs to the second site and back. Use them also for a planned move.",
                             List.of(
                                     common.awaitHealthy(),
-                                    common.drain(site),
-                                    common.resume(site),
+                                    common.drain(Nodes.named(site)),
+                                    common.resume(Nodes.named(site)),
                                     common.awaitHealthy()))
                     .requiring("Both sites and the witness are available, and the volumes are synchronized.")
                     .measuring(context.vms(), Need.PLANNED_SITE_MOVE, Technology.LIVE_MIGRATION));
@@ -68,7 +69,7 @@ final class ClusterProcedures {
                             Need.SITE_DISASTER,
                             Technology.STRETCHED_CLUSTER,
                             Technology.CAMPUS_CLUSTER));
-            procedures.add(failback("site", site));
+            procedures.add(siteFailback(site));
         }
         return procedures;
     }
@@ -77,12 +78,13 @@ final class ClusterProcedures {
         Vm vm = context.batches(context.vmsOn(node)).getLast().vms().getLast();
 
         VmBatch one = new VmBatch(vm.id().title(), List.of(vm));
+        Nodes owner = Nodes.named(List.of(node));
         StepPlan responds = context.awaitVms(one, cluster.nodes());
         return new ProcedurePlan(
                         Kind.TEST,
                         "Test failover of a clustered role",
                         "These steps move one VM of a low tier to another node and back.",
-                        List.of(moves.moveOff(one, node), responds, moves.moveBack(one, node), responds))
+                        List.of(moves.moveOff(one, owner), responds, moves.moveBack(one, owner), responds))
                 .requiring("Every node is Up.", "The owner of the VM has agreed to the test.");
     }
 
@@ -98,11 +100,14 @@ final class ClusterProcedures {
                         "Nodes",
                         remaining,
                         FabricState::takesRoles));
+        if (scope.equals("site")) {
+            DomainControllerProcedure.checkBeforeFailover(context).ifPresent(steps::addFirst);
+        }
         if (context.design().topology().stretched() && scope.equals("site")) {
             steps.add(StepPlan.manual(
                     "Check the volumes at the second site",
                     context.location(remaining),
-                    "With asynchronous replication, bring the volumes online yourself. Storage replication is not simulated.",
+                    "With asynchronous replication, bring the volumes online yourself. ",
                     "Every volume is online."));
         }
         for (VmBatch batch : context.batches(context.vms())) {
@@ -123,38 +128,56 @@ final class ClusterProcedures {
                         scope.equals("site") ? DomainControllerProcedure.failoverPrecondition(context) : "");
     }
 
-    private ProcedurePlan failback(String scope, List<HostId> repaired) {
+    private ProcedurePlan hostFailback(HostId host) {
+        List<StepPlan> steps = moveBack(
+                Nodes.selected(host),
+                cluster.nodes().stream().anyMatch(moves::isFilledOnReturn),
+                HostFilter.otherBatches(context, context.vms(), host),
+                HostFilter.ownBatches(context, context.vms(), host));
+        ProcedurePlan plan = failback("host", List.of(host), steps);
+        return plan.selecting(ProcedureParameter.host(plan.title(), "Repaired host", cluster.nodes(), host));
+    }
+
+    private ProcedurePlan siteFailback(List<HostId> site) {
+        List<StepPlan> steps = new ArrayList<>();
+        for (HostId host : site) {
+            steps.addAll(moveBack(Nodes.named(List.of(host)), site.size() == 1 && moves.isFilledOnReturn(host),
+                    context.batches(context.vms().stream().filter(vm -> !vm.owner().equals(host)).toList()),
+                    context.batches(context.vmsOn(host))));
+        }
+        return failback("site", site, steps);
+    }
+
+    private ProcedurePlan failback(String scope, List<HostId> repaired, List<StepPlan> moveSteps) {
         List<StepPlan> steps = new ArrayList<>();
         steps.add(common.awaitHealthy()
                 .after("Power returns.", "Repair-Fault -PowerLoss " + PowerShellText.list(repaired)));
-        for (HostId node : repaired) {
-            boolean filled = repaired.size() == 1 && moves.isFilledOnReturn(node);
-            if (filled) {
-                steps.add(moves.suspendBalancing());
-                List<Vm> others = cluster.nodes().stream()
-                        .filter(other -> !other.equals(node))
-                        .flatMap(other -> context.vmsOn(other).stream())
-                        .toList();
-                context.batches(others).forEach(batch -> steps.add(moves.makeRoom(batch, node)));
-            }
-            context.batches(context.vmsOn(node)).forEach(batch -> steps.add(moves.moveBack(batch, node)));
-            if (filled) {
-                steps.add(moves.resumeBalancing());
-            }
-        }
+        steps.addAll(moveSteps);
         context.batches(context.vms()).forEach(batch -> steps.add(context.awaitVms(batch, cluster.nodes())));
-        steps.addAll(ReplicationSteps.repair(context, cluster.nodes(), context.vms()));
+        steps.addAll(ReplicationSteps.repair(context, cluster.nodes()));
         return new ProcedurePlan(
                         Kind.FAILBACK,
                         "Failback after a " + scope + " failure",
-                        "These steps move the VMs back, one at a time."
-                                + (scope.equals("host")
-                                        ? " They are for " + repaired.getFirst()
-                                                + ". For another host, change its name and the VM list."
-                                        : ""),
+                        "These steps move the VMs back, one at a time.",
                         steps)
                 .requiring(
                         "The " + scope + " is repaired, and the cause of the failure is known.",
                         "The VMs are running on the other nodes.");
+    }
+
+    /// Returns the steps that bring a node's own VMs back.
+    ///
+    /// @param filled whether VM load balancing puts other VMs on the node, which must leave it first
+    private List<StepPlan> moveBack(Nodes node, boolean filled, List<VmBatch> others, List<VmBatch> own) {
+        List<StepPlan> steps = new ArrayList<>();
+        if (filled) {
+            steps.add(moves.suspendBalancing());
+            others.forEach(batch -> steps.add(moves.makeRoom(batch, node)));
+        }
+        own.forEach(batch -> steps.add(moves.moveBack(batch, node)));
+        if (filled) {
+            steps.add(moves.resumeBalancing());
+        }
+        return steps;
     }
 }

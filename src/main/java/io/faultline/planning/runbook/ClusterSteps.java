@@ -47,7 +47,7 @@ public final class ClusterSteps {
                     COPY_LIMIT);
         } else if (context.design().topology().stretched()
                 || context.design().storage().kind() == StorageLayout.Kind.POOL) {
-            step.note("Also check that all volumes are healthy and synchronized. This storage is not simulated.");
+            step.note("Also check that all volumes are healthy and synchronized.");
         }
         return awaitMigrations(step)
                 .expect(
@@ -65,10 +65,24 @@ public final class ClusterSteps {
                 .waitUntil("migrations to end", "-not (" + migrating + ")", 30, COPY_LIMIT);
     }
 
+    /// Some nodes, with their name in a title and their expression in a script.
+    record Nodes(List<HostId> ids, String title, String expression) {
+        static Nodes named(List<HostId> ids) {
+            return new Nodes(
+                    ids, Phrases.shortList(ids.stream().map(HostId::name).toList()), PowerShellText.list(ids));
+        }
+
+        /// Returns the node that the operator has entered.
+        static Nodes selected(HostId id) {
+            return new Nodes(List.of(id), "the host", ProcedureParameter.HOST);
+        }
+    }
+
     /// Several nodes are all paused first, so that no VM moves from one of them to another.
-    StepPlan drain(List<HostId> nodes) {
-        return step("Drain " + names(nodes))
-                .hosts(nodes)
+    StepPlan drain(Nodes drained) {
+        List<HostId> nodes = drained.ids();
+        return step("Drain " + drained.title())
+                .run("$hosts = " + drained.expression())
                 .note(
                         "If the drain fails, the VMs keep running. Run it again, or end the maintenance with Resume-ClusterNode.")
                 .confirm()
@@ -91,39 +105,38 @@ public final class ClusterSteps {
                                 && state.vmsOn(node).stream().noneMatch(Vm::isRunning));
     }
 
-    StepPlan resume(List<HostId> nodes) {
-        return step("Resume " + names(nodes) + " and fail back")
-                .hosts(nodes)
+    StepPlan resume(Nodes nodes) {
+        return step("Resume " + nodes.title() + " and fail back")
+                .run("$hosts = " + nodes.expression())
                 .confirm()
                 .run(NODES + " -Name $hosts | Where-Object State -ne 'Up' | Resume-ClusterNode -Failback Immediate")
-                .expect("Each resumed node is Up.", "Nodes", nodes, FabricState::takesRoles);
+                .expect("Each resumed node is Up.", "Nodes", nodes.ids(), FabricState::takesRoles);
     }
 
     StepPlan awaitRejoin(HostId node) {
-        return step("Wait for " + node + " to rejoin the cluster")
-                .set("node", node)
-                .waitUntil("the node", "(" + NODES + " -Name $node).State -eq 'Paused'", 10, REJOIN_LIMIT)
+        return step("Wait for the host to rejoin the cluster")
+                .waitUntil("the node", "(" + NODES + " -Name $hostName).State -eq 'Paused'", 10, REJOIN_LIMIT)
                 .expect("The node is Paused.", state -> state.node(node).state() == NodeState.PAUSED);
     }
 
     /// Returns the step that turns storage maintenance mode on or off; none without Storage Spaces Direct.
     List<StepPlan> storageMaintenance(HostId node, boolean enable) {
         String verb = enable ? "Enable" : "Disable";
-        String title = verb + " storage maintenance mode on " + node;
+        String title = verb + " storage maintenance mode on the host";
         String expected = "The drives of the node are " + (enable ? "in" : "out of") + " maintenance mode.";
         if (!pooled) {
             return context.design().storage().kind() == StorageLayout.Kind.POOL
                     ? List.of(StepPlan.manual(
                             title,
                             "Cluster " + cluster.id(),
-                            "Run " + verb
-                                    + "-StorageMaintenanceMode for the storage scale unit of the node. This pool is not simulated.",
-                            expected))
+                            "Run this in the same session.",
+                            expected).commands("$cluster = " + PowerShellText.literal(cluster.id())
+                                    + "\nGet-StorageFaultDomain -CimSession $cluster -Type StorageScaleUnit | Where-Object FriendlyName -eq $hostName |\n    "
+                                    + verb + "-StorageMaintenanceMode -CimSession $cluster"))
                     : List.of();
         }
         StepPlan step = step(title)
-                .set("node", node)
-                .run("$name = (" + NODES + " -Name $node).Name")
+                .run("$name = (" + NODES + " -Name $hostName).Name")
                 .run(
                         "$unit = Get-StorageFaultDomain -CimSession $cluster -Type StorageScaleUnit | Where-Object FriendlyName -eq $name")
                 .run("if (-not $unit) { throw 'The node has no storage scale unit.' }");
@@ -134,10 +147,6 @@ public final class ClusterSteps {
                         state -> state.storage().drives().stream()
                                 .filter(drive -> drive.host().equals(node))
                                 .allMatch(drive -> drive.contact().maintenance() == enable)));
-    }
-
-    private static String names(List<HostId> nodes) {
-        return Phrases.shortList(nodes.stream().map(HostId::name).toList());
     }
 
     /// Returns whether the design gives this cluster a pool, simulated or not.
@@ -159,10 +168,7 @@ public final class ClusterSteps {
         return new StepPlan("Validate the hosts for " + cluster.id(), RunbookContext.hostNames(cluster.nodes()))
                 .note(
                         "Restart a host if the installation asks for it. Read the validation report, and continue only if no test failed.")
-                .note(
-                        hasPool() && !pooled
-                                ? "Also run the Storage Spaces Direct tests. This pool is not simulated."
-                                : "")
+                
                 .hosts(cluster.nodes())
                 .run("$joining = " + PowerShellText.array(joining))
                 .run("$tests = 'Inventory', " + PowerShellText.list(categories))
@@ -189,12 +195,4 @@ public final class ClusterSteps {
                 .expect("Each host is a node of the cluster.", "Hosts", cluster.nodes(), FabricState::isNode);
     }
 
-    public StepPlan defineSites() {
-        return StepPlan.manual(
-                "Assign the nodes to their sites",
-                "Cluster " + cluster.id(),
-                "Define the sites, or the racks of a campus cluster, with New-ClusterFaultDomain and Set-ClusterFaultDomain "
-                        + "(Windows Server 2016 or later). The simulation assumes that this is done.",
-                "Each node belongs to its site.");
-    }
 }

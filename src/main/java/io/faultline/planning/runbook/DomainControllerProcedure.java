@@ -5,6 +5,7 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
 import io.faultline.planning.design.VmGroup;
 import java.util.List;
+import java.util.Optional;
 
 /// Recovery with Active Directory replication. All domain controllers are active, so none is failed over.
 final class DomainControllerProcedure {
@@ -34,10 +35,18 @@ final class DomainControllerProcedure {
 
     /// Returns the precondition of a failover of other VMs; empty if the runbook does not have this procedure.
     static String failoverPrecondition(RunbookContext context) {
-        return context.tiers().stream().anyMatch(tier -> covers(tier, Technology.APPLICATION_AVAILABILITY))
-                ? "The remaining domain controllers and DNS work: complete the first two steps of \"" + TITLE
-                        + "\" before you continue."
+        return applies(context)
+                ? "The remaining domain controllers and DNS work. If not, go to \"" + TITLE + "\" first."
                 : "";
+    }
+
+    /// Returns the first step of a failover of other VMs, so that it needs no other procedure.
+    static Optional<StepPlan> checkBeforeFailover(RunbookContext context) {
+        return applies(context) ? Optional.of(check()) : Optional.empty();
+    }
+
+    private static boolean applies(RunbookContext context) {
+        return context.tiers().stream().anyMatch(tier -> covers(tier, Technology.APPLICATION_AVAILABILITY));
     }
 
     /// Returns the procedure, which has no steps if no tier needs it.
@@ -50,25 +59,30 @@ final class DomainControllerProcedure {
                         ProcedurePlan.Kind.MANUAL_RECOVERY,
                         TITLE,
                         "The remaining domain controllers keep serving clients. Check them and DNS before you fail over other VMs. "
-                                + "This is not simulated. It applies to: " + String.join(", ", tiers) + ".",
+                                + "This applies to: " + String.join(", ", tiers) + ".",
                         tiers.isEmpty() ? List.of() : steps())
                 .requiring(
                         "Each domain still has a writable domain controller with DNS and the global catalog. Otherwise, follow Microsoft's forest recovery guide.",
                         "You are in Domain Admins. The schema master role also needs Schema Admins, and the domain naming master role Enterprise Admins.");
     }
 
+    private static StepPlan check() {
+        return StepPlan.manual(
+                        "Check the remaining domain controllers and DNS",
+                        SURVIVOR,
+                        "Check DNS too: the hosts, VMs and DHCP scopes must list a remaining domain controller as a DNS server. "
+                                + "Run the last command on a member as well.",
+                        "SYSVOL and NETLOGON are shared, all errors concern the failed domain controllers, and users can sign in.")
+                .commands("""
+                        dcdiag
+                        repadmin /replsummary
+                        netdom query fsmo
+                        nltest "/dsgetdc:$env:USERDNSDOMAIN" /force""");
+    }
+
     private static List<StepPlan> steps() {
         return List.of(
-                StepPlan.manual(
-                        "Check the remaining domain controllers",
-                        SURVIVOR,
-                        "Run dcdiag and repadmin /replsummary. List the holders of the operations master (FSMO) roles with netdom query fsmo.",
-                        "SYSVOL and NETLOGON are shared, and all errors concern the failed domain controllers."),
-                StepPlan.manual(
-                        "Check DNS",
-                        "Hosts, VMs and DHCP scopes",
-                        "Make sure that each lists a remaining domain controller as a DNS server. On a member, run nltest /dsgetdc:DOMAIN /force with your domain's name.",
-                        "Members find a domain controller, and users can sign in."),
+                check(),
                 StepPlan.manual(
                         "Seize the FSMO roles only if their holder will not return",
                         SURVIVOR,

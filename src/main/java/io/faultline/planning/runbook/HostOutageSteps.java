@@ -4,12 +4,16 @@ import io.faultline.advisor.Workload;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.design.DesignVm;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Shuts down and starts the VMs that cannot leave a host while it is patched.
+///
+/// @param host the one that is simulated
+/// @param vms  those of all hosts
 record HostOutageSteps(RunbookContext context, HostId host, List<Vm> vms) {
 
     List<StepPlan> shutDown() {
@@ -18,21 +22,19 @@ record HostOutageSteps(RunbookContext context, HostId host, List<Vm> vms) {
         }
         StepPlan step = step("Shut down the VMs")
                 .note("The lowest tier is first. If one VM does not shut down, all are started again.");
-        List<Vm> partners = redundantSets()
-                .flatMap(List::stream)
-                .filter(vm -> !vms.contains(vm))
-                .distinct()
-                .toList();
-        if (!partners.isEmpty()) {
-            step.forEach(
-                    VmLoop.continuing(partners)
-                            .group("Redundant partners")
-                            .findPrimary(PowerShellText.array(context.productionHosts()))
-                            .run(
-                                    "if ($vm.Heartbeat -notlike 'Ok*') { throw 'No heartbeat, so its redundant partner must keep running.' }"));
+        List<Vm> members = redundantSets().flatMap(List::stream).distinct().toList();
+        List<Vm> migrated = members.stream().filter(vm -> !vms.contains(vm)).toList();
+        for (HostFilter partners : List.of(new HostFilter(members, false), new HostFilter(migrated, true))) {
+            if (!partners.candidates().isEmpty()) {
+                step.forEach(VmLoop.continuing(partners.batch("", host))
+                        .group("Redundant")
+                        .findPrimary(PowerShellText.array(context.productionHosts()))
+                        .run(
+                                "if ($vm.Heartbeat -notlike 'Ok*') { throw 'No heartbeat, so its redundant partner must keep running.' }"));
+            }
         }
         return List.of(step.confirm()
-                .forEach(VmLoop.planned(vms)
+                .forEach(VmLoop.planned(stopped())
                         .group("Shut down")
                         .find("$hosts")
                         .run("if ($vm.State -ne 'Off') { Stop-VM -VM $vm }")
@@ -40,7 +42,7 @@ record HostOutageSteps(RunbookContext context, HostId host, List<Vm> vms) {
                 .expect(
                         "Each VM is off.",
                         "VMs",
-                        vms,
+                        stopped().vms(),
                         (state, vm) -> !state.vm(vm.id()).holdsMemory()));
     }
 
@@ -53,24 +55,28 @@ record HostOutageSteps(RunbookContext context, HostId host, List<Vm> vms) {
                         .expect(
                                 "Each VM is running.",
                                 "VMs",
-                                vms,
+                                stopped().vms(),
                                 (state, vm) -> state.vm(vm.id()).isRunning()));
     }
 
     /// Returns a precondition if several VMs of a redundant set go down with the host; otherwise an empty text.
     String redundancyWarning() {
         String sets = redundantSets()
-                .map(set -> set.stream()
+                .flatMap(set -> set.stream()
                         .filter(vms::contains)
-                        .map(vm -> vm.id().title())
-                        .toList())
+                        .collect(Collectors.groupingBy(
+                                Vm::owner,
+                                LinkedHashMap::new,
+                                Collectors.mapping(vm -> vm.id().title(), Collectors.toList())))
+                        .values()
+                        .stream())
                 .filter(names -> names.size() > 1)
                 .map(names -> String.join(", ", names))
                 .distinct()
                 .collect(Collectors.joining("; "));
         return sets.isEmpty()
                 ? ""
-                : "These redundant VMs share the host and would be off together: " + sets
+                : "These redundant VMs share a host and would be off together: " + sets
                         + ". First move all but one of each set elsewhere, or agree on an outage of their service.";
     }
 
@@ -95,10 +101,15 @@ record HostOutageSteps(RunbookContext context, HostId host, List<Vm> vms) {
     }
 
     private StepPlan step(String title) {
-        return new StepPlan(title, context.location(List.of(host))).hosts(context.peers(host));
+        var step = new StepPlan(title, "The selected host");
+        return context.cluster().isPresent() ? step.hosts(context.peers(host)) : step.run("$hosts = $hostName");
+    }
+
+    private RunbookContext.VmBatch stopped() {
+        return new HostFilter(vms, true).batch("", host);
     }
 
     private VmLoop startLoop() {
-        return VmLoop.continuing(vms).run("Find-VM $name $hosts | Where-Object State -in 'Off', 'Saved' | Start-VM");
+        return VmLoop.continuing(stopped()).run("Find-VM $name $hosts | Where-Object State -in 'Off', 'Saved' | Start-VM");
     }
 }

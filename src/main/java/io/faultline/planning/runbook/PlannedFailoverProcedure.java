@@ -4,9 +4,9 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.fabric.HostId;
 import io.faultline.planning.runbook.ProcedurePlan.Kind;
-import io.faultline.planning.runbook.ReplicaSetSteps.Side;
 import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Planned failover or failback with Hyper-V Replica, one VM at a time.
 record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup) {
@@ -51,29 +51,65 @@ record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup)
             }
             """;
 
-    ProcedurePlan plan(Kind kind, String title, List<HostId> from, List<HostId> to) {
-        List<StepPlan> steps = common.perBatch(batch -> move(batch, from, to));
-        steps.addAll(common.perBatch(batch -> ReplicationSteps.await(common.context(), batch, to)));
-        return new ProcedurePlan(
+                /// Returns the planned failover and its failback; none unless the design needs planned site moves.
+    List<ProcedurePlan> thereAndBack() {
+        return selectsSite()
+                ? List.of(
+                        plan(Kind.PLANNED, common.away("Planned failover", ""), false),
+                        plan(Kind.PLANNED, _ -> "Failback after a planned failover", true))
+                : List.of();
+    }
+
+    /// Returns the failback after an unplanned failover.
+    ProcedurePlan failback() {
+        return plan(Kind.FAILBACK, place -> "Failback to " + place, true);
+    }
+
+    private boolean selectsSite() {
+        return !common.set().local() && common.context().uses(Need.PLANNED_SITE_MOVE, Technology.HYPER_V_REPLICA);
+    }
+
+    private ProcedurePlan plan(Kind kind, UnaryOperator<String> title, boolean back) {
+        List<HostId> to = back ? common.set().primaryHosts() : common.set().replicaHosts();
+        List<StepPlan> steps = common.perBatch(batch -> move(batch, to));
+        steps.getFirst().define(common.primary().definition()).define(common.replica().definition());
+        steps.getFirst()
+                .define(
+                        selectsSite()
+                                ? "if ($site -eq 'second') { $from = $primaryHosts; $to = $replicaHosts } else { $from = $replicaHosts; $to = $primaryHosts }"
+                                : "$from = $replicaHosts; $to = $primaryHosts");
+        String destination = selectsSite() ? "The destination site" : common.primary().location();
+        steps.addAll(common.perBatch(batch -> ReplicationSteps.await(common.context(), batch, to, "$to", destination)));
+        ProcedurePlan plan = common.procedure(
                         kind,
                         title,
                         "These steps move one VM at a time, with a short outage and no data loss, and reverse its replication.",
                         steps)
                 .requiring(
+                        "After an unplanned failover, \"" + common.printed(ReplicaProcedures.REVERSE_TITLE)
+                                + "\" is finished.",
                         "All hosts are running, and each VM responds and is replicating.",
                         "The replicas are connected to their networks, and clients can reach them there.",
                         "The outage is announced, and you have a current backup.")
                 .measuring(common.set().vms(), Need.PLANNED_SITE_MOVE, Technology.HYPER_V_REPLICA);
+        return selectsSite()
+                ? plan.selecting(new ProcedureParameter(
+                        "Planned failover or failback between the sites",
+                        "$site",
+                        "Destination site",
+                        List.of("primary", "second"),
+                        back ? "primary" : "second"))
+                : plan;
     }
 
-    private StepPlan move(VmBatch batch, List<HostId> from, List<HostId> to) {
-        return setup.withCertificates(common.step("Shut down and fail over", batch, new Side("$from", from)))
-                .define(new Side("$to", to).definition())
+    private StepPlan move(VmBatch batch, List<HostId> to) {
+        String source = selectsSite() ? "The site where the VMs run" : common.replica().location();
+        return setup.withCertificates(new StepPlan("Shut down and fail over " + batch.title(), source))
                 .note(
                         "All VMs are checked first. If one cannot be moved, it is started where it was, and the step stops.")
-                .forEach(VmLoop.continuing(batch.vms()).find("$from").run(CHECK))
+                .forEach(VmLoop.continuing(batch).find("$from").run(CHECK))
                 .confirm()
-                .forEach(VmLoop.planned(batch.vms())
+                .forEach(VmLoop.planned(batch)
                         .find("$from")
                         .run(
                                 MOVE.replace("<reverse>", reverse("$replica"))

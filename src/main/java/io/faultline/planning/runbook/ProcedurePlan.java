@@ -5,6 +5,7 @@ import io.faultline.advisor.Technology;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -19,7 +20,8 @@ public record ProcedurePlan(
         List<String> preconditions,
         List<StepPlan> steps,
         Predicate<RequirementVerdict> exercises,
-        List<Vm> watched) {
+        List<Vm> watched,
+        Optional<ProcedureParameter> parameter) {
 
     /// When a procedure is used, in the order of the document.
     public enum Kind {
@@ -33,7 +35,7 @@ public record ProcedurePlan(
     }
 
     public ProcedurePlan(Kind kind, String title, String purpose, List<StepPlan> steps) {
-        this(kind, title, purpose, List.of(), steps, _ -> false, List.of());
+        this(kind, title, purpose, List.of(), steps, _ -> false, List.of(), Optional.empty());
     }
 
     /// Adds the preconditions that are not empty.
@@ -41,13 +43,22 @@ public record ProcedurePlan(
         List<String> all = Stream.concat(preconditions.stream(), Stream.of(conditions))
                 .filter(text -> !text.isEmpty())
                 .toList();
-        return new ProcedurePlan(kind, title, purpose, all, steps, exercises, watched);
+        return new ProcedurePlan(kind, title, purpose, all, steps, exercises, watched, parameter);
     }
 
-    /// Puts the step that prepares the session first.
+    /// Makes this one of the runs that the document prints as one procedure.
+    ProcedurePlan selecting(ProcedureParameter selected) {
+        return new ProcedurePlan(kind, title, purpose, preconditions, steps, exercises, watched, Optional.of(selected));
+    }
+
+    String printedTitle() {
+        return parameter.map(ProcedureParameter::procedure).orElse(title);
+    }
+
+    /// Puts the steps that prepare the session first.
     public ProcedurePlan withSession(RunbookContext context) {
         return new ProcedurePlan(
-                kind, title, purpose, preconditions, new ProcedureSession(context, this).steps(), exercises, watched);
+                kind, title, purpose, preconditions, new ProcedureSession(context, this).steps(), exercises, watched, parameter);
     }
 
     public ProcedurePlan measuring(List<Vm> vms, Need need, Technology... technologies) {
@@ -61,6 +72,7 @@ public record ProcedurePlan(
                         && verdict.technology()
                                 .filter(List.of(technologies)::contains)
                                 .isPresent(),
-                vms);
+                vms,
+                parameter);
     }
 }

@@ -4,40 +4,58 @@ import static io.faultline.planning.runbook.PowerShellText.literal;
 
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
-/// Collects the VMs, variables and functions that the steps of a procedure share, and defines them in a first step.
+/// Collects the parameter, VMs and variables that the steps of a procedure share, and defines them in a step.
 final class ProcedureSession {
 
-    static final String TITLE = "Prepare the session";
+    
 
     /// Keeps a step within the 40,000 characters of the console.
     private static final int LIST_CHARACTERS = 30_000;
 
+    private final RunbookContext context;
     private final ProcedurePlan procedure;
     private final List<Vm> vms;
     private final Map<Set<VmId>, String> groups = new LinkedHashMap<>();
     private final Map<VmId, Map<String, String>> columns = new LinkedHashMap<>();
 
+    /// Whether every step handles only VMs of the entered host, so that the list can be reduced to those.
+    private final boolean ownVmsOnly;
+
     ProcedureSession(RunbookContext context, ProcedurePlan procedure) {
+        this.context = context;
         this.procedure = procedure;
         List<VmLoop> loops = procedure.steps().stream()
                 .flatMap(step -> step.text().loops().stream())
                 .toList();
-        Set<VmId> all = ids(loops.stream().flatMap(loop -> loop.vms().stream()).toList());
+        Set<VmId> all = ids(
+                loops.stream().flatMap(loop -> loop.batch().listed().stream()).toList());
         vms = context.sorted(
                 context.vms().stream().filter(vm -> all.contains(vm.id())).toList());
+        ownVmsOnly = !loops.isEmpty()
+                && loops.stream()
+                        .allMatch(loop ->
+                                loop.batch().filter().filter(HostFilter::own).isPresent());
         for (VmLoop loop : loops) {
-            if (loop.vms().size() < vms.size()) {
-                groups.putIfAbsent(ids(loop.vms()), unusedGroup(loop.groupName()));
+            List<Vm> listed = loop.batch().listed();
+            if (listed.size() < vms.size()) {
+                groups.putIfAbsent(ids(listed), unusedGroup(loop.groupName()));
             }
-            loop.columns().forEach((name, value) -> loop.vms().forEach(vm -> put(vm, name, value.apply(vm))));
+            if (loop.batch().filter().isPresent()) {
+                listed.forEach(vm -> put(vm, HostFilter.COLUMN, vm.owner().name()));
+            }
+            loop.columns().forEach((name, value) -> listed.forEach(vm -> put(vm, name, value.apply(vm))));
         }
     }
 
@@ -64,17 +82,25 @@ final class ProcedureSession {
     }
 
     /// Returns the expression for the names of some VMs of the list.
-    String names(List<Vm> selected) {
-        String group = groups.get(ids(selected));
-        return group == null
+    String names(VmBatch batch) {
+        String condition = Stream.concat(
+                        Stream.ofNullable(groups.get(ids(batch.listed())))
+                                .map(group -> "$_.Groups -ccontains " + literal(group)),
+                        batch.filter().filter(_ -> !ownVmsOnly).map(HostFilter::condition).stream())
+                .collect(Collectors.joining(" -and "));
+        return condition.isEmpty()
                 ? "$vmNames"
-                : "@($vmTable | Where-Object { $_.Groups -ccontains " + literal(group)
-                        + " } | ForEach-Object { $_.Name })";
+                : "@($vmTable | Where-Object { " + condition + " } | ForEach-Object { $_.Name })";
+    }
+
+    Optional<ProcedureParameter> parameter() {
+        return procedure.parameter();
     }
 
     /// Returns the statement that keeps a step from running with the VM list of another procedure.
     String guard() {
-        return "if ($procedure -ne " + literal(procedure.title()) + ") { throw 'Prepare the session first.' }";
+        return "if ($procedure -ne " + literal(procedure.printedTitle())
+                + ") { throw 'Run the first steps of this procedure first.' }";
     }
 
     /// Binds the steps to this session, and returns them after those that prepare it.
@@ -83,27 +109,42 @@ final class ProcedureSession {
                 .flatMap(step -> step.text().definitions().stream())
                 .distinct()
                 .toList();
-        List<String> functions = SessionFunctions.usedBy(
-                shared + procedure.steps().stream().map(StepPlan::script).collect(Collectors.joining()));
-        if (vms.isEmpty() && shared.isEmpty() && functions.isEmpty()) {
+        List<StepPlan> steps = new ArrayList<>();
+        if (!vms.isEmpty() || !shared.isEmpty() || parameter().isPresent()) {
+            steps.addAll(selection(shared));
+            procedure.steps().forEach(step -> step.text().bind(this));
+        } else if (procedure.steps().stream().noneMatch(step -> SessionFunctions.areUsedBy(step.script()))) {
             return procedure.steps();
+        } else {
+            procedure.steps().forEach(step -> step.text().startWith(SessionFunctions.GUARD));
         }
+        steps.addFirst(SessionFunctions.step());
+        steps.addAll(procedure.steps());
+        return steps;
+    }
+
+    /// A selection that fails leaves no procedure selected, so no step runs with a mix of two.
+    private List<StepPlan> selection(List<String> shared) {
+        String title = parameter()
+                .map(parameter -> "Select the " + parameter.label().toLowerCase(Locale.ROOT))
+                .orElse("Select the VMs");
         List<String> parts = listParts();
         List<StepPlan> steps = new ArrayList<>();
         for (String part : parts) {
-            StepPlan step = new StepPlan(
-                    TITLE + RunbookContext.partSuffix(steps.size(), parts.size()),
-                    steps.isEmpty() ? "A new PowerShell session" : "The same session");
+            var step = new StepPlan(title + RunbookContext.partSuffix(steps.size(), parts.size()), "The same session");
             step.text().keepVariables();
+            step.text().startWith(SessionFunctions.GUARD);
+            step.run(steps.isEmpty() ? "$procedure = $null" : "");
+            step.run(steps.isEmpty() ? RunbookNames.workloadComments(context, vms) : "");
             steps.add(step.run(part).expect("No error. This step changes nothing on the hosts.", _ -> true));
         }
-        StepPlan last = steps.getLast().run(hasTable() ? "$vmNames = @($vmTable | ForEach-Object { $_.Name })" : "");
+        StepPlan last = steps.getLast()
+                .run(parameter().map(ProcedureParameter::statements).orElse(""))
+                .run(ownVmsOnly ? "$vmTable = @($vmTable | Where-Object { " + new HostFilter(vms, true).condition() + " })" : "")
+                .run(hasTable() ? "$vmNames = @($vmTable | ForEach-Object { $_.Name })" : "");
         shared.stream().filter(text -> !text.startsWith("function ")).forEach(last::run);
-        functions.forEach(last::run);
         shared.stream().filter(text -> text.startsWith("function ")).forEach(last::run);
-        last.set("procedure", procedure.title());
-        procedure.steps().forEach(step -> step.text().bind(this));
-        steps.addAll(procedure.steps());
+        last.set("procedure", procedure.printedTitle());
         return steps;
     }
 

@@ -8,6 +8,7 @@ import io.faultline.planning.runbook.ProcedurePlan.Kind;
 import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Unplanned failover with Hyper-V Replica, and the two ways to end it. Every step continues past a failed VM.
 final class ReplicaDisasterProcedures {
@@ -18,17 +19,17 @@ final class ReplicaDisasterProcedures {
     private final RunbookContext context;
     private final ReplicaSet set;
     private final boolean hasHistory;
-    private final String cancelTitle;
-    private final String completeTitle;
+    private final UnaryOperator<String> cancelTitle;
+    private final UnaryOperator<String> completeTitle;
 
     ReplicaDisasterProcedures(ReplicaSetSteps common) {
         this.common = common;
         context = common.context();
         set = common.set();
-        hasHistory = set.vms().stream()
+        hasHistory = common.listedVms().stream()
                 .anyMatch(vm -> context.replication(vm).settings().recoveryHistory() > 0);
-        cancelTitle = "Cancel the failover " + common.direction() + (hasHistory ? " or select a recovery point" : "");
-        completeTitle = "Complete the failover " + common.direction();
+        cancelTitle = common.away("Cancel the failover", hasHistory ? " or select a recovery point" : "");
+        completeTitle = common.away("Complete the failover", "");
     }
 
     List<ProcedurePlan> all() {
@@ -40,13 +41,14 @@ final class ReplicaDisasterProcedures {
         List<StepPlan> steps = common.perBatch(this::failOverToLatest);
         context.afterDecision(
                 steps.getFirst(),
-                "Power fails at " + common.origin() + ".",
+                "Power fails at " + (set.local() ? set.primaryHosts().getFirst() : common.origin()) + ".",
                 "Invoke-Fault -PowerLoss " + common.failedHosts());
+        DomainControllerProcedure.checkBeforeFailover(context).ifPresent(steps::addFirst);
         steps.addAll(common.perBatch(this::awaitHeartbeats));
         steps.add(checkApplications());
-        return new ProcedurePlan(
+        return common.procedure(
                         kind,
-                        "Failover " + common.direction(),
+                        common.away("Failover", ""),
                         "These steps start the replicas, strictest tier first. Changes that were not yet replicated are lost. "
                                 + "If a step fails for some VMs, continue with the next step, and run it again for them later.",
                         steps)
@@ -58,8 +60,8 @@ final class ReplicaDisasterProcedures {
                                 + ". Remove any that are down from the host list.",
                         DomainControllerProcedure.failoverPrecondition(context),
                         hasHistory
-                                ? "The latest data is usable. After corruption or ransomware, go to \"" + cancelTitle
-                                        + "\"."
+                                ? "The latest data is usable. After corruption or ransomware, go to \""
+                                        + common.printed(cancelTitle) + "\"."
                                 : "")
                 .measuring(
                         set.vms(),
@@ -69,7 +71,8 @@ final class ReplicaDisasterProcedures {
 
     private StepPlan checkApplications() {
         return common.checkApplications("before you redirect the clients")
-                .note("If they work, go to \"" + completeTitle + "\". If not, go to \"" + cancelTitle + "\".");
+                .note("If they work, go to \"" + common.printed(completeTitle) + "\". If not, go to \""
+                        + common.printed(cancelTitle) + "\".");
     }
 
     private StepPlan failOverToLatest(VmBatch batch) {
@@ -155,19 +158,19 @@ final class ReplicaDisasterProcedures {
                 $only = Read-Host 'Name of one VM, or press Enter for all VMs'
                 if ($only) { $vmNames = @($vmNames | Where-Object { $_ -eq $only }) }
                 if (-not $vmNames) { throw "$only is not in the VM list." }"""
-                        + (context.batches(set.vms()).size() == 1
+                        + (common.batches().size() == 1
                                 ? ""
                                 : "\n$vmTable = @($vmTable | Where-Object { $vmNames -ccontains $_.Name })"));
         steps.add(StepPlan.manual(
                 "Decide where the VMs run",
-                context.location(set.primaryHosts()),
+                common.primary().location(),
                 "To return to " + common.origin()
                         + ", start the VMs there, run Resume-VMReplication for each, and stop here. To fail over again, leave them off and continue.",
                 "No VM runs twice."));
         steps.addAll(common.perBatch(hasHistory ? this::failOverToSelected : this::failOverToLatest));
         steps.addAll(common.perBatch(this::awaitHeartbeats));
         steps.add(checkApplications());
-        return new ProcedurePlan(
+        return common.procedure(
                         kind,
                         cancelTitle,
                         "Use these steps only if the failover was a mistake or its data is unusable. They apply to one VM or to all."
@@ -182,7 +185,7 @@ final class ReplicaDisasterProcedures {
     }
 
     private ProcedurePlan complete(Kind kind) {
-        return new ProcedurePlan(
+        return common.procedure(
                         kind,
                         completeTitle,
                         "This deletes the other recovery points and cannot be undone.",

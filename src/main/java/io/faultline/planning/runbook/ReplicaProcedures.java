@@ -1,14 +1,13 @@
 package io.faultline.planning.runbook;
 
-import io.faultline.advisor.Need;
-import io.faultline.advisor.Technology;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.replica.ReplicationState;
-import io.faultline.fabric.vm.Vm;
+import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.runbook.ProcedurePlan.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// The procedures of Hyper-V Replica in the order of the simulation, with test failover and reverse replication.
 final class ReplicaProcedures {
@@ -17,31 +16,27 @@ final class ReplicaProcedures {
     static final String DELETE_TEST_COPY =
             "if ((Get-VMReplication -VM $vm).TestVirtualMachine) { Stop-VMFailover -VM $vm }";
 
+    static final UnaryOperator<String> REVERSE_TITLE = place -> "Reverse replication to " + place;
+
     private final RunbookContext context;
     private final ReplicaSetupSteps setup;
     private final ReplicaSet set;
     private final ReplicaSetSteps common;
 
-    ReplicaProcedures(RunbookContext context, ReplicaSetupSteps setup, ReplicaSet set) {
-        this.context = context;
+    ReplicaProcedures(ReplicaSetSteps common, ReplicaSetupSteps setup) {
+        this.common = common;
         this.setup = setup;
-        this.set = set;
-        common = new ReplicaSetSteps(context, set);
+        context = common.context();
+        set = common.set();
     }
 
     List<ProcedurePlan> all() {
         var planned = new PlannedFailoverProcedure(common, setup);
-        List<HostId> primary = set.primaryHosts();
-        List<HostId> replica = set.replicaHosts();
         List<ProcedurePlan> procedures = new ArrayList<>(List.of(test()));
-        if (!set.local() && context.uses(Need.PLANNED_SITE_MOVE, Technology.HYPER_V_REPLICA)) {
-            procedures.add(planned.plan(Kind.PLANNED, "Planned failover " + common.direction(), primary, replica));
-            procedures.add(planned.plan(Kind.PLANNED, "Failback after a planned failover", replica, primary));
-        }
+        procedures.addAll(planned.thereAndBack());
         procedures.addAll(new ReplicaDisasterProcedures(common).all());
         procedures.add(reverse());
-        procedures.add(planned.plan(Kind.FAILBACK, "Failback to " + common.origin(), replica, primary)
-                .requiring("\"Reverse replication to " + common.origin() + "\" is finished."));
+        procedures.add(planned.failback());
         return procedures;
     }
 
@@ -54,7 +49,7 @@ final class ReplicaProcedures {
                                 "if (-not (Get-VMReplication -VM $vm).TestVirtualMachine) { Start-VMFailover -VM $vm -AsTest -Confirm:$false | Out-Null }",
                                 copy + " | Where-Object State -ne 'Running' | Start-VM"))
                 .run("$start = Get-Date")
-                .forEach(VmLoop.continuing(batch.vms())
+                .forEach(VmLoop.continuing(batch)
                         .run(VmLoop.awaitHeartbeat(copy, context.startLimit()) + " -Since $start"))
                 .expect(
                         "Each VM has a test copy whose heartbeat is OK.",
@@ -73,9 +68,9 @@ final class ReplicaProcedures {
                 "The test copies are deleted, and replication continues.",
                 batch,
                 found -> found.test() == null && found.isReplicating())));
-        return new ProcedurePlan(
+        return common.procedure(
                         Kind.TEST,
-                        "Test failover " + common.direction(),
+                        common.away("Test failover", ""),
                         "These steps start isolated copies of the replicas. The production VMs keep running. Delete the copies even if a step fails.",
                         steps)
                 .requiring(
@@ -89,7 +84,7 @@ final class ReplicaProcedures {
                 common.step("Turn off the outdated copies of", batch, common.primary())
                         .note("They become replicas, and their changes that were never replicated are overwritten.")
                         .confirm()
-                        .forEach(VmLoop.continuing(batch.vms())
+                        .forEach(VmLoop.continuing(batch)
                                 .find("$primaryHosts")
                                 .run("""
                                 if ($vm.ReplicationMode -eq 'Replica') { return }
@@ -112,21 +107,23 @@ final class ReplicaProcedures {
                                 common.replicas(batch)
                                         .run(
                                                 "if ($vm.ReplicationMode -ne 'Primary') { Set-VMReplication -VM $vm -Reverse"
+                                                + " -ReplicaServerName (Get-VMReplication -VM $vm).PrimaryServerName"
                                                         + setup.thumbprint("$vm.ComputerName") + " }",
                                                 "if ((Get-VMReplication -VM $vm).State -eq 'ReadyForInitialReplication') { Start-VMInitialReplication -VM $vm }")),
                 "The VMs that failed over are now the primary VMs.",
                 batch,
                 found -> found.failover() == null)));
-        steps.addAll(common.perBatch(batch -> ReplicationSteps.await(context, batch, set.replicaHosts())));
         if (set.local()) {
-            // The failed host was also the Replica server of other VMs.
-            List<Vm> others =
-                    context.vms().stream().filter(vm -> !set.vms().contains(vm)).toList();
-            steps.addAll(ReplicationSteps.repair(context, context.productionHosts(), others));
+            List<HostId> hosts = context.hosts(DesignHost::primarySite);
+            common.otherBatches().forEach(batch -> steps.add(ReplicationSteps.resume(context, batch, hosts)));
+            context.batches(ReplicationSteps.replicated(context))
+                    .forEach(batch -> steps.add(ReplicationSteps.await(context, batch, hosts)));
+        } else {
+            steps.addAll(common.perBatch(batch -> ReplicationSteps.await(context, batch, set.replicaHosts())));
         }
-        return new ProcedurePlan(
+        return common.procedure(
                         Kind.FAILBACK,
-                        "Reverse replication to " + common.origin(),
+                        REVERSE_TITLE,
                         "These steps protect the VMs again after a failover. They keep running where they are.",
                         steps)
                 .requiring(

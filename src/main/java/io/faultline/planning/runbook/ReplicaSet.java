@@ -29,6 +29,31 @@ public record ReplicaSet(List<Vm> vms, List<HostId> primaryHosts, List<HostId> r
         return sets;
     }
 
+    /// Joins the sets of one site, which the setup handles together, unless their hosts run different versions.
+    public static List<ReplicaSet> joinLocal(RunbookContext context, List<ReplicaSet> sets) {
+        return sets.stream()
+                .collect(Collectors.groupingBy(
+                        set -> List.of(
+                                set.local(),
+                                context.target()
+                                        .host(set.primaryHosts().getFirst())
+                                        .windows()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> of(
+                        context,
+                        same.stream().flatMap(set -> set.vms().stream()).toList(),
+                        same.getFirst().local()))
+                .toList();
+    }
+
+    /// Returns the words that name the host in a title, if the set has the VMs of only one.
+    public String titleSuffix() {
+        return local && primaryHosts.size() == 1 ? " of " + primaryHosts.getFirst() : "";
+    }
+
     private static ReplicaSet of(RunbookContext context, List<Vm> vms, boolean local) {
         return new ReplicaSet(
                 vms,

@@ -56,7 +56,7 @@ public final class ReplicaSetupSteps {
                         Collectors.toList()))
                 .values()
                 .forEach(group -> steps.add(new ReplicaServerStep(context, sets, group).plan(this, certificates)));
-        for (ReplicaSet set : sets) {
+        for (ReplicaSet set : ReplicaSet.joinLocal(context, sets)) {
             batches(context, set).forEach(batch -> steps.add(enable(batch, set)));
         }
         return steps;
@@ -64,17 +64,18 @@ public final class ReplicaSetupSteps {
 
     /// Returns the VMs of a set. The titles name their host if the hosts of one site replicate to each other.
     public static List<VmBatch> batches(RunbookContext context, ReplicaSet set) {
-        String host = set.local() ? " of " + set.primaryHosts().getFirst() : "";
+        
         return context.batches(set.vms()).stream()
-                .map(batch -> new VmBatch(batch.title() + host, batch.vms()))
+                .map(batch -> new VmBatch(batch.title() + set.titleSuffix(), batch.vms()))
                 .toList();
     }
 
+    /// Follows Microsoft's page on configuring a failover cluster for Hyper-V Replica.
     private StepPlan broker(Cluster cluster) {
         return new ClusterSteps(context, cluster)
                 .step("Add the Hyper-V Replica Broker to " + cluster.id())
                 .note(
-                        "Without DHCP, add -StaticAddress to Add-ClusterServerRole. The cluster must be allowed to create the computer account.")
+                        "Check that $network is the management network. Without DHCP, replace EnableDhcp = 1 with EnableDhcp = 0, Address and SubnetMask. The cluster must be allowed to create the computer account.")
                 .set(
                         "broker",
                         context.target()
@@ -86,7 +87,17 @@ public final class ReplicaSetupSteps {
                 .set("type", "Virtual Machine Replication Broker")
                 .run("""
                         if (-not (Get-ClusterResource -Cluster $cluster | Where-Object ResourceType -eq $type)) {
-                            if ((Get-ClusterGroup -Cluster $cluster).Name -notcontains $broker) { Add-ClusterServerRole -Cluster $cluster -Name $broker }
+                            $network = Get-ClusterNetwork -Cluster $cluster | Where-Object Role -eq 'ClusterAndClient' | Select-Object -First 1
+                            $address = "IP Address $broker"
+                            $present = (Get-ClusterResource -Cluster $cluster).Name
+                            if ((Get-ClusterGroup -Cluster $cluster).Name -notcontains $broker) { Add-ClusterGroup -Cluster $cluster -Name $broker -GroupType VMReplicaBroker }
+                            if ($present -notcontains $broker) {
+                                if ($present -notcontains $address) { Add-ClusterResource -Cluster $cluster -Group $broker -Name $address -ResourceType 'IP Address' }
+                                Get-ClusterResource -Cluster $cluster -Name $address | Set-ClusterParameter -Multiple @{ Network = $network.Name; EnableDhcp = 1 }
+                                Add-ClusterResource -Cluster $cluster -Group $broker -Name $broker -ResourceType 'Network Name'
+                                Get-ClusterResource -Cluster $cluster -Name $broker | Set-ClusterParameter -Name DnsName -Value $broker
+                                Add-ClusterResourceDependency -Cluster $cluster -Resource $broker -Provider $address
+                            }
                             Add-ClusterResource -Cluster $cluster -Group $broker -Name "$type $broker" -ResourceType $type
                             Add-ClusterResourceDependency -Cluster $cluster -Resource "$type $broker" -Provider $broker
                         }
@@ -138,6 +149,7 @@ public final class ReplicaSetupSteps {
                         + " -AuthenticationType " + first.authentication() + thumbprint("$vm.ComputerName") + options);
         return withCertificates(new StepPlan("Enable replication of " + batch.title(), context.location(hosts)))
                 .note(consistencyNote(sqlTiers))
+                .inSimulation(sqlTiers.isEmpty() ? "" : "The simulator ignores the write order, with a warning.")
                 .hosts(hosts)
                 .confirm()
                 .forEach(loop)
@@ -163,8 +175,7 @@ public final class ReplicaSetupSteps {
                 : note + " Consider them for SQL Server (" + sqlTiers
                         + "), and check their effect on your database backups. "
                         + "Microsoft supports SQL Server on Hyper-V Replica only with -EnableWriteOrderPreservationAcrossDisks, which this step sets, "
-                        + "and not with availability groups, failover cluster instances, database mirroring, log shipping or SQL Server replication. "
-                        + "The simulator ignores that parameter, with a warning.";
+                        + "and not with availability groups, failover cluster instances, database mirroring, log shipping or SQL Server replication.";
     }
 
     private ReplicationSettings settings(Vm vm) {

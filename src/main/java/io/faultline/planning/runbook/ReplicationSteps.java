@@ -17,23 +17,27 @@ public final class ReplicationSteps {
     private ReplicationSteps() {}
 
     /// Returns the steps that repair the replication of VMs whose host has lost power.
-    static List<StepPlan> repair(RunbookContext context, List<HostId> hosts, List<Vm> vms) {
-        List<VmBatch> batches = context.batches(vms.stream()
-                .filter(vm -> context.target().replicas().from(vm.id()).isPresent())
-                .toList());
+    static List<StepPlan> repair(RunbookContext context, List<HostId> hosts) {
+        List<VmBatch> batches = context.batches(replicated(context));
         return Stream.concat(
                         batches.stream().map(batch -> resume(context, batch, hosts)),
                         batches.stream().map(batch -> await(context, batch, hosts)))
                 .toList();
     }
 
+    static List<Vm> replicated(RunbookContext context) {
+        return context.vms().stream()
+                .filter(vm -> context.target().replicas().from(vm.id()).isPresent())
+                .toList();
+    }
+
     public static StepPlan resume(RunbookContext context, VmBatch batch, List<HostId> hosts) {
         boolean azure = replicatesToAzure(context, batch);
-        return step("Resume or resynchronize the replication of ", context, batch, hosts)
+        return step("Resume or resynchronize the replication of ", context, batch, context.location(hosts))
                 .note("VMs that are replicating are left alone. Resynchronization reads all disks of a VM.")
                 .hosts(hosts)
                 .confirm()
-                .forEach(VmLoop.continuing(batch.vms())
+                .forEach(VmLoop.continuing(batch)
                         .group("Replicated")
                         .findPrimary("$hosts")
                         .run("""
@@ -55,8 +59,16 @@ public final class ReplicationSteps {
 
     /// Returns a step that waits until the VMs on some hosts replicate and have sent their backlog.
     public static StepPlan await(RunbookContext context, VmBatch batch, List<HostId> hosts) {
+        return await(context, batch, hosts, PowerShellText.array(hosts), context.location(hosts));
+    }
+
+    /// Returns that step for hosts that depend on the procedure's parameter.
+    ///
+    /// @param expression names them in the script
+    static StepPlan await(
+            RunbookContext context, VmBatch batch, List<HostId> hosts, String expression, String location) {
         long seconds = 2
-                * batch.vms().stream()
+                * batch.listed().stream()
                         .mapToLong(vm ->
                                 context.replication(vm).settings().interval().toSeconds())
                         .max()
@@ -70,12 +82,12 @@ public final class ReplicationSteps {
                 Measure-VMReplication -VM $vm | Where-Object ReplicationState -eq 'Replicating' |
                     Where-Object { $_.PendingReplicationSize -eq 0 -or ($_.LastReplicationTime -ge $start -and $_.LastReplicationTime -gt (Get-Date).AddSeconds(-\
                 """.replace("RESYNCHRONIZE", resynchronize(replicatesToAzure(context, batch))) + seconds + ")) }";
-        return step("Wait for the replication of ", context, batch, hosts)
+        return step("Wait for the replication of ", context, batch, location)
                 .note(
                         "A VM whose log overflows during a long copy is resynchronized. If the step times out while data is still being sent, run it again.")
-                .hosts(hosts)
+                .run("$hosts = " + expression)
                 .run("$start = Get-Date")
-                .forEach(VmLoop.continuing(batch.vms())
+                .forEach(VmLoop.continuing(batch)
                         .group("Replicated")
                         .run(SessionFunctions.waitUntil("replication", current, copyLimit(context))
                                 + " -Since $start -PollSeconds 120"))
@@ -91,8 +103,8 @@ public final class ReplicationSteps {
                                                 state.vm(found.primary()).owner())));
     }
 
-    private static StepPlan step(String action, RunbookContext context, VmBatch batch, List<HostId> hosts) {
-        StepPlan step = new StepPlan(action + batch.title(), context.location(hosts));
+    private static StepPlan step(String action, RunbookContext context, VmBatch batch, String location) {
+        StepPlan step = new StepPlan(action + batch.title(), location);
         return replicatesToAzure(context, batch)
                 ? AzureFailoverProcedures.listingItems(step).note("This step needs Connect-AzAccount.")
                 : step;
@@ -100,7 +112,7 @@ public final class ReplicationSteps {
 
     private static boolean replicatesToAzure(RunbookContext context, VmBatch batch) {
         FabricState state = context.target();
-        return batch.vms().stream()
+        return batch.listed().stream()
                 .allMatch(vm -> state.replicas()
                         .from(vm.id())
                         .filter(found -> state.isAzure(state.vm(found.replica()).owner()))

@@ -25,6 +25,11 @@ public record Runbook(String title, List<String> notes, String blueprint, List<R
                 .toList();
     }
 
+    /// Returns the procedures of the document, in which the runs for different hosts or sites are one.
+    public List<PrintedProcedure> printed() {
+        return PrintedProcedure.of(procedures);
+    }
+
     public List<RunbookStep> steps() {
         return procedures.stream()
                 .flatMap(procedure -> procedure.steps().stream())
@@ -32,7 +37,10 @@ public record Runbook(String title, List<String> notes, String blueprint, List<R
     }
 
     public long count(RunbookStep.Status status) {
-        return steps().stream().filter(step -> step.status() == status).count();
+        return printed().stream()
+                .flatMap(procedure -> procedure.steps().stream())
+                .filter(step -> step.status() == status)
+                .count();
     }
 
     public long missedTargets() {

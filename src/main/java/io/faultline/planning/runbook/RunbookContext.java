@@ -47,7 +47,18 @@ public record RunbookContext(Scenario given, DesignResult assessed, FabricState 
     private static final int VMS_PER_STEP = 200;
 
     /// The VMs that one step handles.
-    public record VmBatch(String title, List<Vm> vms) {}
+    ///
+    /// @param filter how the script selects them, if they depend on the host that the operator enters
+    public record VmBatch(String title, List<Vm> vms, Optional<HostFilter> filter) {
+        public VmBatch(String title, List<Vm> vms) {
+            this(title, vms, Optional.empty());
+        }
+
+        /// Returns the VMs that the step handles for any host.
+        List<Vm> listed() {
+            return filter.map(HostFilter::candidates).orElse(vms);
+        }
+    }
 
     public InfrastructureDesign design() {
         return assessed.design();
@@ -255,7 +266,7 @@ public record RunbookContext(Scenario given, DesignResult assessed, FabricState 
     /// Completes a step that has set `$hosts`.
     public StepPlan awaitVms(StepPlan step, VmBatch batch, List<HostId> hosts) {
         return step.run("$start = Get-Date")
-                .forEach(VmLoop.continuing(batch.vms())
+                .forEach(VmLoop.continuing(batch)
                         .run(VmLoop.awaitHeartbeat(
                                         "Find-VM $name $hosts -Optional"
                                                 + (replicatedTo(ReplicaTarget.LOCAL_HOST)

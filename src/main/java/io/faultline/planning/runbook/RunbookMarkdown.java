@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Writes a runbook as Markdown, with one code block for each step. Names stay text.
+/// Writes the operator's copy of a runbook as Markdown. Of the simulation, it has only failures and measured targets.
 public final class RunbookMarkdown {
 
     private static final Pattern MARKUP = Pattern.compile("[\\\\`*_\\[\\]<>|#~&$]");
@@ -18,57 +18,63 @@ public final class RunbookMarkdown {
         List<String> blocks = new ArrayList<>();
         blocks.add("# " + escape(runbook.title()));
         blocks.add("**" + Runbook.NOTICE + "**");
-        blocks.add(contents(runbook.procedures()));
+        blocks.add(contents(runbook.printed()));
         blocks.add(runbook.summary());
         blocks.add(bullets(runbook.notes()));
-        int number = 0;
-        for (RunbookProcedure procedure : runbook.procedures()) {
-            number++;
-            blocks.add("## " + number + ". " + escape(procedure.title()));
-            blocks.add(escape(procedure.purpose()));
-            blocks.add(
-                    procedure.preconditions().isEmpty()
-                            ? ""
-                            : "**Preconditions:**\n" + bullets(procedure.preconditions()));
-            blocks.add(bullets(procedure.targets().stream()
-                    .map(RunbookProcedure.MeasuredTarget::text)
-                    .toList()));
-            procedure.steps().forEach(step -> addStep(step, blocks));
+        String session = SessionFunctions.step().script();
+        String sessionStep = "";
+        for (PrintedProcedure procedure : runbook.printed()) {
+            addIntroduction(procedure, blocks);
+            for (RunbookStep step : procedure.steps()) {
+                blocks.add("### " + step.number() + " " + escape(step.title()));
+                boolean prepares = step.script().equals(session);
+                if (prepares && !sessionStep.isEmpty() && !procedure.isEmergency()) {
+                    blocks.add("In a new session, run " + sessionStep + " first. It changes nothing on the hosts.");
+                } else {
+                    addStep(step, blocks);
+                }
+                if (prepares && sessionStep.isEmpty()) {
+                    sessionStep = link("step " + step.number(), step.number() + " " + step.title());
+                }
+            }
         }
         blocks.removeIf(String::isEmpty);
         return String.join("\n\n", blocks) + "\n";
     }
 
-    /// Links each procedure by the anchor that GitHub and Visual Studio Code give its heading.
-    private static String contents(List<RunbookProcedure> procedures) {
-        List<String> links = new ArrayList<>();
-        for (RunbookProcedure procedure : procedures) {
-            String heading = (links.size() + 1) + ". " + procedure.title();
-            String anchor = heading.toLowerCase(Locale.ROOT)
-                    .replaceAll("[^\\p{L}\\p{N}_ -]", "")
-                    .replace(' ', '-');
-            links.add("[" + escape(heading) + "](#" + anchor + ")");
-        }
-        return "**Procedures:** " + String.join(" · ", links);
+    private static String contents(List<PrintedProcedure> procedures) {
+        return procedures.stream()
+                .map(procedure -> link(procedure.heading(), procedure.heading()))
+                .collect(Collectors.joining(" · ", "**Procedures:** ", ""));
+    }
+
+    /// Links a heading by the anchor that GitHub and Visual Studio Code give it.
+    private static String link(String text, String heading) {
+        String anchor = heading.toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{N}_ -]", "")
+                .replace(' ', '-');
+        return "[" + escape(text) + "](#" + anchor + ")";
+    }
+
+    private static void addIntroduction(PrintedProcedure procedure, List<String> blocks) {
+        List<String> preconditions = procedure.first().preconditions();
+        blocks.add("## " + escape(procedure.heading()));
+        blocks.add(escape(procedure.first().purpose()));
+        blocks.add(preconditions.isEmpty() ? "" : "**Preconditions:**\n" + bullets(preconditions));
+        List<String> targets = procedure.targets().stream()
+                .map(RunbookProcedure.MeasuredTarget::text)
+                .toList();
+        blocks.add(targets.isEmpty() ? "" : "**Simulated outage:**\n" + bullets(targets));
     }
 
     private static void addStep(RunbookStep step, List<String> blocks) {
-        blocks.add("### " + step.number() + " " + escape(step.title()));
-
         blocks.add("**Where:** " + escape(step.location()) + "."
-                + (step.isManual() ? " **Manual step.**" : "")
+                + (step.isManual() ? " **Manual step, not simulated.**" : "")
                 + (step.disruptive() ? " **Disruptive:** asks for confirmation." : "")
                 + (" " + escape(step.instruction())).stripTrailing());
-        blocks.add(step.isManual() ? "" : code("powershell", step.script()));
-        blocks.add("**Expected result:** " + escape(step.expected()));
-        step.event().ifPresent(event -> {
-            blocks.add("> **In the simulator only, before this step:** " + escape(event.description()) + "\n>\n"
-                    + code("text", event.script())
-                            .lines()
-                            .map(line -> "> " + line)
-                            .collect(Collectors.joining("\n")));
-        });
-        if (step.status() != RunbookStep.Status.MANUAL) {
+        String code = step.code().isEmpty() ? "" : code("powershell", step.code()) + "\n";
+        blocks.add(code + "**Expected result:** " + escape(step.expected()));
+        if (step.status() == RunbookStep.Status.FAILED || step.status() == RunbookStep.Status.NOT_RUN) {
             blocks.add(("**Simulation: " + step.outcome() + ".** " + escape(step.observed())).strip());
         }
     }

@@ -9,11 +9,13 @@ import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.units.Units;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Gives a runbook the customer's names, and says where it cannot.
@@ -55,7 +57,10 @@ public final class RunbookNames {
                 context.design().hasActualVms()
                         ? "The steps name the assessed VMs of the inventory. They leave out VMs that are off or out of scope. "
                                 + "Check the host and cluster names: the import shortens them and replaces characters that a computer name cannot have."
-                        : "The VM names are placeholders, because the scenario has no inventory.");
+                        : "The VM names are placeholders, because the scenario has no inventory."
+                                + workloads(context, context.vms())
+                                        .map(text -> " " + text + ".")
+                                        .collect(Collectors.joining()));
         if (renaming(context).isPresent()) {
             notes.add(
                     "Some VMs must be renamed before any step can find them. The preconditions of the setup list them.");
@@ -75,6 +80,32 @@ public final class RunbookNames {
                     + String.join(", ", placeholders) + ".");
         }
         return notes;
+    }
+
+    /// Returns the comment lines of a VM list that say which placeholder is which workload; empty if none is.
+    static String workloadComments(RunbookContext context, List<Vm> vms) {
+        return workloads(context, vms).map(text -> "# " + text).collect(Collectors.joining("\n"));
+    }
+
+    private static Stream<String> workloads(RunbookContext context, List<Vm> vms) {
+        if (context.design().hasActualVms()) {
+            return Stream.of();
+        }
+        return context.tiers().stream().filter(tier -> !tier.name().isEmpty()).flatMap(tier -> {
+            List<Vm> members = vms.stream()
+                    .filter(vm -> context.designVm(vm).group() == tier.index())
+                    .sorted(Comparator.comparingInt(vm -> vm.id().index()))
+                    .toList();
+            return members.isEmpty()
+                    ? Stream.of()
+                    : Stream.of(UNPRINTABLE.matcher(tier.name()).replaceAll(" ") + ": " + range(members));
+        });
+    }
+
+    private static String range(List<Vm> vms) {
+        List<String> names = vms.stream().map(vm -> vm.id().title()).toList();
+        boolean consecutive = vms.getLast().id().index() - vms.getFirst().id().index() == vms.size() - 1;
+        return consecutive && names.size() > 2 ? names.getFirst() + " to " + names.getLast() : String.join(", ", names);
     }
 
     /// Returns the precondition for VMs whose name in the steps differs from the inventory.

@@ -14,7 +14,7 @@ import io.faultline.planning.simulation.Fabric;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
 
 /// A runbook before it has run.
 ///
@@ -34,7 +34,7 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
         ReplicaSetupSteps replica = new ReplicaSetupSteps(context, sets);
         SiteRecoveryProcedures azure = new SiteRecoveryProcedures(context);
         List<String> notes = notes(context);
-        new InitialReplicationSteps(context, sets).removeFrom(start).ifPresent(notes::add);
+        Optional<String> precopied = new InitialReplicationSteps(context, sets).removeFrom(start);
         if (!sets.isEmpty()) {
             notes.add(
                     "The steps leave compression on, as Windows does, and their simulation assumes that it halves Hyper-V Replica traffic. "
@@ -42,9 +42,10 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
         }
 
         List<ProcedurePlan> procedures = new ArrayList<>(SetupProcedures.of(context, start, azure.setup()));
+        precopied.ifPresent(procedures.getLast().steps().getFirst()::inSimulation);
         procedures.add(PatchProcedure.of(context));
         context.cluster().ifPresent(cluster -> procedures.addAll(new ClusterProcedures(context, cluster).all()));
-        sets.forEach(set -> procedures.addAll(new ReplicaProcedures(context, replica, set).all()));
+        sets.forEach(set -> procedures.addAll(new ReplicaProcedures(new ReplicaSetSteps(context, set, sets), replica).all()));
         procedures.addAll(azure.all());
         procedures.addAll(manualProcedures(context));
         procedures.removeIf(procedure -> procedure.steps().isEmpty());
@@ -62,25 +63,25 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
     /// Returns the number in the document of the procedure that is simulated at this index.
     int number(int index) {
         return 1
-                + IntStream.range(0, procedures.size())
-                        .boxed()
-                        .sorted(Comparator.comparing(
-                                other -> procedures.get(other).kind()))
+                + procedures.stream()
+                        .sorted(Comparator.comparing(ProcedurePlan::kind))
+                        .map(ProcedurePlan::printedTitle)
+                        .distinct()
                         .toList()
-                        .indexOf(index);
+                        .indexOf(procedures.get(index).printedTitle());
     }
 
     private static List<String> notes(RunbookContext context) {
         List<String> notes = new ArrayList<>();
         notes.add(
-                "Run each procedure in a new elevated Windows PowerShell session on a computer with the Hyper-V and Failover "
-                        + "Clustering tools, and paste each step as a whole. If you save a step, use UTF-8 with a byte order mark, and dot-source it.");
+                "Use an elevated Windows PowerShell session on a computer with the Hyper-V and Failover Clustering tools. "
+                        + "Prepare each new session once, and paste each step as a whole. If you save a step, use UTF-8 with a byte order mark, and dot-source it.");
         notes.add(
                 "A disruptive step changes nothing unless you type " + RunbookStep.CONFIRMATION
                         + ". If a step fails, it lists the VMs: remove the cause and run it again. Do not skip it unless the procedure says so.");
         notes.add(
-                "Emergencies come first, but all procedures depend on the setup at the end, which was simulated first. "
-                        + "Simulated times leave out manual steps and typing, and are not worst cases.");
+                "Emergencies come first, but all procedures depend on the setup at the end. "
+                        + "Manual steps were not simulated. Measured outages leave them out, and are not worst cases.");
         notes.addAll(RunbookNames.notes(context));
         VmCoverage coverage = context.assessed().coverage();
         if (!coverage.unprotected().isEmpty()) {
@@ -132,7 +133,7 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
         return new ProcedurePlan(
                         Kind.MANUAL_RECOVERY,
                         "Recovery with " + name,
-                        "This is not simulated. It applies, in this order, to: " + String.join(", ", tiers) + ".",
+                        "This applies, in this order, to: " + String.join(", ", tiers) + ".",
                         tiers.isEmpty()
                                 ? List.of()
                                 : List.of(

@@ -8,13 +8,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One task of a runbook, such as patching a host.
+/// One simulated run of a task, such as the failover from one host. [PrintedProcedure] joins the runs of a task.
 ///
 /// @param targets the requirements that it exercises, with what was measured
 /// @param preconditions what must be true before the first step
 /// @param sequence its position in the simulation, from 0
 /// @param recording what the automated run did; empty if no script ran
 /// @param kind empty in a runbook that an earlier release stored
+/// @param parameter the host or site of this run, if the document asks for one
 public record RunbookProcedure(
         String title,
         String purpose,
@@ -23,17 +24,19 @@ public record RunbookProcedure(
         List<String> preconditions,
         Integer sequence,
         Optional<ProcedureRecording> recording,
-        Optional<ProcedurePlan.Kind> kind) {
+        Optional<ProcedurePlan.Kind> kind,
+        Optional<ProcedureParameter> parameter) {
 
     /// Supplies defaults for the components that the runbooks stored by earlier releases lack.
     public RunbookProcedure {
         preconditions = Objects.requireNonNullElse(preconditions, List.of());
         sequence = Objects.requireNonNullElse(sequence, 0);
         kind = Objects.requireNonNullElse(kind, Optional.empty());
+        parameter = Objects.requireNonNullElse(parameter, Optional.empty());
     }
 
     public RunbookProcedure(String title, String purpose, List<RunbookStep> steps, List<MeasuredTarget> targets) {
-        this(title, purpose, steps, targets, List.of(), 0, Optional.empty(), Optional.empty());
+        this(title, purpose, steps, targets, List.of(), 0, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /// Returns the worst result of its scripts in the automated run, or `MANUAL` if it has none.

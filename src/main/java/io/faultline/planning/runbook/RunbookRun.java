@@ -106,7 +106,8 @@ public final class RunbookRun implements AutoCloseable {
                     procedure.preconditions(),
                     procedures.size(),
                     recorder.finish(recoveryTargets(procedure)),
-                    Optional.of(procedure.kind())));
+                    Optional.of(procedure.kind()),
+                    procedure.parameter()));
             console = ScriptExecution.newConsole();
             steps.clear();
             monitor = null;
@@ -186,11 +187,11 @@ public final class RunbookRun implements AutoCloseable {
                 ? List.of()
                 : design.requirements().stream()
                         .filter(procedure.exercises())
-                        .flatMap(verdict -> measured.result(verdict).map(result -> target(verdict, result)).stream())
+                        .flatMap(verdict -> measured.result(verdict).map(result -> target(procedure, verdict, result)).stream())
                         .toList();
     }
 
-    private static MeasuredTarget target(RequirementVerdict verdict, SimulatedResult result) {
+    private static MeasuredTarget target(ProcedurePlan procedure, RequirementVerdict verdict, SimulatedResult result) {
         boolean met = result.missed() == 0;
         Demand demand = verdict.demand();
         String outage =
@@ -209,6 +210,7 @@ public final class RunbookRun implements AutoCloseable {
                 verdict.finalState(),
                 met,
                 (met ? "Met" : "Missed") + " in this run"
+                        + procedure.parameter().map(parameter -> " (" + parameter.selection() + ")").orElse("")
                         + (verdict.workload().isEmpty() ? "" : " for " + verdict.workload()) + ": " + outage + loss
                         + ".");
     }

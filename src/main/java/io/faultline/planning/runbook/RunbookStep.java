@@ -2,9 +2,10 @@ package io.faultline.planning.runbook;
 
 import io.faultline.advisor.Times;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 
-/// One step of a runbook. Its script needs only what the first step of its procedure defines.
+/// One step of a runbook. Its script needs only what the first steps of its procedure define.
 ///
 /// @param number      such as `2.3`
 /// @param location    the host or cluster on which it runs or acts
@@ -12,8 +13,9 @@ import java.util.Optional;
 /// @param script      the exact PowerShell text; empty for a manual step
 /// @param disruptive  whether the script asks the operator to type [#CONFIRMATION] before it changes anything
 /// @param event       what happens in the simulator before the script runs
-/// @param observed    what the simulation showed afterwards, or why the step failed; empty if it did not run
+/// @param observed    what the simulation showed afterwards, or why the step failed, and what the simulator leaves out
 /// @param time        the simulated duration of the script; empty if it did not run
+/// @param commands    PowerShell text for a manual step, which was not simulated; may be empty
 public record RunbookStep(
         String number,
         String title,
@@ -25,10 +27,26 @@ public record RunbookStep(
         String expected,
         Status status,
         String observed,
-        Optional<Duration> time) {
+        Optional<Duration> time,
+        String commands) {
 
     /// The answer that lets a disruptive step continue.
     public static final String CONFIRMATION = "YES";
+
+    /// Supplies a default for the component that the runbooks stored by earlier releases lack.
+    public RunbookStep {
+        commands = Objects.requireNonNullElse(commands, "");
+    }
+
+    RunbookStep withText(String newScript, String newObserved) {
+        return new RunbookStep(
+                number, title, location, instruction, newScript, disruptive, event, expected, status, newObserved, time, commands);
+    }
+
+    /// Returns the script, or the commands of a manual step.
+    public String code() {
+        return isManual() ? commands : script;
+    }
 
     /// The outcome of a step in the simulator.
     public enum Status {

@@ -1,10 +1,9 @@
 package io.faultline.planning.runbook;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Stream;
 
-/// The PowerShell functions that the steps of a procedure share.
+/// The PowerShell functions that all procedures share.
 final class SessionFunctions {
 
     /// `-Name` takes wildcards, so it only narrows the search. A host that is down must not hide the VMs of the others.
@@ -34,13 +33,23 @@ final class SessionFunctions {
                 }
             }""";
 
+    /// Refuses a session in which [#step()] has not run.
+    static final String GUARD = "if (-not $prepared) { throw 'Prepare the session first.' }";
+
     private SessionFunctions() {}
 
-    /// Returns the definitions of the functions that a script calls.
-    static List<String> usedBy(String script) {
+    /// Returns the step that defines the functions. It is the same in all procedures, so the document has it once.
+    static StepPlan step() {
+        StepPlan step = new StepPlan("Prepare the session", "A new PowerShell session");
+        step.text().keepVariables();
+        Stream.of(FIND_VM, FOR_EACH_VM, WAIT_UNTIL, "$prepared = $true").forEach(step::run);
+        return step.expect("No error. This step changes nothing on the hosts.", _ -> true);
+    }
+
+    /// Returns whether a script calls one of the functions.
+    static boolean areUsedBy(String script) {
         return Stream.of(FIND_VM, FOR_EACH_VM, WAIT_UNTIL)
-                .filter(text -> script.contains(text.substring("function ".length(), text.indexOf('('))))
-                .toList();
+                .anyMatch(text -> script.contains(text.substring("function ".length(), text.indexOf('('))));
     }
 
     /// Returns the statement that waits for a condition and fails after the limit.

@@ -133,8 +133,8 @@ final class SiteRecoveryProcedures {
                 location,
                 "Enable replication with " + String.join(", and with ", uses)
                         + ". This needs their operating system disks "
-                        + "and Azure resources, which are not simulated; the simulation starts with the VMs protected.",
-                "Each VM is Protected."));
+                        + "and Azure resources.",
+                "Each VM is Protected.").assumedDone());
         plans.forEach((name, batch) -> steps.add(create(
                         inContainer(
                                         "Create a recovery plan for " + batch.title(),

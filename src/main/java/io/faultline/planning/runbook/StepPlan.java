@@ -26,6 +26,8 @@ public final class StepPlan {
     private final StepScript script = new StepScript();
     private String instruction = "";
     private String expected = "";
+    private String commands = "";
+    private String simulatorNote = "";
     private Optional<ManualWork> work = Optional.empty();
 
     private Supplier<Optional<RunbookStep.SimulatorEvent>> event = Optional::empty;
@@ -53,6 +55,23 @@ public final class StepPlan {
 
     public StepPlan note(String text) {
         instruction = (instruction + " " + text).strip();
+        return this;
+    }
+
+    /// Adds a remark on the simulation, which the operator's copy leaves out.
+    public StepPlan inSimulation(String text) {
+        simulatorNote = (simulatorNote + " " + text).strip();
+        return this;
+    }
+
+    /// Says that the simulation starts with the result of this manual step.
+    public StepPlan assumedDone() {
+        return inSimulation("The simulation assumes that this is done.");
+    }
+
+    /// Gives a manual step the commands that the simulator cannot run.
+    public StepPlan commands(String text) {
+        commands = PowerShellText.qualify(text.strip());
         return this;
     }
 
@@ -102,7 +121,7 @@ public final class StepPlan {
 
     /// Asks for confirmation. All later statements depend on the answer.
     public StepPlan confirm() {
-        script.confirm(title + ". " + PROMPT);
+        script.confirm(title);
         return this;
     }
 
@@ -160,7 +179,8 @@ public final class StepPlan {
                 event(),
                 expected,
                 status,
-                observed,
-                time);
+                (observed + " " + simulatorNote).strip(),
+                time,
+                commands);
     }
 }

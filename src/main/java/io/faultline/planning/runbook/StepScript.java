@@ -1,6 +1,7 @@
 package io.faultline.planning.runbook;
 
 import io.faultline.fabric.vm.Vm;
+import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ final class StepScript {
     private final List<VmLoop> loops = new ArrayList<>();
     private final List<String> definitions = new ArrayList<>();
     private Optional<ProcedureSession> session = Optional.empty();
+    private String opening = "$ErrorActionPreference = 'Stop'";
     private boolean confirmed;
     private boolean keepsVariables;
 
@@ -26,7 +28,7 @@ final class StepScript {
 
     void addNames(List<Vm> vms) {
         loops.add(VmLoop.planned(vms));
-        addLater(() -> "$names = " + names(vms));
+        addLater(() -> "$names = " + names(new VmBatch("", vms)));
     }
 
     void addLoop(VmLoop loop) {
@@ -35,7 +37,7 @@ final class StepScript {
     }
 
     String text(VmLoop loop) {
-        String names = names(loop.vms());
+        String names = names(loop.batch());
         return names.startsWith("$") ? loop.text(names) : "$names = " + names + "\n" + loop.text("$names");
     }
 
@@ -43,16 +45,21 @@ final class StepScript {
         statements.add(confirmed ? () -> "if ($confirmed) " + PowerShellText.inline(statement.get()) : statement);
     }
 
-    private String names(List<Vm> vms) {
-        return session.map(shared -> shared.names(vms))
+    private String names(VmBatch batch) {
+        return session.map(shared -> shared.names(batch))
                 .orElseGet(() -> PowerShellText.array(
-                        vms.stream().map(vm -> vm.id().title()).toList()));
+                        batch.vms().stream().map(vm -> vm.id().title()).toList()));
     }
 
-    void confirm(String prompt) {
+    /// The question names the selected host or site, if there is one.
+    void confirm(String title) {
         add("$confirmed = $false");
-        add("$confirmed = (Read-Host " + PowerShellText.literal(prompt) + ") -ceq "
-                + PowerShellText.literal(RunbookStep.CONFIRMATION));
+        addLater(() -> "$confirmed = (Read-Host "
+                + session.flatMap(ProcedureSession::parameter)
+                        .map(parameter -> "\"" + title + " (" + parameter.label() + ": " + parameter.variable() + "). "
+                                + StepPlan.PROMPT + "\"")
+                        .orElse(PowerShellText.literal(title + ". " + StepPlan.PROMPT))
+                + ") -ceq " + PowerShellText.literal(RunbookStep.CONFIRMATION));
         confirmed = true;
     }
 
@@ -67,6 +74,11 @@ final class StepScript {
 
     void define(String statement) {
         definitions.add(statement);
+    }
+
+    /// Replaces the first statement of a step that is not bound to a session.
+    void startWith(String statement) {
+        opening = statement;
     }
 
     void bind(ProcedureSession shared) {
@@ -85,7 +97,7 @@ final class StepScript {
         if (statements.isEmpty()) {
             return "";
         }
-        String first = session.map(ProcedureSession::guard).orElse("$ErrorActionPreference = 'Stop'");
+        String first = session.map(ProcedureSession::guard).orElse(opening);
         String body = statements.stream().map(Supplier::get).collect(Collectors.joining("\n", first + "\n", ""));
         return (keepsVariables ? ". " : "& ") + PowerShellText.qualify(PowerShellText.block(body));
     }

@@ -1,6 +1,7 @@
 package io.faultline.planning.runbook;
 
 import io.faultline.fabric.vm.Vm;
+import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /// The statements see the VM's `$name`. They skip the VM with `return`, and fail it with any error.
 public final class VmLoop {
 
-    private final List<Vm> vms;
+    private final VmBatch batch;
     private final boolean continues;
     private final List<String> statements = new ArrayList<>();
     private final Map<String, Function<Vm, Object>> columns = new LinkedHashMap<>();
@@ -24,19 +25,27 @@ public final class VmLoop {
     private boolean interrupts;
     private Optional<VmLoop> opposite = Optional.empty();
 
-    private VmLoop(List<Vm> vms, boolean continues) {
-        this.vms = vms;
+    private VmLoop(VmBatch batch, boolean continues) {
+        this.batch = batch;
         this.continues = continues;
     }
 
     /// Returns a loop that stops at the first failed VM.
     public static VmLoop planned(List<Vm> vms) {
-        return new VmLoop(vms, false);
+        return planned(new VmBatch("", vms));
+    }
+
+    static VmLoop planned(VmBatch batch) {
+        return new VmLoop(batch, false);
     }
 
     /// Returns a loop that continues past a failed VM.
     public static VmLoop continuing(List<Vm> vms) {
-        return new VmLoop(vms, true);
+        return continuing(new VmBatch("", vms));
+    }
+
+    static VmLoop continuing(VmBatch batch) {
+        return new VmLoop(batch, true);
     }
 
     /// Names these VMs in the procedure's list, if it also has others.
@@ -97,8 +106,8 @@ public final class VmLoop {
         return SessionFunctions.waitUntil("a heartbeat", "(" + command + ").Heartbeat -like 'Ok*'", limit);
     }
 
-    List<Vm> vms() {
-        return vms;
+    VmBatch batch() {
+        return batch;
     }
 
     String groupName() {
@@ -113,7 +122,7 @@ public final class VmLoop {
     String text(String names) {
         String check = !interrupts
                 ? ""
-                : continuing(vms)
+                : continuing(batch)
                                 .run(
                                         "if ((" + lookup
                                                 + ").Heartbeat -notlike 'Ok*') { throw 'No heartbeat. All VMs must respond before one is shut down.' }")

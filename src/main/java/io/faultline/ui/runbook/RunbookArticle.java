@@ -13,6 +13,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.server.streams.DownloadHandler;
 import com.vaadin.flow.server.streams.DownloadResponse;
+import io.faultline.planning.runbook.PrintedProcedure;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.runbook.RunbookMarkdown;
 import io.faultline.planning.runbook.RunbookProcedure;
@@ -46,9 +47,7 @@ public final class RunbookArticle extends Article {
         introduction.addDetails(notes);
         introduction.addToRow(actions(runbook));
         add(title, new Paragraph(runbook.summary()), notice, introduction);
-        for (int index = 0; index < runbook.procedures().size(); index++) {
-            add(procedure(index + 1, runbook.procedures().get(index), controls));
-        }
+        runbook.printed().forEach(procedure -> add(procedure(procedure, controls)));
     }
 
     /// Returns a link that saves all steps as Markdown.
@@ -73,16 +72,20 @@ public final class RunbookArticle extends Article {
         return actions;
     }
 
-    private static RunbookSection procedure(int number, RunbookProcedure procedure, ProcedureControls controls) {
-        var section = new RunbookSection(number + ". " + procedure.title());
+    private static RunbookSection procedure(PrintedProcedure procedure, ProcedureControls controls) {
+        var section = new RunbookSection(procedure.heading());
         var size = new Span(Plural.of(procedure.steps().size(), "step"));
         size.addClassName("dim");
         section.addToRow(size);
-        section.addToRow(controls.of(procedure));
+        if (procedure.runs().size() == 1) {
+            section.addToRow(controls.of(procedure.first()));
+        } else {
+            procedure.runs().forEach(run -> section.addRun(run.title(), controls.of(run)));
+        }
         procedure.steps().stream()
                 .filter(step -> step.status() == RunbookStep.Status.FAILED)
                 .forEach(step -> section.addToRow(failure("Step " + step.number() + ": " + step.observed())));
-        section.addDetails(new ProcedureIntroduction(procedure));
+        section.addDetails(new ProcedureIntroduction(procedure.first()));
         for (RunbookProcedure.MeasuredTarget target : procedure.targets()) {
             if (target.met()) {
                 section.addDetails(new Paragraph(target.text()));
@@ -103,7 +106,7 @@ public final class RunbookArticle extends Article {
     private static RunbookStepView step(RunbookStep step) {
         var copied = new Span();
         copied.getElement().setAttribute("role", "status");
-        var copy = new CopyButton(step.script(), copied, "select the script instead");
+        var copy = new CopyButton(step.code(), copied, "select the script instead");
         copy.addClassName("small");
         copy.setAriaLabel("Copy step " + step.number());
         var view = new RunbookStepView(step, List.of());

@@ -5,6 +5,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
 
 /// A row of the runbook whose heading shows and hides its details. Unlike those of a closed `details` element,
 /// they are printed in every browser.
@@ -30,6 +31,14 @@ final class RunbookSection extends Section {
 
     void addToRow(Component... components) {
         row.add(components);
+    }
+
+    /// Adds a row for one value of the procedure's parameter.
+    void addRun(String title, Component... controls) {
+        var run = new Div(new Span(title));
+        run.add(controls);
+        run.addClassNames("runbook-row", "runbook-run");
+        addComponentAtIndex(indexOf(details), run);
     }
 
     void addDetails(Component component) {

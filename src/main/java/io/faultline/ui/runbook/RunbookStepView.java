@@ -25,7 +25,7 @@ public final class RunbookStepView extends Div {
         add(new H3(step.number() + " " + step.title()));
         step.event().ifPresent(simulated -> {
             var event = new Div();
-            event.addClassNames("told", "ours");
+            event.addClassNames("told", "ours", "runbook-simulation");
             event.add(labeled("In the simulator only", simulated.description()));
             add(event);
         });
@@ -37,11 +37,11 @@ public final class RunbookStepView extends Div {
             add(labeled("Disruptive", "It changes nothing until you type " + RunbookStep.CONFIRMATION + "."));
         }
         if (!step.instruction().isEmpty()) {
-            add(step.isManual() ? labeled("Manual step", step.instruction()) : new Paragraph(step.instruction()));
+            add(step.isManual() ? labeled("Manual step, not simulated", step.instruction()) : new Paragraph(step.instruction()));
         }
         add(labeled("Expected result", step.expected()));
-        if (!step.isManual()) {
-            var script = new Pre(step.script());
+        if (!step.code().isEmpty()) {
+            var script = new Pre(step.code());
             script.getElement()
                     .setAttribute("role", "group")
                     .setAttribute("aria-label", "Script of step " + step.number());
@@ -51,12 +51,16 @@ public final class RunbookStepView extends Div {
 
         if (step.status() != RunbookStep.Status.MANUAL) {
             Paragraph result = labeled("Automated run", step.outcome() + ". " + step.observed());
-            result.setClassName("runbook-failure", step.status() != RunbookStep.Status.PASSED);
+            result.addClassName(step.status() == RunbookStep.Status.PASSED ? "runbook-simulation" : "runbook-failure");
             add(result);
+        } else if (!step.observed().isEmpty()) {
+            Paragraph remark = labeled("Automated run", step.observed());
+            remark.addClassName("runbook-simulation");
+            add(remark);
         }
     }
 
-    /// Adds controls below the script. A manual step does not show them.
+    /// Adds controls below the script. A step without commands does not show them.
     public void addToScript(Component... controls) {
         actions.add(controls);
     }

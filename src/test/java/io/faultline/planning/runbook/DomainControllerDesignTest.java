@@ -51,8 +51,8 @@ class DomainControllerDesignTest {
     private static String instructions(RunbookPlan plan) {
         return plan.procedures().stream()
                 .flatMap(procedure -> procedure.steps().stream())
-                .map(step -> step.toStep("", RunbookStep.Status.FAILED, "", Optional.empty())
-                        .instruction())
+                .map(step -> step.toStep("", RunbookStep.Status.FAILED, "", Optional.empty()))
+                .map(step -> step.instruction() + step.commands())
                 .toList()
                 .toString();
     }

@@ -32,6 +32,6 @@ class FullClusterFailbackTest {
                 .extracting(step -> step.title() + ": " + step.observed())
                 .isEmpty();
         assertThat(RunbookMarkdown.write(runbook))
-                .containsSubsequence("AutoBalancerMode = 0", "back to esx0", "AutoBalancerMode = 2");
+                .containsSubsequence("AutoBalancerMode = 0", "back to the host", "AutoBalancerMode = 2");
     }
 }

@@ -126,7 +126,9 @@ class RunbookRepeatTest {
                         .matcher(PowerShellText.qualify(loop.text("$names")))
                         .find())
                 .findFirst()
-                .map(loop -> loop.vms().get(loop.vms().size() / 2).id().title());
+                .map(loop -> loop.batch().vms())
+                .filter(vms -> !vms.isEmpty())
+                .map(vms -> vms.get(vms.size() / 2).id().title());
     }
 
     /// Ends the replication of a VM, and deletes its replica unless that is a clustered role.

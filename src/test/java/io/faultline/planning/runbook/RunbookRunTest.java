@@ -152,7 +152,7 @@ class RunbookRunTest {
 
         assertThat(RunbookMarkdown.write(runbook))
                 .containsSubsequence(
-                        "1 failed", "Drain HV0", "Simulation: Failed", "Failed for: VM0", "Simulation: Not run");
+                        "1 failed", "Drain the host", "Simulation: Failed", "Failed for: VM0", "Simulation: Not run");
         assertThat(simulatedSteps(runbook).stream().dropWhile(step -> step.status() != Status.FAILED))
                 .noneMatch(step -> step.status() == Status.PASSED);
         assertThat(runbook.procedures()).flatMap(RunbookProcedure::targets).isEmpty();
@@ -237,7 +237,7 @@ class RunbookRunTest {
                         .find("$hosts")
                         .run("Stop-VM -VM $vm"))
                 .script();
-        String script = String.join("\n", SessionFunctions.usedBy(step)) + "\n" + step;
+        String script = SessionFunctions.step().script() + "\n" + step;
 
         assertThat(run(stage, ScriptExecution.newConsole(), script.replace("[12]", "?"), ""))
                 .get()

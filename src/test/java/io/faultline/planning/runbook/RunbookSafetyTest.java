@@ -84,7 +84,8 @@ class RunbookSafetyTest {
     void aStepRefusesTheSessionOfAnotherProcedure() {
         ProcedurePlan failover = operator.advanceTo(PLAN, "Planned failover");
 
-        assertThat(operator.run(failover.steps().get(1).script())).hasValue("Prepare the session first.");
+        assertThat(operator.run(failover.steps().get(2).script()))
+                .hasValue("Run the first steps of this procedure first.");
     }
 
     @Test

@@ -56,7 +56,14 @@ class RunbookTextTest {
             }
         }
 
-        assertThat(blocks).isEqualTo(scripts(runbook).toList());
+        assertThat(blocks)
+                .hasSameElementsAs(runbook.procedures().stream()
+                        .flatMap(run -> run.steps().stream()
+                                .map(step -> run.parameter()
+                                        .map(parameter -> parameter.asking(step.code()))
+                                        .orElse(step.code())))
+                        .filter(code -> !code.isEmpty())
+                        .toList());
         assertThat(HtmlRenderer.builder().build().render(document))
                 .contains("It has not run on real hosts.")
                 .doesNotContain("<b>", "<i>");
@@ -66,7 +73,7 @@ class RunbookTextTest {
     void tiersFailOverInOrderAndChangedNamesAreListed() {
         Runbook runbook = ExampleRunbook.TWO_CLUSTERS.runbook();
 
-        assertThat(runbook.steps().getFirst().script()).containsSubsequence("'SQL[12]'", "'O''Brien'");
+        assertThat(runbook.steps().get(1).script()).containsSubsequence("'SQL[12]'", "'O''Brien'");
         assertThat(String.join("\n", runbook.notes()))
                 .contains("must be renamed", "BROKER1", "leave compression on")
                 .doesNotContain("Prod", "hv0");
@@ -82,7 +89,10 @@ class RunbookTextTest {
         Path input = Files.writeString(
                 folder.resolve("steps.json"),
                 json.writeValueAsString(Stream.of(ExampleRunbook.values())
-                        .flatMap(example -> scripts(example.runbook()))
+                        .flatMap(example -> example.runbook().printed().stream())
+                        .flatMap(procedure -> procedure.steps().stream())
+                        .map(RunbookStep::script)
+                        .filter(script -> !script.isEmpty())
                         .toList()));
         Path output = folder.resolve("parsed.json");
 
@@ -104,7 +114,7 @@ class RunbookTextTest {
                 folder.resolve("steps.json"),
                 new JsonMapper()
                         .writeValueAsString(scripts(ExampleRunbook.TWO_SITES.runbook())
-                                .limit(3)
+                                .limit(4)
                                 .toList()));
         Path log = folder.resolve("log.txt");
 

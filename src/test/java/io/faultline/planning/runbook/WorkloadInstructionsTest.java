@@ -38,6 +38,8 @@ class WorkloadInstructionsTest {
     @Test
     void domainControllersHaveTheirOwnProcedure() {
         assertThat(twoSites("domainController", "domain: yes"))
+                .contains("# Core: VM0", "no inventory. Core: VM0")
+                .containsSubsequence("## 1. Failover to", "repadmin /replsummary", "Start-VMFailover", "## 2.")
                 .containsSubsequence("repadmin", "Check DNS", "Seize the FSMO roles", "w32tm", "Never bring back")
                 .containsSubsequence("Test failover to the second site", "isolated network has a domain controller")
                 .doesNotContain("Activate the second instance");

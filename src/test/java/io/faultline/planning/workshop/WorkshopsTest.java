@@ -25,6 +25,7 @@ import io.faultline.planning.environment.Tiers;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.report.ReportJson;
 import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.runbook.ProcedureParameter;
 import io.faultline.planning.runbook.ProcedurePlan;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.runbook.RunbookProcedure;
@@ -296,7 +297,8 @@ class WorkshopsTest {
                 "It runs.",
                 RunbookStep.Status.PASSED,
                 "It ran.",
-                Optional.of(Duration.ofMillis(1_500)));
+                Optional.of(Duration.ofMillis(1_500)),
+                "");
         var procedures = List.of(new RunbookProcedure(
                 "Failover",
                 "",
@@ -305,7 +307,8 @@ class WorkshopsTest {
                 List.of(),
                 0,
                 Optional.of(new ProcedureRecording(List.of(), SimTime.ZERO, List.of(), 0, List.of(), true)),
-                Optional.of(ProcedurePlan.Kind.SITE_FAILURE)));
+                Optional.of(ProcedurePlan.Kind.SITE_FAILURE),
+                Optional.of(new ProcedureParameter("Failover", "$hostName", "Host", List.of("HV01"), "HV01"))));
         var runbook = new Runbook("Plan", List.of(), "hosts: [HV01]", procedures);
 
         AttemptId rehearsal =

@@ -63,7 +63,8 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
         page.follow("/workshops");
         removeFromMemory(new AttemptId(id(path)));
         awaitStatus(page.open(path), "Rehearsal: Failed", "HV01 is paused.");
-        page.press("Previous").press("Run step").await(() -> assertThat(status(page)).contains("Passed"));
+        runStep(page.press("Previous"));
+        runStep(page.press("Next"));
         goToStep(page, "Resume-ClusterNode");
         awaitStatus(page.enterCommand("Resume-ClusterNode HV01"), "Its changes have been made.");
         awaitStatus(page.press("Finish"), "Rehearsal: Failed", "Checks that were skipped");
@@ -210,6 +211,7 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
     void aStepShowsWhyItFailedAlsoAfterAReload() {
         SimulatedBrowser page = rehearsePatching();
         awaitStatus(page.press("Run step"), "Passed");
+        awaitStatus(page.press("Next").press("Run step"), ".2: Passed");
         goToStep(page, "Suspend-ClusterNode");
         awaitStatus(page.press("Run step"), "Answer the question", "Type YES");
         awaitStatus(page.enterCommand("no"), "Failed", "not confirmed");

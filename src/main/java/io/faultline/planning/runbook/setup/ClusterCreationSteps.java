@@ -52,10 +52,12 @@ final class ClusterCreationSteps {
                     roleSteps.detach(blueprint, vms);
                 });
         String title = "Create the failover cluster " + cluster.id();
-        List<StepPlan> steps = new ArrayList<>();
+        var faultDomains = new FaultDomainSteps(context, cluster);
+        List<StepPlan> steps = new ArrayList<>(faultDomains.beforeValidation());
         if (scripted) {
             steps.addAll(new VolumeSteps(context, cluster).beforeValidation());
             steps.add(common.validate(cluster.nodes()));
+            steps.addAll(faultDomains.afterValidation());
             steps.add(newCluster(title));
         } else {
             steps.add(StepPlan.manual(
@@ -63,12 +65,14 @@ final class ClusterCreationSteps {
                             RunbookContext.hostNames(cluster.nodes()),
                             "Install the Failover Clustering feature, run Test-Cluster, and then New-Cluster -NoStorage"
                                     + (workgroup ? " -AdministrativeAccessPoint DNS" : "")
-                                    + ". The simulation of this design cannot start without the cluster, so it assumes that this is done.",
+                                    + ".",
                             "Each host is a node of the cluster.")
+                    .assumedDone()
                     .applying(new ManualWork.JoinCluster(cluster.id(), cluster.nodes())));
+            steps.addAll(faultDomains.afterValidation());
         }
         if (context.design().topology().stretched()) {
-            sequence.add(ChangeKind.JOIN_SITES, common.defineSites());
+            sequence.add(ChangeKind.JOIN_SITES, faultDomains.define());
         }
         // The clusters are visited last to first, and must be created in the order of their IDs.
         sequence.addFirst(ChangeKind.CLUSTER, steps);

@@ -75,8 +75,8 @@ record ClusterRoleSteps(RunbookContext context, Cluster cluster) {
                 "Make the VMs clustered roles",
                 "Cluster " + cluster.id(),
                 "Move any VM on a local disk to a shared volume with Move-VMStorage, and run Add-ClusterVirtualMachineRole "
-                        + "for each VM without a role. The simulation assumes that this is done.",
-                "Each VM is a clustered role.");
+                        + "for each VM without a role. ",
+                "Each VM is a clustered role.").assumedDone();
     }
 
     List<StepPlan> scripted(List<Vm> vms) {

@@ -102,9 +102,9 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
                                 + NetworkInstructions.of(context, hosts.getFirst())
                                 + (context.design().values().isNo(ScenarioField.DOMAIN)
                                         ? ""
-                                        : "Join the domain, which the later steps assume. ")
-                                + "The simulation assumes that this is done.",
+                                        : "Join the domain, which the later steps assume."),
                         expected)
+                .assumedDone()
                 .applying(work);
     }
 
@@ -147,7 +147,7 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
                                 ? "Convert each VM with Virtual Machine Manager or another conversion tool. Plan an outage for each."
                                 : "Use Move-VM, export and import, or a restore. Remove a VM's role from its old cluster first, and check any replication afterwards.")
                         + " Take one VM at a time, keep its name, and use its Host and Folder in the VM list."
-                        + " This is not simulated.",
+                        ,
                 "Every VM runs on a host of the design.");
     }
 

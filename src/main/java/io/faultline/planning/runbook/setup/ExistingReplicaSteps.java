@@ -43,7 +43,7 @@ final class ExistingReplicaSteps {
                 .map(batch -> StepPlan.manual(
                         "Remove the present replication of " + batch.title(),
                         context.location(context.productionHosts()),
-                        "The design replicates these VMs to another server, and their present replicas are not simulated: "
+                        "The design replicates these VMs to another server: "
                                 + batch.vms().stream()
                                         .map(vm -> vm.id().title())
                                         .collect(Collectors.joining(", "))

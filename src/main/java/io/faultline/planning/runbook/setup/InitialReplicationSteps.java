@@ -140,7 +140,9 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
     }
 
     void addTo(SetupSequence sequence) {
-        for (ReplicaSet set : sets) {
+        // An import must tell the Replica server from the primary, so seeded hosts keep their own steps.
+        boolean seededLocally = sets.stream().anyMatch(set -> set.local() && isSeeded(set));
+        for (ReplicaSet set : seededLocally ? sets : ReplicaSet.joinLocal(context, sets)) {
             List<VmBatch> batches = ReplicaSetupSteps.batches(context, set);
             batches.forEach(
                     batch -> sequence.add(ChangeKind.REPLICATION, start(batch, set, batch.equals(batches.getFirst()))));
@@ -151,7 +153,7 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                                 "Ship the media",
                                 context.location(set.replicaHosts()),
                                 "Wait until every export has finished, and take the media to the Replica servers. Until the import, the VMs are not protected "
-                                        + "and their changes collect on the primary volumes, so watch the free space. The time for this is not simulated.",
+                                        + "and their changes collect on the primary volumes, so watch the free space. ",
                                 "Each Replica server can read the folders of its VMs."));
                 batches.forEach(batch -> sequence.add(ChangeKind.SEEDING, importMedia(batch, set)));
             }
@@ -161,12 +163,11 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                 last.add(StepPlan.manual(
                         "Distribute the replicas",
                         context.location(set.replicaHosts()),
-                        "The broker chooses a node for each replica. Move each replica's role to its ReplicaNode in the VM list. This is not simulated.",
+                        "The broker chooses a node for each replica. Move each replica's role to its ReplicaNode in the VM list. ",
                         "Each replica is on the node that has memory for it."));
             }
             last.add(StepPlan.manual(
-                    "Connect the replicas"
-                            + (set.local() ? " of " + set.primaryHosts().getFirst() : "") + " to their networks",
+                    "Connect the replicas" + set.titleSuffix() + " to their networks",
                     context.location(set.replicaHosts()),
                     "For each replica, select a virtual switch, an isolated switch for tests and, if the subnet differs, a failover IP address. "
                             + "The design has no VM networks.",
@@ -187,7 +188,7 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                                         + Times.roundedUp(copy.copySeconds())
                                         + (seeded
                                                 ? ", so these steps use media."
-                                                : ". Plan with this time, not the simulated one, and with more if the disks are slower than the network.")));
+                                                : ". Plan with more time if the disks are slower than the network.")));
         if (seeded) {
             step.note("Set $media to an existing folder on encrypted external media, as each host sees it.")
                     .note("Before the first export, check that the media have " + ReplicaPreconditions.mediaSize(this)
@@ -226,7 +227,8 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                 """);
         return new StepPlan("Import the initial copy of " + batch.title(), context.location(set.replicaHosts()))
                 .note(
-                        "Check $media. The export names each folder after the VM and its ID. The simulator warns that it ignores -Path.")
+                        "Check $media. The export names each folder after the VM and its ID. ")
+                .inSimulation("The simulator warns that it ignores -Path.")
                 .set("media", MEDIA)
                 .hosts(set.replicaHosts())
                 .run("$primaryHosts = " + PowerShellText.array(set.primaryHosts()))

@@ -29,7 +29,8 @@ record NodeAdditionSteps(RunbookContext context, BlueprintTree start, Cluster cl
             return;
         }
         var common = new ClusterSteps(context, cluster);
-        List<StepPlan> steps = new ArrayList<>();
+        var faultDomains = new FaultDomainSteps(context, cluster);
+        List<StepPlan> steps = new ArrayList<>(faultDomains.beforeValidation());
         boolean stretched = context.design().topology().stretched();
         String second = context.design().layout().second().cluster();
         if (stretched && !second.isEmpty()) {
@@ -37,8 +38,8 @@ record NodeAdditionSteps(RunbookContext context, BlueprintTree start, Cluster cl
                     "Remove the cluster " + second,
                     "Cluster " + second,
                     "A host can be a node of only one cluster. Move its VMs off the cluster's storage, remove its roles and replicas, "
-                            + "and run Remove-Cluster. The simulation assumes that this is done.",
-                    "The hosts of the second site are standalone."));
+                            + "and run Remove-Cluster. ",
+                    "The hosts of the second site are standalone.").assumedDone());
         }
         String title =
                 "Add " + Phrases.shortList(joining.stream().map(HostId::name).toList()) + " to the cluster";
@@ -46,6 +47,7 @@ record NodeAdditionSteps(RunbookContext context, BlueprintTree start, Cluster cl
                 && joining.size() < cluster.nodes().size()
                 && start.tryEdit(blueprint -> detach(blueprint, joining))) {
             steps.add(common.validate(joining));
+            steps.addAll(faultDomains.afterValidation());
             steps.add(common.awaitNodes(common.step(title)
                     .note(
                             common.hasPool()
@@ -71,13 +73,13 @@ record NodeAdditionSteps(RunbookContext context, BlueprintTree start, Cluster cl
             steps.add(StepPlan.manual(
                             title,
                             "Cluster " + cluster.id(),
-                            "Install the Failover Clustering feature, run Test-Cluster and Add-ClusterNode, and spread the VMs over the nodes. "
-                                    + "The simulation of this design cannot start without these nodes, so it assumes that this is done.",
+                            "Install the Failover Clustering feature, run Test-Cluster and Add-ClusterNode, and spread the VMs over the nodes.",
                             "Each host is a node of the cluster.")
+                    .assumedDone()
                     .applying(new ManualWork.JoinCluster(cluster.id(), joining)));
         }
         if (stretched) {
-            sequence.add(ChangeKind.JOIN_SITES, common.defineSites());
+            sequence.add(ChangeKind.JOIN_SITES, faultDomains.define());
         }
         sequence.add(ChangeKind.CLUSTER, steps);
     }

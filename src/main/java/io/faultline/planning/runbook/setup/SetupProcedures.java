@@ -121,12 +121,14 @@ public final class SetupProcedures {
     }
 
     private StepPlan manual(Change change) {
+        var directory = new ActiveDirectorySteps(context);
         return StepPlan.manual(
                         change.text(),
                         site(change),
-                        new ActiveDirectorySteps(context).instruction(change)
-                                + "The simulation assumes that this is done. " + change.reason(),
+                        directory.instruction(change) + change.reason(),
                         "The change is in place.")
+                .commands(directory.commands(change))
+                .assumedDone()
                 .applying(new ManualWork.ApplyChange(change));
     }
 

@@ -15,6 +15,7 @@ import io.faultline.planning.runbook.RunbookContext;
 import io.faultline.planning.runbook.StepPlan;
 import io.faultline.planning.simulation.SimulationCoverage;
 import io.faultline.source.Quantity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -32,9 +33,10 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
                 .anyMatch(change -> change.kind() == ChangeKind.STORAGE
                         || change.kind() == ChangeKind.VM_MIGRATION
                         || (change.kind() == ChangeKind.HOSTS && common().hasPool()));
-        return !grows || volumes().isEmpty()
+        boolean joinsRooms = context.design().topology().campus() && context.today().requires(ChangeKind.JOIN_SITES);
+        return !(grows || joinsRooms) || volumes().isEmpty()
                 ? List.of()
-                : List.of(manual().note("Extend a volume that exists, and move VMs to a new one with Move-VMStorage."
+                : withPool(manual().note("Extend a volume that exists, and move VMs to a new one with Move-VMStorage."
                         + (common().hasPool()
                                 ? " Change the drives of one node at a time, and wait for the storage jobs."
                                 : "")));
@@ -46,7 +48,7 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
     List<StepPlan> forNewCluster(boolean scripted, Function<List<Volume>, StepPlan> pool) {
         List<Volume> volumes = volumes();
         if (volumes.isEmpty() || !scripted) {
-            return volumes.isEmpty() ? List.of() : List.of(manual());
+            return volumes.isEmpty() ? List.of() : withPool(manual());
         }
         List<Volume> pooled = volumes.stream().filter(Volume::isPooled).toList();
         if (!pooled.isEmpty()) {
@@ -64,7 +66,7 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
                     volumes));
         }
         if (SimulationCoverage.standInStorage(context.design()).isPresent()) {
-            return List.of(
+            return withPool(
                     manual(),
                     check(volumes)
                             .after(
@@ -104,7 +106,23 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
                 .toList();
     }
 
+    /// Puts the step that enables and checks the pool of a campus cluster first.
+    private List<StepPlan> withPool(StepPlan... steps) {
+        List<StepPlan> all = new ArrayList<>(List.of(steps));
+        if (context.design().topology().campus()) {
+            all.addFirst(new FaultDomainSteps(context, cluster).enablePool());
+        }
+        return all;
+    }
+
     private StepPlan manual() {
+        if (context.design().topology().campus()) {
+            return provide(
+                            "Create the volumes of " + cluster.id(),
+                            "Create those that do not exist as " + context.design().get(ScenarioField.RESILIENCY)
+                                    + ". Each volume needs copies in both rooms.")
+                    .commands(new FaultDomainSteps(context, cluster).newVolumes(volumes(), sized(volumes())::contains));
+        }
         String action = common().hasPool()
                 ? "Run Enable-ClusterStorageSpacesDirect unless the pool exists, and create the volumes as "
                         + context.design().get(ScenarioField.RESILIENCY) + " with New-Volume."
@@ -112,7 +130,7 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
         return provide(
                 "Create the volumes of " + cluster.id(),
                 action + (context.design().topology().stretched() ? " Each volume needs a copy at both sites." : "")
-                        + " This is not simulated.");
+                        );
     }
 
     private StepPlan provide(String title, String action) {

@@ -114,7 +114,7 @@ final class RunbookCard extends Div {
                 results,
                 state.canEdit() ? Optional.of(procedure -> rehearse(design, runbook, procedure)) : Optional.empty());
         var all = new NativeButton(
-                Plural.of(runbook.procedures().size(), "procedure"),
+                Plural.of(runbook.printed().size(), "procedure"),
                 click -> showDocument.accept(new RunbookArticle(runbook, controls), click.getSource()));
         all.addClassName("flow-link");
         links.removeAll();
