@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.flow.component.UI;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.report.text.AdviceText;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.testing.Screens;
@@ -49,6 +50,27 @@ class WhyDialogTest extends FlowFixture {
         assertThat(topic(browser, "Technologies")).contains("Storage Replica", "Stretch cluster", "Backup");
         assertThat(browser.press("Trade-off: Live Migration, Host maintenance").texts(".rule-card"))
                 .isNotEmpty();
+    }
+
+    @Test
+    void anAlternativeHasItsAdvantagesBeforeTheReasonWhyItLost() {
+        SimulatedBrowser browser = why(scenario("""
+                needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
+                have: { hosts: 3, vmCount: 9, vcpus: 30, vmMemory: 70GB, vmStorage: 2TB, writes: 20MB/s,
+                        secondSite: no, sharedStorage: yes }
+                target: { strategy: replace }"""));
+        List<DesignResult> designs = state(browser).summary().designs();
+        int replica = designs.stream().map(DesignResult::name).toList().indexOf("Cluster with Replica");
+
+        assertThat(topic(browser, "Results")).doesNotContain("Advantages", "Why it is not ranked first");
+        assertThat(act(browser, state -> new WhyDialog(state, () -> replica).open())
+                        .texts(".why-page")
+                        .getLast())
+                .containsSubsequence(
+                        "Advantages",
+                        "it meets the site failure requirement",
+                        "Why it is not ranked first",
+                        "It needs a second site");
     }
 
     @Test
