@@ -11,6 +11,10 @@ public sealed interface Reply permits Reply.Commands, Rows, Reply.Text, Reply.Sa
     String RETRY_STATE_WARNING =
             "While a failed replication cycle is retried, this simulator shows the state Replicating. Windows can show Error, so check the health.";
 
+    /// The end of a warning about the simulation, which follows the name of a network.
+    String MIGRATION_ROLE_WARNING = "carries live migrations with Role None. Windows requires Role Cluster or"
+            + " ClusterAndClient, which also sends heartbeats over the network.";
+
     /// The warning of the cmdlets that export and import an initial copy, which a runbook expects.
     String MEDIA_WARNING =
             "The files of an initial copy are not simulated: the export writes none, and the import accepts any folder.";

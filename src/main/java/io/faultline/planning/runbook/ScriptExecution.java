@@ -115,6 +115,7 @@ final class ScriptExecution implements AutoCloseable {
             case Reply.Text text -> {
                 if (text.warning()
                         && !text.message().startsWith(WRITE_ORDER)
+                        && !text.message().endsWith(Reply.MIGRATION_ROLE_WARNING)
                         && !List.of(Reply.MEDIA_WARNING, Reply.RETRY_STATE_WARNING)
                                 .contains(text.message())) {
                     problems.add(text.text());

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.cluster;
 
+import io.faultline.console.Reply;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Clusters;
@@ -143,8 +144,7 @@ public final class ClusterQueries {
                     names.isEmpty() || names.stream().anyMatch(name -> Clusters.matches(name, network.clusterName()));
             if (listed && network.isMigrationOnly()) {
                 call.diagnose("In this simulator, '" + network.clusterName()
-                        + "' carries live migrations with Role None. Windows requires Role Cluster or"
-                        + " ClusterAndClient, which also sends heartbeats over the network.");
+                        + "' " + Reply.MIGRATION_ROLE_WARNING);
             }
         }
         return ClusterNetworkRows.networks(call.state(), cluster);
