@@ -74,14 +74,13 @@ final class ImpactText {
         return List.copyOf(sentences);
     }
 
-    /// VMs that a stretch cluster restarts at both of its sites are counted together.
+    /// VMs that a stretch cluster restarts by itself are counted together. The diagram shows where they run.
     private int count(Location location) {
-        int primary = impact.count(Location.PRIMARY_SITE);
-        if (!design.topology().stretched() || impact.needsOperator() || primary == 0) {
+        if (!design.topology().stretched() || impact.needsOperator() ) {
             return impact.count(location);
         }
         return switch (location) {
-            case PRIMARY_SITE -> primary + impact.count(Location.SECOND_SITE);
+            case PRIMARY_SITE -> impact.count(Location.PRIMARY_SITE) + impact.count(Location.SECOND_SITE);
             case SECOND_SITE -> 0;
             case AZURE, RESTORED, NOWHERE -> impact.count(location);
         };

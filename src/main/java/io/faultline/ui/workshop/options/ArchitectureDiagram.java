@@ -34,7 +34,7 @@ public final class ArchitectureDiagram extends Div {
         state = DiagramState.of(design, part);
         addPrimarySite(diagram.sites().getFirst());
         if (state.failed() == FailedPart.WAN_LINK) {
-            names.add(Pieces.span("down", failure()));
+            names.add(Pieces.span("down", "Link down"));
         } else if (diagram.stretched() && state.failed() == FailedPart.NONE) {
             names.add(Pieces.span("faint", "One cluster"));
         }
