@@ -1,4 +1,5 @@
 package io.faultline.ui.workshop.requirements;
+import java.util.stream.Stream;
 
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Processor;
@@ -43,10 +44,8 @@ final class ProcessorFields {
     }
 
     private static TextField described(TextField field) {
-        Runnable describe = () -> field.setHelperText(parseList(field.getValue()).value().orElse(List.of()).stream()
-                .map(name -> name.warning().map(text -> "Warning: " + text).orElseGet(() -> recognized(name)))
-                .distinct()
-                .collect(Collectors.joining("; ")));
+        Runnable describe = () ->
+                field.setHelperText(helperText(parseList(field.getValue()).value().orElse(List.of())));
         field.addValueChangeListener(_ -> describe.run());
         describe.run();
         return field;
@@ -64,9 +63,22 @@ final class ProcessorFields {
         return names.isEmpty() ? new Typed.Blank<>() : new Typed.Read<>(List.copyOf(names));
     }
 
+    private static String helperText(List<ProcessorName> names) {
+        String known = names.stream()
+                .filter(name -> name.warning().isEmpty())
+                .map(ProcessorFields::recognized)
+                .distinct()
+                .collect(Collectors.joining("; "));
+        return Stream.concat(
+                        Stream.of("Recognized: " + known).filter(_ -> !known.isEmpty()),
+                        names.stream().flatMap(name -> name.warning().stream()).map(text -> "Warning: " + text))
+                .distinct()
+                .collect(Collectors.joining("; "));
+    }
+
     private static String recognized(ProcessorName name) {
         Processor processor = name.processor();
-        return "Recognized: " + processor.words() + (processor.generation().isEmpty() ? ", generation unknown" : "");
+        return processor.words() + (processor.generation().isEmpty() ? ", generation unknown" : "");
     }
 
     private static String format(ProcessorName name) {
