@@ -21,8 +21,8 @@ class WorkGateArchitectureTest {
             "Thread\\s*(\\.|::)(ofVirtual|ofPlatform|startVirtualThread)|new (Thread|Semaphore|\\w*PoolExecutor)\\("
                     + "|Executors\\.|ForkJoinPool|\\.\\w+Async\\(|@Async|\\.parallel(Stream)?\\(");
 
-    private static final Pattern ENGINES = Pattern.compile(
-            "new (Assessor|Proof|DesignSimulation|FailureSweep|RunbookRun|RehearsalCheck|ScriptPlayback"
+    private static final Pattern ENGINES =
+            Pattern.compile("new (Assessor|Proof|DesignSimulation|FailureSweep|RunbookRun|RehearsalCheck|ScriptPlayback"
                     + "|SandboxReplay|LintProcess)\\("
                     + "|\\b(RunbookRun\\.complete|InventoryReader\\.(open|read)|ExerciseGenerator\\.\\w+|Breaker\\.of"
                     + "|TryMeter\\.summarize|AnalysisSubject\\.current)\\(");

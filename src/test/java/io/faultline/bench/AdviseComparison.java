@@ -102,8 +102,7 @@ final class AdviseComparison {
         Goal.noRegression("cold advise process, to the baseline", process.ratio());
     }
 
-    static Medians inTurns(int turns, TimedRun current, TimedRun baseline)
-            throws IOException, InterruptedException {
+    static Medians inTurns(int turns, TimedRun current, TimedRun baseline) throws IOException, InterruptedException {
         double[] currentMillis = new double[turns];
         double[] baselineMillis = new double[turns];
         for (int turn = 0; turn < turns; turn++) {

@@ -1,5 +1,4 @@
 package io.faultline.advisor.format;
-import java.util.stream.Collectors;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
@@ -10,6 +9,7 @@ import io.faultline.source.YamlNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads and writes the `target:` section of a scenario.

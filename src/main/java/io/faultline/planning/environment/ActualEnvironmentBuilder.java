@@ -84,7 +84,9 @@ record ActualEnvironmentBuilder(
                 readings());
         return new ActualEnvironment(
                 all,
-                vms.indexes(current).stream().map(vm -> vm(vm, tiers, index, current)).toList(),
+                vms.indexes(current).stream()
+                        .map(vm -> vm(vm, tiers, index, current))
+                        .toList(),
                 volumes.kind(),
                 false,
                 layout);

@@ -269,7 +269,9 @@ final class InventoryScenario {
                 tier.name(),
                 tier.kind(),
                 tier.demands(),
-                tier.writes().isKnown() ? tier.writes() : selection.writeRates(current).totalOf(own),
+                tier.writes().isKnown()
+                        ? tier.writes()
+                        : selection.writeRates(current).totalOf(own),
                 selection.memory.totalOf(own),
                 Answer.of(own.size()),
                 tier.applicationReplication(),

@@ -33,7 +33,8 @@ final class MeasuredWrites {
         for (int vm : selected) {
             Optional.ofNullable(vms.get(vm).writeSamples()).ifPresent(own -> samples.put(vm, own));
         }
-        List<Integer> senders = samples.keySet().stream().filter(isReplicated::test).toList();
+        List<Integer> senders =
+                samples.keySet().stream().filter(isReplicated::test).toList();
         replicated = senders.isEmpty() ? List.copyOf(samples.keySet()) : senders;
         load = loadOf(replicated);
         divide(replicated, load.peak());
@@ -52,8 +53,10 @@ final class MeasuredWrites {
     /// Gives each VM its average, and the same fraction of what its own peak adds to that.
     private void divide(List<Integer> vms, long peak) {
         List<WriteLoad> loads = vms.stream().map(vm -> loadOf(List.of(vm))).toList();
-        long rest = Math.max(0, peak - loads.stream().mapToLong(WriteLoad::average).sum());
-        long weights = loads.stream().mapToLong(own -> own.peak() - own.average()).sum();
+        long rest =
+                Math.max(0, peak - loads.stream().mapToLong(WriteLoad::average).sum());
+        long weights =
+                loads.stream().mapToLong(own -> own.peak() - own.average()).sum();
         for (int at = 0; at < vms.size(); at++) {
             WriteLoad own = loads.get(at);
             long weight = own.peak() - own.average();
@@ -76,20 +79,25 @@ final class MeasuredWrites {
     }
 
     void remark(ImportRemarks remarks) {
-        samples.values().stream().map(WriteSamples::length).min(Duration::compareTo).ifPresent(shortest -> {
-            Duration length = Duration.ofMinutes(Math.round((double) shortest.toSeconds() / 60));
-            remarks.assume("Disk writes were measured for " + Units.duration(length) + ". "
-                    + Plural.grouped(replicated.size(), replicated.size() < samples.size() ? "replicated VM" : "VM")
-                    + " wrote " + Units.byteRate(load.average()) + " on average"
-                    + peakDuration()
-                            .map(time -> ", with a combined peak of " + Units.byteRate(load.peak()) + " for "
-                                    + Units.duration(time) + ".")
-                            .orElse(", without a peak."));
-            // The collector ends with the interval that is nearest to the stated time.
-            if (length.plusMinutes(5).compareTo(DAY) < 0) {
-                remarks.warn("Disk writes were measured for only " + Units.duration(length) + ", so nightly jobs may "
-                        + "be missing. Run the collector with -SampleMinutes 1440 or more.");
-            }
-        });
+        samples.values().stream()
+                .map(WriteSamples::length)
+                .min(Duration::compareTo)
+                .ifPresent(shortest -> {
+                    Duration length = Duration.ofMinutes(Math.round((double) shortest.toSeconds() / 60));
+                    remarks.assume("Disk writes were measured for " + Units.duration(length) + ". "
+                            + Plural.grouped(
+                                    replicated.size(), replicated.size() < samples.size() ? "replicated VM" : "VM")
+                            + " wrote " + Units.byteRate(load.average()) + " on average"
+                            + peakDuration()
+                                    .map(time -> ", with a combined peak of " + Units.byteRate(load.peak()) + " for "
+                                            + Units.duration(time) + ".")
+                                    .orElse(", without a peak."));
+                    // The collector ends with the interval that is nearest to the stated time.
+                    if (length.plusMinutes(5).compareTo(DAY) < 0) {
+                        remarks.warn("Disk writes were measured for only " + Units.duration(length)
+                                + ", so nightly jobs may "
+                                + "be missing. Run the collector with -SampleMinutes 1440 or more.");
+                    }
+                });
     }
 }

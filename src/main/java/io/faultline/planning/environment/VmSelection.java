@@ -44,7 +44,7 @@ final class VmSelection {
     final List<String> tierNames;
     final VmFigure memory;
     final VmFigure disks;
-    
+
     private final Writes writesToday;
     private final Writes writesInScope;
 
@@ -157,13 +157,18 @@ final class VmSelection {
     Optional<Duration> peakDuration(boolean current) {
         boolean stated = have.has(WRITES)
                 || scenario.workloads().stream().anyMatch(tier -> tier.writes().isKnown());
-        return stated ? Optional.empty() : (current ? writesToday : writesInScope).measured().peakDuration();
+        return stated
+                ? Optional.empty()
+                : (current ? writesToday : writesInScope).measured().peakDuration();
     }
 
     private boolean isReplicated(int vm, boolean current) {
         return !source(vm).settings().replicaServer().isEmpty()
-                || (!current && (needsSecondSite(scenario.demands()) || scenario.workloads().stream()
-                        .anyMatch(tier -> tier.name().equals(tierNames.get(vm)) && needsSecondSite(tier.demands()))));
+                || (!current
+                        && (needsSecondSite(scenario.demands())
+                                || scenario.workloads().stream()
+                                        .anyMatch(tier -> tier.name().equals(tierNames.get(vm))
+                                                && needsSecondSite(tier.demands()))));
     }
 
     private static boolean needsSecondSite(Map<Need, Demand> demands) {
@@ -260,8 +265,7 @@ final class VmSelection {
                 have.get(total).map(bytes -> total == VM_STORAGE ? bytes - stoppedDiskBytes(true) : bytes),
                 usual,
                 least);
-        if (total == VM_MEMORY
-                && figure.raiseGapsTo(vm -> leastMemory(source(vm), least), least)) {
+        if (total == VM_MEMORY && figure.raiseGapsTo(vm -> leastMemory(source(vm), least), least)) {
             remarks.ask(total);
             remarks.assume("The memory of " + Plural.grouped(figure.gaps(), "VM")
                     + (figure.isKnown()

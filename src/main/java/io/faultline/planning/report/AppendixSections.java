@@ -60,8 +60,7 @@ record AppendixSections(SectionWriter out) {
     void coverage(VmCoverage coverage, Function<Sentence, String> cite) {
         out.section("VMs to review");
         out.nestedBullets(coverage.entries().stream()
-                .map(entry ->
-                        new ReportBlock.Bullet(cite.apply(entry.check()), names(entry.names())))
+                .map(entry -> new ReportBlock.Bullet(cite.apply(entry.check()), names(entry.names())))
                 .toList());
     }
 
@@ -69,9 +68,7 @@ record AppendixSections(SectionWriter out) {
         out.section("Leaving VMware");
 
         out.nestedBullets(plan.work().stream()
-                .map(task -> new ReportBlock.Bullet(
-                        task.title() + ". " + task.detail(),
-                        names(task.vms())))
+                .map(task -> new ReportBlock.Bullet(task.title() + ". " + task.detail(), names(task.vms())))
                 .toList());
         out.subsection("Guest readiness");
         out.prose(MigrationPlan.NOTICE);
@@ -96,8 +93,6 @@ record AppendixSections(SectionWriter out) {
                         Units.count(vms.size()),
                         first.support().title()),
                 Optional.empty(),
-                first.support() == VmReadiness.Support.SUPPORTED
-                        ? ""
-                        : first.reason() + (out.isFull() ? names : ""));
+                first.support() == VmReadiness.Support.SUPPORTED ? "" : first.reason() + (out.isFull() ? names : ""));
     }
 }

@@ -38,7 +38,8 @@ public record BillOfMaterials(
         // Any quantity of a free item costs nothing.
         List<BillLine> missing = items.stream()
                 .filter(line -> line.kind().isMain() && priced.amount(line).isEmpty())
-                .filter(line -> priced.unitPrice(line).map(price -> price.signum() > 0).orElse(true))
+                .filter(line ->
+                        priced.unitPrice(line).map(price -> price.signum() > 0).orElse(true))
                 .toList();
         return new BillOfMaterials(design, prices, items, reservation, notes, MONTH, missing);
     }

@@ -91,7 +91,8 @@ public final class BillOfMaterialsJson {
         String design = root.path("design").asString("");
         var prices = new UnitPrices(root.path("currency").asString(""), ofKinds, ofItems);
         String reservation = root.path("reservation").asString("");
-        List<String> notes = root.path("notes").valueStream().map(JsonNode::asString).toList();
+        List<String> notes =
+                root.path("notes").valueStream().map(JsonNode::asString).toList();
         // A record of an earlier release keeps the partial totals that were signed.
         return root.has("period")
                 ? BillOfMaterials.of(design, prices, List.copyOf(lines), reservation, notes)

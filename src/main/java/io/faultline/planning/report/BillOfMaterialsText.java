@@ -31,8 +31,6 @@ public final class BillOfMaterialsText {
         return List.of("Item", "Site", "Quantity", "Unit price", "Amount").subList(0, bill.hasPrices() ? 5 : 3);
     }
 
-    
-
     static String name(BillLine item) {
         return item.title()
                 + (item.recurring() ? " (recurring)" : "")
@@ -81,7 +79,10 @@ public final class BillOfMaterialsText {
     /// Names the main items that prevent a total, such as `Not priced: Host.`; empty if there are none.
     public static String missing(BillOfMaterials bill) {
         return (titles("Not priced", bill, line -> bill.unitPrice(line).isEmpty())
-                        + titles("Quantity unknown", bill, line -> bill.unitPrice(line).isPresent()))
+                        + titles(
+                                "Quantity unknown",
+                                bill,
+                                line -> bill.unitPrice(line).isPresent()))
                 .strip();
     }
 

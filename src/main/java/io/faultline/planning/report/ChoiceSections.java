@@ -16,8 +16,9 @@ import java.util.Optional;
 record ChoiceSections(DecisionReasons reasons, UnitPrices prices, DecisionNotes notes) {
 
     void write(SectionWriter out) {
-        List<Position> dissent =
-                notes.positions().stream().filter(position -> !position.agrees()).toList();
+        List<Position> dissent = notes.positions().stream()
+                .filter(position -> !position.agrees())
+                .toList();
         out.section("Options considered");
         out.prose(standing() + (dissent.isEmpty() && notes.objections().isBlank() ? " " + agreement() : ""));
         List<TableRow> rows = new ArrayList<>();

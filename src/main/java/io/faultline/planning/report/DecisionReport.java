@@ -182,8 +182,8 @@ public final class DecisionReport {
         List<String> quoted = TechnologyReasons.quoted(design, out::cite);
         Stream<String> further =
                 advice.design().because().stream().map(this::cite).filter(line -> !quoted.contains(line));
-        out.bullets(
-                Stream.concat(TechnologyReasons.of(design, out::cite).stream(), further).toList());
+        out.bullets(Stream.concat(TechnologyReasons.of(design, out::cite).stream(), further)
+                .toList());
         lines("Trade-offs", advice.design().despite());
         ranking.filter(_ -> !first && !reasons.followsRecommendation())
                 .ifPresent(reason -> out.prose("Why the advisor did not rank it first: " + reason));

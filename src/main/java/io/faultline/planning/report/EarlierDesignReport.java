@@ -35,9 +35,16 @@ public final class EarlierDesignReport {
             out.section("Objections");
             out.quote(notes.objections());
         }
-        var file = new ReportSection(
-                2, "Scenario file", List.of(new ReportBlock.ScenarioFile(ScenarioText.of(scenario))));
+        var file =
+                new ReportSection(2, "Scenario file", List.of(new ReportBlock.ScenarioFile(ScenarioText.of(scenario))));
         return new Report(
-                title, "Decision record", "", out.finish(), List.of(), List.of(file), Optional.empty(), Optional.empty());
+                title,
+                "Decision record",
+                "",
+                out.finish(),
+                List.of(),
+                List.of(file),
+                Optional.empty(),
+                Optional.empty());
     }
 }

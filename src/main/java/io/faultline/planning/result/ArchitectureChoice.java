@@ -15,8 +15,7 @@ import java.util.Optional;
 /// @param trace what the architecture rules report about the design
 /// @param others for the recommendation, the architectures that have no design in the assessment; otherwise empty
 public record ArchitectureChoice(
-        String name, String qualifier, Check reason, List<Check> trace, List<OtherArchitecture> others,
-        Role role) {
+        String name, String qualifier, Check reason, List<Check> trace, List<OtherArchitecture> others, Role role) {
 
     /// Why a design is in the assessment.
     public enum Role {

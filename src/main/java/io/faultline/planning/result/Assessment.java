@@ -38,9 +38,7 @@ public record Assessment(
         DesignResult current = simulated.stream()
                 .filter(this::standsForNoPurchases)
                 .findFirst()
-                .map(same -> withoutPurchases
-                        .withVerdicts(withRunsOf(same))
-                        .withSweep(same.failures()))
+                .map(same -> withoutPurchases.withVerdicts(withRunsOf(same)).withSweep(same.failures()))
                 .orElse(withoutPurchases);
         return new Assessment(scenario, current, simulated, screening);
     }

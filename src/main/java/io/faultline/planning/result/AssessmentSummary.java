@@ -44,7 +44,8 @@ public record AssessmentSummary(List<DesignResult> designs) {
         }
         return ArchitectureChoice.Role.RECOMMENDED.isOf(designs.get(index))
                 && new RecommendationText(designs.subList(index, designs.size())).isRecommended()
-                && designs.get(index).failed().size() <= designs.getFirst().failed().size();
+                && designs.get(index).failed().size()
+                        <= designs.getFirst().failed().size();
     }
 
     /// Returns the answer and its reason.

@@ -38,8 +38,9 @@ public record ComparedDesigns(
         List<Integer> sizes = all.stream()
                 .filter(index -> !preferred.contains(index) && outlines.indexOf(outlines.get(index)) < index)
                 .toList();
-        List<Integer> offered =
-                all.stream().filter(index -> withSizes || !sizes.contains(index)).toList();
+        List<Integer> offered = all.stream()
+                .filter(index -> withSizes || !sizes.contains(index))
+                .toList();
         int failed = designs.getFirst().failed().size();
         Stream<Integer> others = offered.stream()
                 .filter(index -> designs.get(index).failed().size() <= failed)

@@ -121,7 +121,8 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
     private String withoutObjection(DesignResult other) {
         return other.choice()
                 .filter(choice -> !choice.qualifier().isEmpty() && !isObjection(choice.reason()))
-                .map(choice -> choice.reason().text() + (selected == 0 ? " The advisor ranks the chosen size first." : ""))
+                .map(choice ->
+                        choice.reason().text() + (selected == 0 ? " The advisor ranks the chosen size first." : ""))
                 .orElseGet(() -> "The assessment finds it no worse than the chosen design."
                         + (other.drawback().isEmpty() ? "" : " Main drawback: " + other.drawback()));
     }
@@ -135,10 +136,11 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
                 .filter(check -> isObjection(check) && !appliesToChosen(check))
                 .findFirst()
                 // A warning such as "More complex" compares with the recommendation.
-                .map(check -> (check.result() == CheckOutcome.WARNING && recommended().isPresent() && !followsRecommendation()
-                                ? "Ranked below the recommendation. "
-                                : "")
-                        + check.text());
+                .map(check ->
+                        (check.result() == CheckOutcome.WARNING && recommended().isPresent() && !followsRecommendation()
+                                        ? "Ranked below the recommendation. "
+                                        : "")
+                                + check.text());
     }
 
     private boolean appliesToChosen(Check objection) {

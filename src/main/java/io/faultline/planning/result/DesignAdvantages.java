@@ -72,7 +72,8 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
 
     private static Optional<String> shorter(Optional<RecoveryFigure> ours, Optional<RecoveryFigure> theirs) {
         return ours.flatMap(own -> theirs.filter(longer -> longer.value().isPositive()
-                        && own.value().toMillis() <= CLEARLY_SHORTER * longer.value().toMillis())
+                        && own.value().toMillis()
+                                <= CLEARLY_SHORTER * longer.value().toMillis())
                 .map(longer -> own.text() + " instead of " + longer.text()));
     }
 
@@ -80,7 +81,7 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
     private static Optional<String> predicate(DesignAim aim) {
         return switch (aim) {
             case LEAST_CHANGE -> Optional.of("needs the least change");
-            
+
             case SMALLER_HOSTS, SMALLEST_HOSTS -> Optional.of("uses smaller hosts");
             case MATCHING_HOSTS -> Optional.of("adds hosts that match the existing ones");
             case LEAST_COST, FEWEST_HOSTS, BEST_RECOVERY, OTHER_STORAGE, AS_SPECIFIED -> Optional.empty();

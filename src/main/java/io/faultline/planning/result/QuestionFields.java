@@ -1,6 +1,4 @@
 package io.faultline.planning.result;
-import io.faultline.advisor.TargetHardware;
-import io.faultline.advisor.Holdings;
 
 import static io.faultline.advisor.ScenarioField.AZURE;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
@@ -41,9 +39,12 @@ import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 import static io.faultline.advisor.ScenarioField.WRITES;
+
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Told;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.result.verdict.Check;
@@ -91,7 +92,8 @@ public final class QuestionFields {
                 .sorted(Comparator.comparing(Check::topic))
                 .flatMap(QuestionFields::named);
         return relevant(fields, design, design.scenario())
-                .filter(field -> !OPTIONAL.contains(field) && !design.design().values().isStated(field))
+                .filter(field ->
+                        !OPTIONAL.contains(field) && !design.design().values().isStated(field))
                 .filter(field -> !known.has(field) && !(replaced && TargetHardware.HOST_FIELDS.contains(field)))
                 .distinct()
                 .toList();

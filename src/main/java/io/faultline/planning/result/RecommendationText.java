@@ -1,6 +1,6 @@
 package io.faultline.planning.result;
-import io.faultline.advisor.ScenarioField;
 
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.result.hardware.ArchitectureName;
 import io.faultline.planning.result.verdict.Check;

@@ -53,8 +53,7 @@ record AzureFailoverProcedures(RunbookContext context, List<Vm> vms, String loca
         List<StepPlan> steps =
                 start("Start test copies of", "TestFailover", TESTING, found -> Optional.ofNullable(found.test()));
         steps.getFirst()
-                .note(
-                        "Add -AzureVMNetworkId with the ID of an isolated virtual network. ")
+                .note("Add -AzureVMNetworkId with the ID of an isolated virtual network. ")
                 .inSimulation("Azure networks are not simulated.");
         context.batches(vms)
                 .forEach(batch -> steps.add(finish("Delete the test copies of", batch, "TestFailoverCleanup", TESTING)

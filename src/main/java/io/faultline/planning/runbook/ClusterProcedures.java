@@ -141,8 +141,12 @@ final class ClusterProcedures {
     private ProcedurePlan siteFailback(List<HostId> site) {
         List<StepPlan> steps = new ArrayList<>();
         for (HostId host : site) {
-            steps.addAll(moveBack(Nodes.named(List.of(host)), site.size() == 1 && moves.isFilledOnReturn(host),
-                    context.batches(context.vms().stream().filter(vm -> !vm.owner().equals(host)).toList()),
+            steps.addAll(moveBack(
+                    Nodes.named(List.of(host)),
+                    site.size() == 1 && moves.isFilledOnReturn(host),
+                    context.batches(context.vms().stream()
+                            .filter(vm -> !vm.owner().equals(host))
+                            .toList()),
                     context.batches(context.vmsOn(host))));
         }
         return failback("site", site, steps);

@@ -126,13 +126,11 @@ public final class ClusterSteps {
         String expected = "The drives of the node are " + (enable ? "in" : "out of") + " maintenance mode.";
         if (!pooled) {
             return context.design().storage().kind() == StorageLayout.Kind.POOL
-                    ? List.of(StepPlan.manual(
-                            title,
-                            "Cluster " + cluster.id(),
-                            "Run this in the same session.",
-                            expected).commands("$cluster = " + PowerShellText.literal(cluster.id())
-                                    + "\nGet-StorageFaultDomain -CimSession $cluster -Type StorageScaleUnit | Where-Object FriendlyName -eq $hostName |\n    "
-                                    + verb + "-StorageMaintenanceMode -CimSession $cluster"))
+                    ? List.of(
+                            StepPlan.manual(title, "Cluster " + cluster.id(), "Run this in the same session.", expected)
+                                    .commands("$cluster = " + PowerShellText.literal(cluster.id())
+                                            + "\nGet-StorageFaultDomain -CimSession $cluster -Type StorageScaleUnit | Where-Object FriendlyName -eq $hostName |\n    "
+                                            + verb + "-StorageMaintenanceMode -CimSession $cluster"))
                     : List.of();
         }
         StepPlan step = step(title)
@@ -168,7 +166,6 @@ public final class ClusterSteps {
         return new StepPlan("Validate the hosts for " + cluster.id(), RunbookContext.hostNames(cluster.nodes()))
                 .note(
                         "Restart a host if the installation asks for it. Read the validation report, and continue only if no test failed.")
-                
                 .hosts(cluster.nodes())
                 .run("$joining = " + PowerShellText.array(joining))
                 .run("$tests = 'Inventory', " + PowerShellText.list(categories))
@@ -194,5 +191,4 @@ public final class ClusterSteps {
                         "all nodes to be Up", "-not (" + NODES + " | Where-Object State -ne 'Up')", 10, REJOIN_LIMIT)
                 .expect("Each host is a node of the cluster.", "Hosts", cluster.nodes(), FabricState::isNode);
     }
-
 }

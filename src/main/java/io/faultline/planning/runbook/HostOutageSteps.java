@@ -26,11 +26,12 @@ record HostOutageSteps(RunbookContext context, HostId host, List<Vm> vms) {
         List<Vm> migrated = members.stream().filter(vm -> !vms.contains(vm)).toList();
         for (HostFilter partners : List.of(new HostFilter(members, false), new HostFilter(migrated, true))) {
             if (!partners.candidates().isEmpty()) {
-                step.forEach(VmLoop.continuing(partners.batch("", host))
-                        .group("Redundant")
-                        .findPrimary(PowerShellText.array(context.productionHosts()))
-                        .run(
-                                "if ($vm.Heartbeat -notlike 'Ok*') { throw 'No heartbeat, so its redundant partner must keep running.' }"));
+                step.forEach(
+                        VmLoop.continuing(partners.batch("", host))
+                                .group("Redundant")
+                                .findPrimary(PowerShellText.array(context.productionHosts()))
+                                .run(
+                                        "if ($vm.Heartbeat -notlike 'Ok*') { throw 'No heartbeat, so its redundant partner must keep running.' }"));
             }
         }
         return List.of(step.confirm()
@@ -110,6 +111,7 @@ record HostOutageSteps(RunbookContext context, HostId host, List<Vm> vms) {
     }
 
     private VmLoop startLoop() {
-        return VmLoop.continuing(stopped()).run("Find-VM $name $hosts | Where-Object State -in 'Off', 'Saved' | Start-VM");
+        return VmLoop.continuing(stopped())
+                .run("Find-VM $name $hosts | Where-Object State -in 'Off', 'Saved' | Start-VM");
     }
 }

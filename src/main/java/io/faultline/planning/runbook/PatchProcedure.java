@@ -1,7 +1,5 @@
 package io.faultline.planning.runbook;
 
-import static io.faultline.planning.runbook.PowerShellText.literal;
-
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.fabric.HostId;

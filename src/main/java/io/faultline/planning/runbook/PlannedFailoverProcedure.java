@@ -51,7 +51,7 @@ record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup)
             }
             """;
 
-                /// Returns the planned failover and its failback; none unless the design needs planned site moves.
+    /// Returns the planned failover and its failback; none unless the design needs planned site moves.
     List<ProcedurePlan> thereAndBack() {
         return selectsSite()
                 ? List.of(
@@ -72,13 +72,16 @@ record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup)
     private ProcedurePlan plan(Kind kind, UnaryOperator<String> title, boolean back) {
         List<HostId> to = back ? common.set().primaryHosts() : common.set().replicaHosts();
         List<StepPlan> steps = common.perBatch(batch -> move(batch, to));
-        steps.getFirst().define(common.primary().definition()).define(common.replica().definition());
+        steps.getFirst()
+                .define(common.primary().definition())
+                .define(common.replica().definition());
         steps.getFirst()
                 .define(
                         selectsSite()
                                 ? "if ($site -eq 'second') { $from = $primaryHosts; $to = $replicaHosts } else { $from = $replicaHosts; $to = $primaryHosts }"
                                 : "$from = $replicaHosts; $to = $primaryHosts");
-        String destination = selectsSite() ? "The destination site" : common.primary().location();
+        String destination =
+                selectsSite() ? "The destination site" : common.primary().location();
         steps.addAll(common.perBatch(batch -> ReplicationSteps.await(common.context(), batch, to, "$to", destination)));
         ProcedurePlan plan = common.procedure(
                         kind,
@@ -103,7 +106,8 @@ record PlannedFailoverProcedure(ReplicaSetSteps common, ReplicaSetupSteps setup)
     }
 
     private StepPlan move(VmBatch batch, List<HostId> to) {
-        String source = selectsSite() ? "The site where the VMs run" : common.replica().location();
+        String source =
+                selectsSite() ? "The site where the VMs run" : common.replica().location();
         return setup.withCertificates(new StepPlan("Shut down and fail over " + batch.title(), source))
                 .note(
                         "All VMs are checked first. If one cannot be moved, it is started where it was, and the step stops.")

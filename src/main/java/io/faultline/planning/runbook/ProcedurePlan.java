@@ -58,7 +58,14 @@ public record ProcedurePlan(
     /// Puts the steps that prepare the session first.
     public ProcedurePlan withSession(RunbookContext context) {
         return new ProcedurePlan(
-                kind, title, purpose, preconditions, new ProcedureSession(context, this).steps(), exercises, watched, parameter);
+                kind,
+                title,
+                purpose,
+                preconditions,
+                new ProcedureSession(context, this).steps(),
+                exercises,
+                watched,
+                parameter);
     }
 
     public ProcedurePlan measuring(List<Vm> vms, Need need, Technology... technologies) {

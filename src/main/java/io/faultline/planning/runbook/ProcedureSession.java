@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 /// Collects the parameter, VMs and variables that the steps of a procedure share, and defines them in a step.
 final class ProcedureSession {
 
-    
-
     /// Keeps a step within the 40,000 characters of the console.
     private static final int LIST_CHARACTERS = 30_000;
 
@@ -140,7 +138,11 @@ final class ProcedureSession {
         }
         StepPlan last = steps.getLast()
                 .run(parameter().map(ProcedureParameter::statements).orElse(""))
-                .run(ownVmsOnly ? "$vmTable = @($vmTable | Where-Object { " + new HostFilter(vms, true).condition() + " })" : "")
+                .run(
+                        ownVmsOnly
+                                ? "$vmTable = @($vmTable | Where-Object { " + new HostFilter(vms, true).condition()
+                                        + " })"
+                                : "")
                 .run(hasTable() ? "$vmNames = @($vmTable | ForEach-Object { $_.Name })" : "");
         shared.stream().filter(text -> !text.startsWith("function ")).forEach(last::run);
         shared.stream().filter(text -> text.startsWith("function ")).forEach(last::run);

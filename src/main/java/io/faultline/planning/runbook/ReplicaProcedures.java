@@ -84,9 +84,7 @@ final class ReplicaProcedures {
                 common.step("Turn off the outdated copies of", batch, common.primary())
                         .note("They become replicas, and their changes that were never replicated are overwritten.")
                         .confirm()
-                        .forEach(VmLoop.continuing(batch)
-                                .find("$primaryHosts")
-                                .run("""
+                        .forEach(VmLoop.continuing(batch).find("$primaryHosts").run("""
                                 if ($vm.ReplicationMode -eq 'Replica') { return }
                                 if ((Find-VM $name $replicaHosts).ReplicationState -ne 'FailedOver') { throw 'Complete its failover first.' }
                                 if ($vm.State -ne 'Off') { Stop-VM -VM $vm -TurnOff -Force }
@@ -107,7 +105,7 @@ final class ReplicaProcedures {
                                 common.replicas(batch)
                                         .run(
                                                 "if ($vm.ReplicationMode -ne 'Primary') { Set-VMReplication -VM $vm -Reverse"
-                                                + " -ReplicaServerName (Get-VMReplication -VM $vm).PrimaryServerName"
+                                                        + " -ReplicaServerName (Get-VMReplication -VM $vm).PrimaryServerName"
                                                         + setup.thumbprint("$vm.ComputerName") + " }",
                                                 "if ((Get-VMReplication -VM $vm).State -eq 'ReadyForInitialReplication') { Start-VMInitialReplication -VM $vm }")),
                 "The VMs that failed over are now the primary VMs.",

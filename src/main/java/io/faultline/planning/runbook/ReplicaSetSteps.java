@@ -108,7 +108,6 @@ record ReplicaSetSteps(RunbookContext context, ReplicaSet set, List<ReplicaSet> 
                         .toList());
     }
 
-
     String failedHosts() {
         return PowerShellText.list(set.local() ? set.primaryHosts() : context.productionHosts());
     }

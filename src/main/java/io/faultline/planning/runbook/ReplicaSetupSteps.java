@@ -64,7 +64,7 @@ public final class ReplicaSetupSteps {
 
     /// Returns the VMs of a set. The titles name their host if the hosts of one site replicate to each other.
     public static List<VmBatch> batches(RunbookContext context, ReplicaSet set) {
-        
+
         return context.batches(set.vms()).stream()
                 .map(batch -> new VmBatch(batch.title() + set.titleSuffix(), batch.vms()))
                 .toList();

@@ -45,7 +45,8 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
         precopied.ifPresent(procedures.getLast().steps().getFirst()::inSimulation);
         procedures.add(PatchProcedure.of(context));
         context.cluster().ifPresent(cluster -> procedures.addAll(new ClusterProcedures(context, cluster).all()));
-        sets.forEach(set -> procedures.addAll(new ReplicaProcedures(new ReplicaSetSteps(context, set, sets), replica).all()));
+        sets.forEach(set ->
+                procedures.addAll(new ReplicaProcedures(new ReplicaSetSteps(context, set, sets), replica).all()));
         procedures.addAll(azure.all());
         procedures.addAll(manualProcedures(context));
         procedures.removeIf(procedure -> procedure.steps().isEmpty());
@@ -79,9 +80,8 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
         notes.add(
                 "A disruptive step changes nothing unless you type " + RunbookStep.CONFIRMATION
                         + ". If a step fails, it lists the VMs: remove the cause and run it again. Do not skip it unless the procedure says so.");
-        notes.add(
-                "Emergencies come first, but all procedures depend on the setup at the end. "
-                        + "Manual steps were not simulated. Measured outages leave them out, and are not worst cases.");
+        notes.add("Emergencies come first, but all procedures depend on the setup at the end. "
+                + "Manual steps were not simulated. Measured outages leave them out, and are not worst cases.");
         notes.addAll(RunbookNames.notes(context));
         VmCoverage coverage = context.assessed().coverage();
         if (!coverage.unprotected().isEmpty()) {

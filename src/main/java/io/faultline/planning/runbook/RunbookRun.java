@@ -173,7 +173,11 @@ public final class RunbookRun implements AutoCloseable {
                 .map(verdict -> new RecoveryTarget(
                         verdict.workload(),
                         procedure.watched().stream()
-                                .filter(vm -> design.design().vms().get(vm.id().index()).group() == verdict.group())
+                                .filter(vm -> design.design()
+                                                .vms()
+                                                .get(vm.id().index())
+                                                .group()
+                                        == verdict.group())
                                 .map(vm -> vm.id().title())
                                 .toList(),
                         verdict.demand().rto().optional(),
@@ -187,7 +191,8 @@ public final class RunbookRun implements AutoCloseable {
                 ? List.of()
                 : design.requirements().stream()
                         .filter(procedure.exercises())
-                        .flatMap(verdict -> measured.result(verdict).map(result -> target(procedure, verdict, result)).stream())
+                        .flatMap(verdict ->
+                                measured.result(verdict).map(result -> target(procedure, verdict, result)).stream())
                         .toList();
     }
 
@@ -210,7 +215,10 @@ public final class RunbookRun implements AutoCloseable {
                 verdict.finalState(),
                 met,
                 (met ? "Met" : "Missed") + " in this run"
-                        + procedure.parameter().map(parameter -> " (" + parameter.selection() + ")").orElse("")
+                        + procedure
+                                .parameter()
+                                .map(parameter -> " (" + parameter.selection() + ")")
+                                .orElse("")
                         + (verdict.workload().isEmpty() ? "" : " for " + verdict.workload()) + ": " + outage + loss
                         + ".");
     }

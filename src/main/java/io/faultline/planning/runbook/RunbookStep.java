@@ -40,7 +40,18 @@ public record RunbookStep(
 
     RunbookStep withText(String newScript, String newObserved) {
         return new RunbookStep(
-                number, title, location, instruction, newScript, disruptive, event, expected, status, newObserved, time, commands);
+                number,
+                title,
+                location,
+                instruction,
+                newScript,
+                disruptive,
+                event,
+                expected,
+                status,
+                newObserved,
+                time,
+                commands);
     }
 
     /// Returns the script, or the commands of a manual step.

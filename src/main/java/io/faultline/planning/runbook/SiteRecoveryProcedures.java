@@ -129,12 +129,13 @@ final class SiteRecoveryProcedures {
             uses.add("the policy " + name + " for " + (only ? "the VMs that the next steps list" : tiers(members)));
         });
         steps.add(StepPlan.manual(
-                "Enable replication to Azure",
-                location,
-                "Enable replication with " + String.join(", and with ", uses)
-                        + ". This needs their operating system disks "
-                        + "and Azure resources.",
-                "Each VM is Protected.").assumedDone());
+                        "Enable replication to Azure",
+                        location,
+                        "Enable replication with " + String.join(", and with ", uses)
+                                + ". This needs their operating system disks "
+                                + "and Azure resources.",
+                        "Each VM is Protected.")
+                .assumedDone());
         plans.forEach((name, batch) -> steps.add(create(
                         inContainer(
                                         "Create a recovery plan for " + batch.title(),

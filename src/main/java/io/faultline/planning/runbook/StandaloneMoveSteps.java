@@ -40,7 +40,10 @@ record StandaloneMoveSteps(RunbookContext context, HostId host, Map<Vm, HostId> 
                     batch.vms().stream().map(this::via).distinct().toList();
             for (HostId source : sources.isEmpty() ? List.of(host) : sources) {
                 boolean first = sources.indexOf(source) <= 0;
-                steps.add(step("Live migrate " + batch.title() + " back", first ? "A Via host" : "The next Via host", source)
+                steps.add(step(
+                                "Live migrate " + batch.title() + " back",
+                                first ? "A Via host" : "The next Via host",
+                                source)
                         .note("Repeat this on each Via host of the selected host's VMs.")
                         .forEach(loop(batch, HostFilter.COLUMN, "Folder", ELSEWHERE))
                         .expect(
@@ -69,7 +72,8 @@ record StandaloneMoveSteps(RunbookContext context, HostId host, Map<Vm, HostId> 
 
     private StepPlan step(String title, String location, HostId source) {
         return new StepPlan(title, location)
-                .note("Sign in there, repeat the first two steps, and run this step in that session, so that it needs no delegation.")
+                .note(
+                        "Sign in there, repeat the first two steps, and run this step in that session, so that it needs no delegation.")
                 .note(movesStorage() ? "Check the placeholders in Folder and ViaFolder." : "")
                 .after("The console signs in to " + source + ".", "mstsc " + literal("/v:" + source))
                 .confirm();
@@ -89,7 +93,8 @@ record StandaloneMoveSteps(RunbookContext context, HostId host, Map<Vm, HostId> 
                 skip,
                 "Move-VM -VM $vm -DestinationHost $row." + hostColumn
                         + (movesStorage()
-                                ? " -IncludeStorage -DestinationStoragePath \"$($row." + folderColumn + ")\\$($vm.VMId)\""
+                                ? " -IncludeStorage -DestinationStoragePath \"$($row." + folderColumn
+                                        + ")\\$($vm.VMId)\""
                                 : ""));
     }
 }

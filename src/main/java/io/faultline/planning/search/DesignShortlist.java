@@ -1,8 +1,4 @@
 package io.faultline.planning.search;
-import io.faultline.planning.result.verdict.VerdictState;
-import java.util.stream.Stream;
-import java.util.EnumSet;
-import io.faultline.planning.result.ArchitectureChoice.Role;
 
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
@@ -16,24 +12,28 @@ import io.faultline.planning.assessment.check.HostSizes;
 import io.faultline.planning.design.Architecture;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.ArchitectureChoice;
+import io.faultline.planning.result.ArchitectureChoice.Role;
 import io.faultline.planning.result.DesignAim;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.DesignTitle;
 import io.faultline.planning.result.hardware.ArchitectureName;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.sizing.HardwareOrder;
 import io.faultline.planning.search.sizing.HardwareSearch;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Selects the designs that are assessed in full: the recommendation, another size of it, and the alternatives that are
 /// best at something. Designs without open questions and the architectures that the user has added follow them, and
@@ -92,9 +92,8 @@ final class DesignShortlist {
     private void addConfirmed() {
         DesignPlan first = listed.getFirst().plan();
         int open = isUnknown(first) ? 1 : 0;
-        boolean openAlternative = listed.stream()
-                .map(Listed::plan)
-                .anyMatch(plan -> plan.type() != first.type() && isUnknown(plan));
+        boolean openAlternative =
+                listed.stream().map(Listed::plan).anyMatch(plan -> plan.type() != first.type() && isUnknown(plan));
         Set<StandardArchitecture> confirmed = listed.stream()
                 .map(Listed::plan)
                 .filter(DesignShortlist::meetsEverything)

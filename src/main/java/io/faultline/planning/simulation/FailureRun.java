@@ -74,7 +74,11 @@ public final class FailureRun {
 
     /// Returns the state that the environment has reached without operators.
     public FabricState unattendedState() {
-        return started().recovery().intervention().map(Trial.Intervention::found).orElseGet(this::state);
+        return started()
+                .recovery()
+                .intervention()
+                .map(Trial.Intervention::found)
+                .orElseGet(this::state);
     }
 
     /// Returns when the failure struck, from the start of the environment.

@@ -202,14 +202,13 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         Attempt attempt = bench.attempt();
         Optional<Runbook> stored = rehearsals.find(attempt.id());
         stored.ifPresent(runbook -> bench.markPrepared(preparedCommands(runbook)));
-        Optional<RunbookPane> rehearsal = stored
-                .flatMap(runbook -> workshopSandboxes
-                        .findWorkshop(attempt.id())
-                        .map(workshop -> new RunbookPane(
-                                new RehearsalSession(runbook, attempt, workbench.sandboxHistory(attempt.id())),
-                                new RehearsalStorage(rehearsals, workshop, attempt.id()),
-                                bench,
-                                retries)));
+        Optional<RunbookPane> rehearsal = stored.flatMap(runbook -> workshopSandboxes
+                .findWorkshop(attempt.id())
+                .map(workshop -> new RunbookPane(
+                        new RehearsalSession(runbook, attempt, workbench.sandboxHistory(attempt.id())),
+                        new RehearsalStorage(rehearsals, workshop, attempt.id()),
+                        bench,
+                        retries)));
         if (rehearsal.isPresent()) {
             ManualLink.assign(this, ManualSections.REHEARSAL);
             bench.layout().text(bench.slot(rehearsal.get()));

@@ -37,7 +37,10 @@ public final class RunbookStepView extends Div {
             add(labeled("Disruptive", "It changes nothing until you type " + RunbookStep.CONFIRMATION + "."));
         }
         if (!step.instruction().isEmpty()) {
-            add(step.isManual() ? labeled("Manual step, not simulated", step.instruction()) : new Paragraph(step.instruction()));
+            add(
+                    step.isManual()
+                            ? labeled("Manual step, not simulated", step.instruction())
+                            : new Paragraph(step.instruction()));
         }
         add(labeled("Expected result", step.expected()));
         if (!step.code().isEmpty()) {

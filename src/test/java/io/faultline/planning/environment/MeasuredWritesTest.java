@@ -72,7 +72,8 @@ class MeasuredWritesTest {
 
     @Test
     void vmsOutOfScopeDoNotCount() {
-        Holdings have = environment(VMS, ALL + "outOfScope: [Backup]").scenario().have();
+        Holdings have =
+                environment(VMS, ALL + "outOfScope: [Backup]").scenario().have();
 
         assertThat(have.get(AVERAGE_WRITES)).contains(5 * MB);
         assertThat(have.get(WRITES)).contains(10 * MB);
@@ -80,8 +81,11 @@ class MeasuredWritesTest {
 
     @Test
     void aStatedPeakOutranksTheSamplesAndAnUnmeasuredVmLeavesThePeakUnknown() {
-        Holdings stated = environment(VMS, ALL + "have: { writes: 80MB/s }").scenario().have();
-        Holdings partial = environment(List.of(VMS.getFirst(), vm("New", "a", 8)), ALL).scenario().have();
+        Holdings stated =
+                environment(VMS, ALL + "have: { writes: 80MB/s }").scenario().have();
+        Holdings partial = environment(List.of(VMS.getFirst(), vm("New", "a", 8)), ALL)
+                .scenario()
+                .have();
 
         assertThat(stated.get(WRITES)).contains(80 * MB);
         assertThat(stated.has(PEAK_DURATION)).isFalse();
@@ -92,7 +96,8 @@ class MeasuredWritesTest {
     @Test
     void aDipDoesNotEndAPeakAndPeaksOfDifferentRunsAddUp() {
         WriteSamples dip = samples(0, 0, 0, 10, 0, 10, 0, 0, 0, 0);
-        var later = new WriteSamples(Instant.EPOCH.plusSeconds(1), 3_000, dip.kilobytesPerSecond().reversed());
+        var later = new WriteSamples(
+                Instant.EPOCH.plusSeconds(1), 3_000, dip.kilobytesPerSecond().reversed());
 
         assertThat(WriteLoad.of(List.of(dip))).isEqualTo(new WriteLoad(2 * MB, 10 * MB, Duration.ofSeconds(525)));
         assertThat(WriteLoad.of(List.of(dip, later)).peak()).isEqualTo(20 * MB);

@@ -33,7 +33,8 @@ class ChoiceSectionsTest {
     void anotherDesignThanTheRecommendationIsExplainedByItsAdvantages() {
         Report report = report(NO_SECOND_SITE, "Cluster with Replica", notes("Our data stays here.", ""));
 
-        assertThat(signed(report)).contains("The decision differs from the advisor's recommendation, Cluster with Site Recovery.");
+        assertThat(signed(report))
+                .contains("The decision differs from the advisor's recommendation, Cluster with Site Recovery.");
         assertThat(option(report, "Cluster with Replica"))
                 .contains("Chosen", "Compared with Cluster with Site Recovery, it meets the site failure requirement")
                 .doesNotContain(LOST_BECAUSE);
@@ -76,7 +77,8 @@ class ChoiceSectionsTest {
         var agrees = new Position("Ada", true, "agrees", "It is simple.");
         var silent = new Position("Linus", false, "objects to all designs", "");
         var dissents = new Position("Grace", false, "prefers Cluster with Replica", "No data in Azure.");
-        Report report = report(NO_SECOND_SITE, RECOMMENDED, notes("Cheap.", "Legal objects.", dissents, silent, agrees));
+        Report report =
+                report(NO_SECOND_SITE, RECOMMENDED, notes("Cheap.", "Legal objects.", dissents, silent, agrees));
 
         assertThat(signed(report))
                 .containsSubsequence("## Objections", "2 objections among the 3 stated positions:", "> Legal objects.")
@@ -92,7 +94,8 @@ class ChoiceSectionsTest {
     @Test
     void keepingTheHostsIsAnOptionOnlyIfThereAreHosts() {
         String needs = "needs: {unplannedHostFailure: {rto: 10m}, storageMoveWithoutDowntime: yes}\n";
-        Report newBuild = DecisionReportTest.report(needs + "have: {vmCount: 25, vcpus: 80, vmMemory: 400GB, vmStorage: 10TB}");
+        Report newBuild =
+                DecisionReportTest.report(needs + "have: {vmCount: 25, vcpus: 80, vmMemory: 400GB, vmStorage: 10TB}");
         Report upgrade = DecisionReportTest.report(
                 needs + "have: {hosts: 3, sharedStorage: yes, hostMemory: 256GB, vmMemory: 600GB, vcpus: 60}");
 
@@ -123,7 +126,8 @@ class ChoiceSectionsTest {
 
     private static Report report(String yaml, String name, DecisionNotes notes) {
         Scenario scenario = TestReports.scenario(yaml);
-        List<DesignResult> designs = new Assessor(Advisor.shipped()).assess(scenario).allDesigns();
+        List<DesignResult> designs =
+                new Assessor(Advisor.shipped()).assess(scenario).allDesigns();
         int selected = designs.stream().map(DesignResult::label).toList().indexOf(name);
         return DecisionReport.write(scenario, designs, selected, Optional.empty(), List.of(), Optional.empty(), notes);
     }

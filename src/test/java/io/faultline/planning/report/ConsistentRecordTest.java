@@ -38,8 +38,7 @@ class ConsistentRecordTest {
     void similarFiguresAreToldApart() {
         assertThat(ReportMarkdown.write(TWO_SITES))
                 .containsPattern("Datacenter \\(to confirm\\) at the second site for [0-9,]+\\.00")
-                .contains(
-                        "at least 22 TB as drives are sold", "Order, usable capacity", "specification: Host,")
+                .contains("at least 22 TB as drives are sold", "Order, usable capacity", "specification: Host,")
                 .contains("Cluster networks for heartbeats")
                 .doesNotContain("(fallback)", "The design requires", "The only condition");
     }
@@ -164,7 +163,8 @@ class ConsistentRecordTest {
 
             assertThat(MigrationPlan.of(environment).orElseThrow().windows())
                     .as(target)
-                    .isEqualTo(MigrationPlan.of(environment, design).orElseThrow().windows());
+                    .isEqualTo(
+                            MigrationPlan.of(environment, design).orElseThrow().windows());
         }
     }
 

@@ -114,7 +114,11 @@ class OrderableBillTest {
         try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(BillOfMaterialsWorkbook.write(bill)))) {
             assertThat(workbook.getFirstSheet().read())
                     .extracting(row -> row.getCellText(0))
-                    .containsSubsequence("Host", "Recurring charges, per month", "WAN link", bill.notes().getLast())
+                    .containsSubsequence(
+                            "Host",
+                            "Recurring charges, per month",
+                            "WAN link",
+                            bill.notes().getLast())
                     .doesNotContain("Partial one-time total", "Recurring total");
         }
     }

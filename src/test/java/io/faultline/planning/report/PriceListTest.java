@@ -82,8 +82,8 @@ class PriceListTest {
 
     @Test
     void aFrozenBillOfAnEarlierReleaseKeepsItsPartialTotalAndItsPeriod() {
-        var json = BillOfMaterialsJson.write(BillOfMaterials.of(
-                REPLICA, new UnitPrices("EUR", Map.of("secondSite", BigDecimal.TEN), Map.of())));
+        var json = BillOfMaterialsJson.write(
+                BillOfMaterials.of(REPLICA, new UnitPrices("EUR", Map.of("secondSite", BigDecimal.TEN), Map.of())));
 
         assertThat(BillOfMaterialsText.total(BillOfMaterialsJson.read(json))).startsWith("No total. Not priced: Host");
         json.remove("period");
@@ -108,12 +108,12 @@ class PriceListTest {
                 .prices();
         DesignResult open = assess(TestReports.scenario("""
                         needs: { unplannedHostFailure: yes }
-                        have: { hosts: 3, sharedStorage: yes, witness: yes }"""))
-                .recommended();
+                        have: { hosts: 3, sharedStorage: yes, witness: yes }""")).recommended();
 
         assertThat(new PriceList(UNPRICED.designs(), noSite).cheaperThan(AZURE)).isEmpty();
         assertThat(open.finalState()).isEqualTo(VerdictState.UNKNOWN);
-        assertThat(new PriceList(List.of(AZURE, open), prices).cheaperThan(AZURE)).isEmpty();
+        assertThat(new PriceList(List.of(AZURE, open), prices).cheaperThan(AZURE))
+                .isEmpty();
     }
 
     @Test

@@ -59,9 +59,7 @@ class SignedPartPropertiesTest {
             assertLinesAndTotal(signed, "Recurring charges", bill.recurring());
             bill.notes().forEach(note -> assertThat(signed.summary().toString()).containsOnlyOnce(note));
             assertConditions(signed, design, bill);
-            assertThat(ReportMarkdown.write(signed))
-                    .doesNotContain("…")
-                    .contains("| Chosen | ");
+            assertThat(ReportMarkdown.write(signed)).doesNotContain("…").contains("| Chosen | ");
             assertThat(ReportMarkdown.write(full.asPrinted()))
                     .doesNotContainPattern("\\b[A-Z]{2,3}-\\d{3}\\b")
                     .doesNotContain("```yaml", "https://", "Values not specified", "Rule trace");
@@ -102,7 +100,8 @@ class SignedPartPropertiesTest {
                 .reduce(BigDecimal::add);
         assertThat(sum).isEqualTo(bill.sum());
         assertThat(printedTotal)
-                .isEqualTo(sum.filter(_ -> bill.missing().isEmpty()).map(total -> String.format(Locale.ROOT, "%,.2f EUR", total)));
+                .isEqualTo(sum.filter(_ -> bill.missing().isEmpty())
+                        .map(total -> String.format(Locale.ROOT, "%,.2f EUR", total)));
         printedTotal.ifPresent(
                 total -> assertThat(signed.summary().getFirst().toString()).contains(": " + total));
     }

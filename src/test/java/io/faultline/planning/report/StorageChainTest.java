@@ -47,8 +47,8 @@ class StorageChainTest {
                         List.of("+ Headroom (20% free)", "49.2 TiB", "54.1 TB"),
                         List.of("2 volumes, rounded up", "49.5 TiB", "54.4 TB"),
                         List.of("Order, usable capacity", "50 TiB", "55 TB"));
-        String record = ReportMarkdown.write(
-                TestReports.of(TestReports.scenario(yaml), Optional.empty(), DecisionNotes.NONE));
+        String record =
+                ReportMarkdown.write(TestReports.of(TestReports.scenario(yaml), Optional.empty(), DecisionNotes.NONE));
         assertThat(design.figures().storage())
                 .hasSize(2)
                 .flatMap(StorageChain::rows)
@@ -115,8 +115,7 @@ class StorageChainTest {
         DesignResult design = assess("""
                         needs: { unplannedHostFailure: { rpo: 15m, rto: 2h } }
                         have: { vmCount: 6, vmMemory: 80GB, vmStorage: 3TB, writes: 1MB/s, sharedStorage: no, azure: no }
-                        target: replace""")
-                .getFirst();
+                        target: replace""").getFirst();
 
         assertThat(design.figures().sums().getLast().text())
                 .isEqualTo("3 TiB + 3 TiB copies + 1.5 TiB headroom (20% free) = 7.5 TiB");
@@ -132,6 +131,8 @@ class StorageChainTest {
     }
 
     private static List<DesignResult> assess(String yaml) {
-        return new Assessor(Advisor.shipped()).assess(TestReports.scenario(yaml)).designs();
+        return new Assessor(Advisor.shipped())
+                .assess(TestReports.scenario(yaml))
+                .designs();
     }
 }

@@ -168,10 +168,7 @@ class SummaryPagesTest {
         Report report = recordOf(TestReports.findings(environment, List.of(), List.of(), List.of()));
 
         assertThat(report.summary().getFirst().toString())
-                .contains(
-                        "No total. Not priced: ",
-                        "GB growth (20%) + ",
-                        "GB headroom (10% free) = ");
+                .contains("No total. Not priced: ", "GB growth (20%) + ", "GB headroom (10% free) = ");
         assertThat(ReportMarkdown.write(report)).doesNotContain("same hardware", "licenses for the ESXi hosts");
         assertThat(REPORT.summary().getFirst().toString()).contains("Growth included: none. No headroom was added.");
     }

@@ -100,7 +100,8 @@ public final class TestReports {
                         "Decided by cost.\n# No heading",
                         "Too slow.\u001b[2J",
                         Optional.empty(),
-                        List.of(new DecisionNotes.Position("Grace", false, "prefers Backup", "> " + MARKUP + "\nsecond line")),
+                        List.of(new DecisionNotes.Position(
+                                "Grace", false, "prefers Backup", "> " + MARKUP + "\nsecond line")),
                         List.of(new DecisionNotes.Action(
                                 "Order memory", "Linus", Optional.of(LocalDate.of(2027, 1, 15))))));
     }

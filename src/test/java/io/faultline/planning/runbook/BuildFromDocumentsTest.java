@@ -67,8 +67,9 @@ class BuildFromDocumentsTest {
                 .isEmpty();
         assertThat(project.steps())
                 .filteredOn(step -> step.work().isPresent() || !step.script().isEmpty())
-                .filteredOn(step ->
-                        !CustomerProject.text(step).title().matches("(Check|Wait|Validate|Prepare the session|Select the VMs).*"))
+                .filteredOn(step -> !CustomerProject.text(step)
+                        .title()
+                        .matches("(Check|Wait|Validate|Prepare the session|Select the VMs).*"))
                 .isNotEmpty()
                 .filteredOn(step -> !fails(project.without(step)))
                 .map(step -> CustomerProject.text(step).title())

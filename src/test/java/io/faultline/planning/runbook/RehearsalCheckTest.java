@@ -103,7 +103,11 @@ class RehearsalCheckTest {
                 .startsWith("Failed")
                 .contains("Checks that were skipped or have failed: Step ")
                 .doesNotContain("is not complete");
-        assertThat(patch().type(DRAIN, RESTART).runChecks().type(RESUME).runChecks().verdict())
+        assertThat(patch().type(DRAIN, RESTART)
+                        .runChecks()
+                        .type(RESUME)
+                        .runChecks()
+                        .verdict())
                 .startsWith("Passed");
     }
 
@@ -184,13 +188,17 @@ class RehearsalCheckTest {
                         "$all | Start-VMFailover -Confirm:$false");
 
         assertThat(rehearsal.verdict()).startsWith("Failed").contains("Not started");
-        assertThat(rehearsal.type("$all | Start-VM", "Start-Sleep 900").runChecks().verdict())
+        assertThat(rehearsal
+                        .type("$all | Start-VM", "Start-Sleep 900")
+                        .runChecks()
+                        .verdict())
                 .startsWith("Passed");
     }
 
     @Test
     void aRecordingOfAnotherSimulatorGivesNoResult() {
-        var check = new RehearsalCheck("hosts: [HV01]", new ProcedureRecording(List.of(), SimTime.ZERO, List.of(), 42, List.of(), true));
+        var check = new RehearsalCheck(
+                "hosts: [HV01]", new ProcedureRecording(List.of(), SimTime.ZERO, List.of(), 42, List.of(), true));
 
         assertThat(check.verdict(Object::toString, Set.of()).kind()).isEqualTo(RehearsalVerdict.Kind.NOT_CHECKED);
     }

@@ -21,7 +21,8 @@ class RunbookCommandsTest {
                                 .map(RunbookStep::code)
                                 .collect(Collectors.joining("\n")))
                         .flatMap(script -> RealCommandCheck.problems(script, false).stream())
-                        // Microsoft's campus cluster guide passes this parameter, which the reference of New-Volume lacks.
+                        // Microsoft's campus cluster guide passes this parameter, which the reference of New-Volume
+                        // lacks.
                         .filter(problem -> !problem.endsWith("-NumberOfDataCopies is not in the parameter set"))
                         .filter(problem -> !problem.startsWith("Get-ItemProperty -Path"))
                         .distinct())

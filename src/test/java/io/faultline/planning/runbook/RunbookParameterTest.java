@@ -59,7 +59,12 @@ class RunbookParameterTest {
                 procedure.first().preconditions(),
                 procedure.steps().stream()
                         .map(step -> List.of(
-                                step.number(), step.title(), step.location(), step.instruction(), step.code(), step.expected()))
+                                step.number(),
+                                step.title(),
+                                step.location(),
+                                step.instruction(),
+                                step.code(),
+                                step.expected()))
                         .toList());
     }
 
@@ -69,7 +74,8 @@ class RunbookParameterTest {
         var before = new RunbookOperator(plan);
         before.advanceTo(plan, "Failover from HV01");
         RunbookOperator operator = before.fork();
-        String section = RunbookMarkdown.write(ExampleRunbook.LOCAL_REPLICA.runbook()).split("\n## ", -1)[1];
+        String section =
+                RunbookMarkdown.write(ExampleRunbook.LOCAL_REPLICA.runbook()).split("\n## ", -1)[1];
         List<String> scripts = Pattern.compile("(?s)```powershell\n(.*?)\n```")
                 .matcher(section)
                 .results()
@@ -84,7 +90,8 @@ class RunbookParameterTest {
         assertThat(operator.run(scripts.get(2))).hasValue("Run the first steps of this procedure first.");
         assertThat(operator.running()).hasSize(3);
 
-        assertThat(scripts).allMatch(script -> operator.run(answering(script, "hv02")).isEmpty());
+        assertThat(scripts)
+                .allMatch(script -> operator.run(answering(script, "hv02")).isEmpty());
         assertThat(operator.running()).hasSize(6).doesNotHaveDuplicates();
     }
 
@@ -121,7 +128,9 @@ class RunbookParameterTest {
         var operator = new RunbookOperator(plan);
         ProcedurePlan printed = operator.advanceTo(plan, "Patch");
         var context = new RunbookContext(
-                scenario, design, DesignBlueprint.fabric(design.design()).blueprint().state());
+                scenario,
+                design,
+                DesignBlueprint.fabric(design.design()).blueprint().state());
         List<HostId> hosts = context.hosts(_ -> true);
 
         assertThat(printed.purpose()).contains("Cluster-Aware Updating");
@@ -143,7 +152,8 @@ class RunbookParameterTest {
 
     @Test
     void aFailureOfAnyRunIsPrintedWithItsValue() {
-        List<RunbookProcedure> runs = ExampleRunbook.LOCAL_REPLICA.runbook().printed().getFirst().runs();
+        List<RunbookProcedure> runs =
+                ExampleRunbook.LOCAL_REPLICA.runbook().printed().getFirst().runs();
         RunbookProcedure last = runs.getLast();
         RunbookStep failed = new StepPlan("Fail over", "")
                 .run("Get-VM")
@@ -151,7 +161,9 @@ class RunbookParameterTest {
         var broken = new RunbookProcedure(
                 last.title(),
                 last.purpose(),
-                last.steps().stream().map(step -> step.number().equals("1.3") ? failed : step).toList(),
+                last.steps().stream()
+                        .map(step -> step.number().equals("1.3") ? failed : step)
+                        .toList(),
                 List.of(),
                 List.of(),
                 1,

@@ -1,5 +1,4 @@
 package io.faultline.planning.search;
-import io.faultline.planning.result.DecisionReasons;
 
 import static io.faultline.planning.search.Assessments.ASSESSOR;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +13,7 @@ import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.ConfirmedAlternative;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.workshop.analysis.DesignKey;
 import io.faultline.source.ProblemException;
@@ -30,8 +30,8 @@ class ComparedArchitecturesTest {
     @Test
     void addedArchitecturesFollowTheDesignsThatLinksKnow() {
         Assessment before = assess(ANSWERED, "target: replace");
-        Assessment after =
-                assess(ANSWERED, "target: {strategy: replace, compare: [stretchCluster, storageReplica, siteRecovery]}");
+        Assessment after = assess(
+                ANSWERED, "target: {strategy: replace, compare: [stretchCluster, storageReplica, siteRecovery]}");
 
         assertThat(after.designs())
                 .extracting(DesignKey::of)
@@ -54,7 +54,8 @@ class ComparedArchitecturesTest {
                 .containsExactly("Cluster with Site Recovery", "Cluster with Replica", "Cluster with Storage Replica");
         assertThat(AssessmentSummary.of(open.designs()).headline())
                 .endsWith("; no answer yet for “Upload bandwidth to Azure”.");
-        assertThat(AdviceSummary.write(open)).contains("Cluster with Replica has no open question: 2 requirements met.");
+        assertThat(AdviceSummary.write(open))
+                .contains("Cluster with Replica has no open question: 2 requirements met.");
         assertThat(new DecisionReasons(AssessmentSummary.of(open.designs()), 0).rejected())
                 .anyMatch(option -> option.name().equals("Cluster with Replica")
                         && option.reason().startsWith("2 requirements met."));

@@ -24,7 +24,8 @@ class MeasuredWritesDesignTest {
     private static final long MB = 1L << 20;
 
     private static InventoryVm sampled(String name, int... megabytes) {
-        List<Integer> rates = Arrays.stream(megabytes).mapToObj(rate -> rate * 1_024).toList();
+        List<Integer> rates =
+                Arrays.stream(megabytes).mapToObj(rate -> rate * 1_024).toList();
         return vm(name, "a", 8).withWriteSamples(new WriteSamples(Instant.EPOCH, 300L * rates.size(), rates));
     }
 
@@ -48,7 +49,8 @@ class MeasuredWritesDesignTest {
                   - { name: ERP, match: ["ERP*"], needs: { siteDisaster: { rpo: 1h } } }
                 """.formatted(stated);
 
-        ReplicationLoad load = ASSESSOR.assess(TestInventories.environment(inventory, scenario).scenario())
+        ReplicationLoad load = ASSESSOR.assess(
+                        TestInventories.environment(inventory, scenario).scenario())
                 .recommended()
                 .design()
                 .replication()

@@ -167,7 +167,8 @@ class ClusterAnswersTest {
 
     @Test
     void onlyTheVerdictsThatAnImportChangesAreListed() {
-        var calculator = new DesignCalculator(Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(_ -> {}))));
+        var calculator = new DesignCalculator(
+                Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(_ -> {}))));
         var same = new InventoryReplacement(inputs(), sites("Prod", SQL1, SQL2, WEB, REMOTE));
         var grown = new InventoryReplacement(
                 inputs(), sites("Prod", SQL1, TestInventories.vm("sql2", "p2", 56), WEB, REMOTE));

@@ -311,8 +311,9 @@ class WorkshopsTest {
                 Optional.of(new ProcedureParameter("Failover", "$hostName", "Host", List.of("HV01"), "HV01"))));
         var runbook = new Runbook("Plan", List.of(), "hosts: [HV01]", procedures);
 
-        AttemptId rehearsal =
-                services.rehearsals.open(id, new StoredRehearsal.Subject("", "", 1), runbook, procedures.getFirst()).join();
+        AttemptId rehearsal = services.rehearsals
+                .open(id, new StoredRehearsal.Subject("", "", 1), runbook, procedures.getFirst())
+                .join();
         AttemptId plain = facilitation
                 .openSandbox(id, 1, new Prepared("Plain", "hosts: [HV01]", List.of(), SimTime.ZERO))
                 .join();

@@ -138,13 +138,10 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
     void aResultOfAnEarlierReleaseStaysAlsoIfItCannotBeCheckedAgain() {
         SimulatedBrowser page = rehearsePatching();
         String path = page.path();
-        beans.getBean(JdbcClient.class)
-                .sql("""
+        beans.getBean(JdbcClient.class).sql("""
                         update workshop_sandbox set rehearsal = null, rehearsal_passed = true,
                         runbook = regexp_replace(runbook, '"fingerprint":-?[0-9]+', '"fingerprint":1')
-                        where attempt_id = ?""")
-                .param(id(path))
-                .update();
+                        where attempt_id = ?""").param(id(path)).update();
 
         awaitStatus(page.open(path), "Rehearsal: Passed", "earlier version");
         awaitStatus(page.press("Finish"), "Rehearsal: Passed", "The simulator has changed");
@@ -156,9 +153,10 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
         SimulatedBrowser page = rehearsePatching();
 
         assertThat(page.text()).doesNotContain("Repair all", "Open blueprint file");
-        page.press("Why").await(() -> assertThat(page.texts(".why-tab").toString())
-                .contains("because the rehearsal was prepared with")
-                .doesNotContain("you ran"));
+        page.press("Why")
+                .await(() -> assertThat(page.texts(".why-tab").toString())
+                        .contains("because the rehearsal was prepared with")
+                        .doesNotContain("you ran"));
         page.enterCommand("Suspend-ClusterNode HV01")
                 .await(() -> assertThat(page.texts(".why-tab").toString()).containsOnlyOnce("because you ran"));
     }
@@ -174,7 +172,9 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
 
     /// Runs the checks from the step on screen up to the step with a cmdlet, or else to the end.
     private static void runChecks(SimulatedBrowser page, List<String> checks, String cmdlet) {
-        for (int step = 0; step < 30 && !page.texts(".runbook-step pre").toString().contains(cmdlet); step++) {
+        for (int step = 0;
+                step < 30 && !page.texts(".runbook-step pre").toString().contains(cmdlet);
+                step++) {
             if (checks.contains(stepNumber(page))) {
                 runStep(page);
             }
@@ -294,7 +294,6 @@ class RunbookRehearsalFlowTest extends BrowserlessFlow {
     }
 
     private static void awaitStatus(SimulatedBrowser page, String... texts) {
-        page.await(
-                () -> assertThat(status(page)).contains(texts));
+        page.await(() -> assertThat(status(page)).contains(texts));
     }
 }

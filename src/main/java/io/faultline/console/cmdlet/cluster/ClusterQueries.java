@@ -143,8 +143,7 @@ public final class ClusterQueries {
             boolean listed =
                     names.isEmpty() || names.stream().anyMatch(name -> Clusters.matches(name, network.clusterName()));
             if (listed && network.isMigrationOnly()) {
-                call.diagnose("In this simulator, '" + network.clusterName()
-                        + "' " + Reply.MIGRATION_ROLE_WARNING);
+                call.diagnose("In this simulator, '" + network.clusterName() + "' " + Reply.MIGRATION_ROLE_WARNING);
             }
         }
         return ClusterNetworkRows.networks(call.state(), cluster);

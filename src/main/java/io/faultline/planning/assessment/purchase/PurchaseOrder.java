@@ -1,6 +1,5 @@
 package io.faultline.planning.assessment.purchase;
 
-import io.faultline.advisor.Piece;
 import io.faultline.planning.result.bill.BillLine;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.faultline.planning.environment.migration;
-import io.faultline.advisor.TargetHardware;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.TargetHardware;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.environment.Environment;

@@ -1,7 +1,4 @@
 package io.faultline.planning.inventory.reader;
-import java.util.regex.Pattern;
-import java.util.HashSet;
-import java.util.Set;
 
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVm.Status;
@@ -11,9 +8,12 @@ import io.faultline.planning.inventory.reader.TableCursor.Measure;
 import io.faultline.planning.inventory.reader.TableCursor.SizeColumn;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the mapped columns of the current row into a VM.
@@ -155,7 +155,9 @@ final class MappedValues {
                 table.noteValue(column.index(), "has two sizes, so it is unknown. Put each in a column of its own.");
             } else {
                 table.noteValue(column.index(), "is read as the used and the total size.");
-                total.add(table.bytes(column, field == VmField.USED ? pair.get().used() : pair.get().total()));
+                total.add(table.bytes(
+                        column,
+                        field == VmField.USED ? pair.get().used() : pair.get().total()));
             }
         }
         return total.sum();

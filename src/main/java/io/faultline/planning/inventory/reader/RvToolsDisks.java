@@ -43,7 +43,8 @@ final class RvToolsDisks {
         Map<VmKey, List<Disk>> disks = new HashMap<>();
         join(vms, listed, unmatched)
                 .forEach((vm, parts) -> disks.put(
-                        vm, parts.stream().flatMap(part -> part.values().stream()).toList()));
+                        vm,
+                        parts.stream().flatMap(part -> part.values().stream()).toList()));
         return disks;
     }
 
@@ -61,7 +62,8 @@ final class RvToolsDisks {
             List<VmKey> candidates = Stream.concat(
                             byUuid.getOrDefault(entry.uuid(), List.of()).stream(),
                             byId.getOrDefault(entry.id(), List.of()).stream()
-                                    .filter(vm -> vm.uuid().isEmpty() || entry.uuid().isEmpty()))
+                                    .filter(vm ->
+                                            vm.uuid().isEmpty() || entry.uuid().isEmpty()))
                     .distinct()
                     .toList();
             // Clones can share a UUID, and VMs of different vCenter Servers an ID.
@@ -88,7 +90,9 @@ final class RvToolsDisks {
     }
 
     private static List<VmKey> preferring(List<VmKey> keys, Predicate<VmKey> preferred) {
-        return keys.stream().anyMatch(preferred) ? keys.stream().filter(preferred).toList() : keys;
+        return keys.stream().anyMatch(preferred)
+                ? keys.stream().filter(preferred).toList()
+                : keys;
     }
 
     /// Returns whether any disk has a property, or null if that is not known of every disk.

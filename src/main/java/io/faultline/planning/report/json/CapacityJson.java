@@ -26,7 +26,9 @@ final class CapacityJson {
                     .putArray("steps");
             chain.steps()
                     .forEach(step -> steps.addObject()
-                            .put("kind", step.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                            .put(
+                                    "kind",
+                                    step.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'))
                             .put("label", step.label())
                             .put("bytes", step.bytes()));
         }

@@ -33,8 +33,10 @@ public record CheaperDesign(
                 design, BillOfMaterials.of(design, prices), reference, BillOfMaterials.of(reference, prices));
         boolean meets = ConfirmedAlternative.meetsEverything(design)
                 && unprotectedVms(reference).containsAll(unprotectedVms(design));
-        boolean priced = pair.bill.missing().isEmpty() && pair.referenceBill.missing().isEmpty();
-        boolean saves = pair.oneTimeSaving().signum() > 0 || pair.monthlySaving().signum() > 0;
+        boolean priced =
+                pair.bill.missing().isEmpty() && pair.referenceBill.missing().isEmpty();
+        boolean saves =
+                pair.oneTimeSaving().signum() > 0 || pair.monthlySaving().signum() > 0;
         return Optional.of(pair).filter(_ -> meets && priced && saves);
     }
 

@@ -45,7 +45,8 @@ public record PriceList(List<DesignResult> designs, UnitPrices prices) {
     /// Returns the names of the designs that need the item of a row.
     public List<String> neededBy(PriceRow row) {
         return designs.stream()
-                .filter(design -> design.bill().lines().stream().map(PriceKey::of).anyMatch(row.key()::equals))
+                .filter(design ->
+                        design.bill().lines().stream().map(PriceKey::of).anyMatch(row.key()::equals))
                 .map(DesignResult::name)
                 .toList();
     }

@@ -140,5 +140,4 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
                 .mapToLong(BillLine::quantity)
                 .sum();
     }
-
 }

@@ -28,7 +28,8 @@ public record PriceTotal(String amount, String note) {
         String note = Stream.of(
                         bill.recurring()
                                 .total()
-                                .map(sum -> "plus " + BillOfMaterialsText.shortMoney(bill, sum) + " per " + bill.period())
+                                .map(sum ->
+                                        "plus " + BillOfMaterialsText.shortMoney(bill, sum) + " per " + bill.period())
                                 .orElse(""),
                         omissions(bill),
                         bill.hasFallbackPrices() ? "with fallback prices" : "",
@@ -48,8 +49,8 @@ public record PriceTotal(String amount, String note) {
 
     /// Says what a total leaves out, such as `without boot drive`; empty if it is complete.
     public static String omissions(BillOfMaterials bill) {
-        Optional<String> licenses = bill.toConfirm()
-                .map(sum -> BillOfMaterialsText.shortMoney(bill, sum) + " for licenses to confirm");
+        Optional<String> licenses =
+                bill.toConfirm().map(sum -> BillOfMaterialsText.shortMoney(bill, sum) + " for licenses to confirm");
         Stream<String> unpriced = bill.omitted().stream()
                 .filter(line -> !line.kind().isMain())
                 .map(PriceTotal::noun)

@@ -1,10 +1,10 @@
 package io.faultline.planning.result.diagram;
-import io.faultline.planning.result.failure.SingleFailure;
 
 import io.faultline.advisor.Need;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import java.util.List;
 import java.util.Optional;

@@ -30,7 +30,11 @@ public record FailureFigures(Figure dataLoss, Figure downtime, String group, Opt
     /// @param result    of the failure; empty while it is pending, and if no VM returns
     /// @param worstCase the longest calculated or simulated time, on which the verdict rests
     public record Figure(
-            String text, String note, Optional<Duration> result, Optional<Duration> worstCase, Optional<Duration> target) {
+            String text,
+            String note,
+            Optional<Duration> result,
+            Optional<Duration> worstCase,
+            Optional<Duration> target) {
 
         /// Returns the longer of the result and the worst case.
         public Optional<Duration> longest() {

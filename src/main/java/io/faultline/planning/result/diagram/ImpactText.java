@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /// Describes a [FailureImpact] in words.
 final class ImpactText {
 
-    private static final List<Location> WORST_FIRST = List.of(
-            Location.NOWHERE, Location.RESTORED, Location.AZURE, Location.SECOND_SITE, Location.PRIMARY_SITE);
+    private static final List<Location> WORST_FIRST =
+            List.of(Location.NOWHERE, Location.RESTORED, Location.AZURE, Location.SECOND_SITE, Location.PRIMARY_SITE);
 
     /// Causes can name a VM's own host or volume, so there can be as many as VMs.
     private static final int MOST_CAUSES = 3;
@@ -76,7 +76,7 @@ final class ImpactText {
 
     /// VMs that a stretch cluster restarts by itself are counted together. The diagram shows where they run.
     private int count(Location location) {
-        if (!design.topology().stretched() || impact.needsOperator() ) {
+        if (!design.topology().stretched() || impact.needsOperator()) {
             return impact.count(location);
         }
         return switch (location) {
@@ -90,11 +90,11 @@ final class ImpactText {
         var byCause = impact.stopped().stream()
                 .filter(vm -> !vm.cause().isEmpty())
                 .collect(Collectors.groupingBy(
-                        StoppedVm::cause, LinkedHashMap::new, Collectors.mapping(StoppedVm::name, Collectors.toList())));
-        int others = byCause.values().stream()
-                .skip(MOST_CAUSES)
-                .mapToInt(List::size)
-                .sum();
+                        StoppedVm::cause,
+                        LinkedHashMap::new,
+                        Collectors.mapping(StoppedVm::name, Collectors.toList())));
+        int others =
+                byCause.values().stream().skip(MOST_CAUSES).mapToInt(List::size).sum();
         return Stream.concat(
                         byCause.entrySet().stream()
                                 .limit(MOST_CAUSES)

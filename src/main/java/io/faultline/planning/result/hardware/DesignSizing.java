@@ -45,7 +45,6 @@ public record DesignSizing(
         return drives.map(pool -> inChain ? pool.alternatives() : pool.rows()).orElse(Map.of());
     }
 
-
     /// The memory of the production hosts while the spare ones are down.
     public record Memory(int hosts, long usableBytes, long requiredBytes, boolean fits) {}
 

@@ -143,7 +143,9 @@ final class RecoveryFigures {
             limits.rto()
                     .flatMap(rto -> missed("RTO", rto, same, one -> one.outage().orElseThrow()))
                     .ifPresent(lines::add);
-            limits.rpo().flatMap(rpo -> missed("RPO", rpo, same, VmOutcome::lost)).ifPresent(lines::add);
+            limits.rpo()
+                    .flatMap(rpo -> missed("RPO", rpo, same, VmOutcome::lost))
+                    .ifPresent(lines::add);
         });
         return lines;
     }
@@ -194,7 +196,9 @@ final class RecoveryFigures {
         return destination
                 .map(id -> {
                     Site site = start.sites().get(id.index());
-                    return site.azure() ? " in Azure" : id.index() == 0 ? " at the primary site" : " at the second site";
+                    return site.azure()
+                            ? " in Azure"
+                            : id.index() == 0 ? " at the primary site" : " at the second site";
                 })
                 .orElse("");
     }

@@ -29,7 +29,11 @@ public final class RehearsalCheck {
     private static final long EVENT_LIMIT = 10 * HealthCheck.EVENT_LIMIT;
 
     private record Observers(
-            CommandReplay replay, EffectTracker effects, OutageTracker outages, Services services, HealthCheck health) {}
+            CommandReplay replay,
+            EffectTracker effects,
+            OutageTracker outages,
+            Services services,
+            HealthCheck health) {}
 
     private final ProcedureRecording recording;
     private final ReferenceReplay reference;

@@ -72,11 +72,12 @@ record ClusterRoleSteps(RunbookContext context, Cluster cluster) {
 
     StepPlan manual() {
         return StepPlan.manual(
-                "Make the VMs clustered roles",
-                "Cluster " + cluster.id(),
-                "Move any VM on a local disk to a shared volume with Move-VMStorage, and run Add-ClusterVirtualMachineRole "
-                        + "for each VM without a role. ",
-                "Each VM is a clustered role.").assumedDone();
+                        "Make the VMs clustered roles",
+                        "Cluster " + cluster.id(),
+                        "Move any VM on a local disk to a shared volume with Move-VMStorage, and run Add-ClusterVirtualMachineRole "
+                                + "for each VM without a role. ",
+                        "Each VM is a clustered role.")
+                .assumedDone();
     }
 
     List<StepPlan> scripted(List<Vm> vms) {

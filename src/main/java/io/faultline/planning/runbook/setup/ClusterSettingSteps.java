@@ -125,8 +125,7 @@ record ClusterSettingSteps(RunbookContext context, BlueprintTree start, Cluster 
                                 }""")
                         .run("Set-ClusterQuorum -Cluster $cluster -DiskWitness $disk");
             case CLOUD ->
-                step.note(
-                                "Create a general-purpose Azure storage account first.")
+                step.note("Create a general-purpose Azure storage account first.")
                         .inSimulation("The simulator accepts any name and does not ask for the key.")
                         .confirm()
                         .run("$account = Read-Host 'Name of the storage account'")
@@ -139,7 +138,8 @@ record ClusterSettingSteps(RunbookContext context, BlueprintTree start, Cluster 
     private StepPlan freeHost(StepPlan step, HostId host) {
         start.cluster(cluster).at("settings").remove("AutoBalancerMode");
         boolean balances = cluster.version().isAtLeast(WindowsVersion.WS2016);
-        return step.inSimulation("The simulation starts with the VMs already moved, so its time does not include the drain.")
+        return step.inSimulation(
+                        "The simulation starts with the VMs already moved, so its time does not include the drain.")
                 .set("node", host)
                 .confirm()
                 .run(balances ? "(Get-Cluster -Name $cluster).AutoBalancerMode = 0" : "")

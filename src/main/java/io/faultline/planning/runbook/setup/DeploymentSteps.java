@@ -146,8 +146,7 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
                 (converts
                                 ? "Convert each VM with Virtual Machine Manager or another conversion tool. Plan an outage for each."
                                 : "Use Move-VM, export and import, or a restore. Remove a VM's role from its old cluster first, and check any replication afterwards.")
-                        + " Take one VM at a time, keep its name, and use its Host and Folder in the VM list."
-                        ,
+                        + " Take one VM at a time, keep its name, and use its Host and Folder in the VM list.",
                 "Every VM runs on a host of the design.");
     }
 

@@ -122,11 +122,13 @@ record FaultDomainSteps(RunbookContext context, Cluster cluster) {
         Resiliency resiliency = context.design().get(ScenarioField.RESILIENCY);
         String pool = " -CimSession $cluster -StoragePoolFriendlyName $pool -FriendlyName ";
         String tier = resiliency.isNested()
-                ? "New-StorageTier" + pool + "'NestedMirror' -MediaType SSD -ResiliencySettingName Mirror -NumberOfDataCopies 4\n"
+                ? "New-StorageTier" + pool
+                        + "'NestedMirror' -MediaType SSD -ResiliencySettingName Mirror -NumberOfDataCopies 4\n"
                 : "";
         String layout = resiliency.isNested()
                 ? " -StorageTierFriendlyNames 'NestedMirror' -StorageTierSizes "
-                : " -ResiliencySettingName " + resiliency.setting() + " -ProvisioningType Fixed -PhysicalDiskRedundancy "
+                : " -ResiliencySettingName " + resiliency.setting()
+                        + " -ProvisioningType Fixed -PhysicalDiskRedundancy "
                         + resiliency.redundancy()
                         + (resiliency == Resiliency.FOUR_COPY_MIRROR ? " -NumberOfDataCopies 4" : "") + " -Size ";
         return "$cluster = " + literal(cluster.id())

@@ -181,14 +181,12 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
         String title = seeded ? "Export the initial copy of " : "Start the initial replication of ";
         var step = new StepPlan(title + batch.title(), context.location(set.primaryHosts()));
         calculated(set)
-                .forEach(
-                        copy -> step.note(
-                                "Copying all VMs over the " + copy.name() + " takes "
-                                        + (copy.complete() ? "up to " : "at least ")
-                                        + Times.roundedUp(copy.copySeconds())
-                                        + (seeded
-                                                ? ", so these steps use media."
-                                                : ". Plan with more time if the disks are slower than the network.")));
+                .forEach(copy -> step.note("Copying all VMs over the " + copy.name() + " takes "
+                        + (copy.complete() ? "up to " : "at least ")
+                        + Times.roundedUp(copy.copySeconds())
+                        + (seeded
+                                ? ", so these steps use media."
+                                : ". Plan with more time if the disks are slower than the network.")));
         if (seeded) {
             step.note("Set $media to an existing folder on encrypted external media, as each host sees it.")
                     .note("Before the first export, check that the media have " + ReplicaPreconditions.mediaSize(this)
@@ -226,8 +224,7 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                 Import-VMInitialReplication -VM $vm -Path "$media\\$($name)_$id"
                 """);
         return new StepPlan("Import the initial copy of " + batch.title(), context.location(set.replicaHosts()))
-                .note(
-                        "Check $media. The export names each folder after the VM and its ID. ")
+                .note("Check $media. The export names each folder after the VM and its ID. ")
                 .inSimulation("The simulator warns that it ignores -Path.")
                 .set("media", MEDIA)
                 .hosts(set.replicaHosts())

@@ -35,11 +35,12 @@ record NodeAdditionSteps(RunbookContext context, BlueprintTree start, Cluster cl
         String second = context.design().layout().second().cluster();
         if (stretched && !second.isEmpty()) {
             steps.add(StepPlan.manual(
-                    "Remove the cluster " + second,
-                    "Cluster " + second,
-                    "A host can be a node of only one cluster. Move its VMs off the cluster's storage, remove its roles and replicas, "
-                            + "and run Remove-Cluster. ",
-                    "The hosts of the second site are standalone.").assumedDone());
+                            "Remove the cluster " + second,
+                            "Cluster " + second,
+                            "A host can be a node of only one cluster. Move its VMs off the cluster's storage, remove its roles and replicas, "
+                                    + "and run Remove-Cluster. ",
+                            "The hosts of the second site are standalone.")
+                    .assumedDone());
         }
         String title =
                 "Add " + Phrases.shortList(joining.stream().map(HostId::name).toList()) + " to the cluster";

@@ -33,7 +33,8 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
                 .anyMatch(change -> change.kind() == ChangeKind.STORAGE
                         || change.kind() == ChangeKind.VM_MIGRATION
                         || (change.kind() == ChangeKind.HOSTS && common().hasPool()));
-        boolean joinsRooms = context.design().topology().campus() && context.today().requires(ChangeKind.JOIN_SITES);
+        boolean joinsRooms =
+                context.design().topology().campus() && context.today().requires(ChangeKind.JOIN_SITES);
         return !(grows || joinsRooms) || volumes().isEmpty()
                 ? List.of()
                 : withPool(manual().note("Extend a volume that exists, and move VMs to a new one with Move-VMStorage."
@@ -119,7 +120,8 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
         if (context.design().topology().campus()) {
             return provide(
                             "Create the volumes of " + cluster.id(),
-                            "Create those that do not exist as " + context.design().get(ScenarioField.RESILIENCY)
+                            "Create those that do not exist as "
+                                    + context.design().get(ScenarioField.RESILIENCY)
                                     + ". Each volume needs copies in both rooms.")
                     .commands(new FaultDomainSteps(context, cluster).newVolumes(volumes(), sized(volumes())::contains));
         }
@@ -129,8 +131,7 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
                 : "Add the shared disks with Add-ClusterDisk and Add-ClusterSharedVolume.";
         return provide(
                 "Create the volumes of " + cluster.id(),
-                action + (context.design().topology().stretched() ? " Each volume needs a copy at both sites." : "")
-                        );
+                action + (context.design().topology().stretched() ? " Each volume needs a copy at both sites." : ""));
     }
 
     private StepPlan provide(String title, String action) {

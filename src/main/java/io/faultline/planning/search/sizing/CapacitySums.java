@@ -48,7 +48,8 @@ public record CapacitySums(InfrastructureDesign design) {
             total = percent == 0 ? required : capacity;
         }
         long headroom = percent == 0 ? 0 : total - required;
-        return new CapacitySum(resource, today, copies, grown - stored, growthRate(), recoveryPoints, headroom, percent);
+        return new CapacitySum(
+                resource, today, copies, grown - stored, growthRate(), recoveryPoints, headroom, percent);
     }
 
     private String growthRate() {

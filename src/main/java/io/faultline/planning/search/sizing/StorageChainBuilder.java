@@ -111,7 +111,10 @@ public final class StorageChainBuilder {
         PoolSize pool = drives.pool();
         long bought = quantity(line -> line.kind() == PurchaseKind.CAPACITY_DRIVE);
         add(Kind.RESERVE, "+ Reserve for repairs", pool.footprint(sum.total()) + pool.reserveBytes());
-        add(Kind.DRIVES, pool.servers() + " servers, each with " + HardwareText.drives(drives.drives()), pool.rawBytes());
+        add(
+                Kind.DRIVES,
+                pool.servers() + " servers, each with " + HardwareText.drives(drives.drives()),
+                pool.rawBytes());
         return "The drives can hold " + StorageChain.binary(pool.usableBytes(), sum) + " of volumes. "
                 + shortage(sum, pool.usableBytes())
                 + (bought == 0 ? "" : "The bill orders " + Plural.of(bought, "capacity drive") + ". ")
@@ -144,8 +147,13 @@ public final class StorageChainBuilder {
         long points = hosts.stream().mapToLong(HostStorage::requiredBytes).sum()
                 - design.values().stated().grown(used);
         long stated = hosts.stream().mapToLong(HostStorage::statedBytes).sum();
-        CapacitySum sum =
-                sums.sum(Resource.STORAGE, used - copies, copies, points < REMAINDER ? 0 : points, ordered > 0, stated + ordered);
+        CapacitySum sum = sums.sum(
+                Resource.STORAGE,
+                used - copies,
+                copies,
+                points < REMAINDER ? 0 : points,
+                ordered > 0,
+                stated + ordered);
         add(Kind.DATA, primary ? "VM disks today" : "Replicated VM disks today", sum.today());
         addAllowances(sum);
         addSiteTotal(sum.total());
@@ -154,7 +162,8 @@ public final class StorageChainBuilder {
         }
         addOrder();
         if (stated > 0 || ordered >= sum.required()) {
-            String perHost = ordered > 0 ? "Each host's share is rounded up." : "Each host needs room for its own share.";
+            String perHost =
+                    ordered > 0 ? "Each host's share is rounded up." : "Each host needs room for its own share.";
             return chain(sum, shortage(sum, stated + ordered) + (hosts.size() > 1 ? perHost : ""));
         }
         return chain(sum, "The existing hosts must hold " + (ordered > 0 ? "the rest" : "this") + ", plus free space.");
@@ -194,7 +203,10 @@ public final class StorageChainBuilder {
     }
 
     private long quantity(Predicate<BillLine> selected) {
-        return bill.lines().stream().filter(selected).mapToLong(BillLine::quantity).sum();
+        return bill.lines().stream()
+                .filter(selected)
+                .mapToLong(BillLine::quantity)
+                .sum();
     }
 
     private void add(Kind kind, String label, long bytes) {

@@ -75,7 +75,8 @@ public final class DesignSimulation {
     ///
     /// @throws io.faultline.source.ProblemException if it cannot be simulated; call [#abandon] then
     public void step(FailedPart part) {
-        openNeed(part).ifPresentOrElse(this::runSeeded, () -> runOwn(openKind(part).orElseThrow()));
+        openNeed(part)
+                .ifPresentOrElse(this::runSeeded, () -> runOwn(openKind(part).orElseThrow()));
     }
 
     /// Gives up what the last step of a failure worked on. The seeded runs are given up for all requirements.
@@ -92,7 +93,8 @@ public final class DesignSimulation {
 
     /// Returns the design with the requirements and impacts whose runs have finished.
     public DesignResult design() {
-        DesignResult judged = problem.map(reason -> DesignProof.failed(assessed, reason).design())
+        DesignResult judged = problem.map(
+                        reason -> DesignProof.failed(assessed, reason).design())
                 .orElseGet(() -> proof == null ? assessed : proof.simulatedDesign());
         return judged.withImpacts(List.copyOf(impacts.values()));
     }

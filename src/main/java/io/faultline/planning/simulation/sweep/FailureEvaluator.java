@@ -142,13 +142,7 @@ final class FailureEvaluator {
                         .filter(own -> design.excludes(own, Need.SITE_DISASTER))
                         .isPresent()) {
             return new VmOutcome(
-                    vm.vm().title(),
-                    tier.name(),
-                    Optional.empty(),
-                    Duration.ZERO,
-                    "",
-                    Target.MISSED,
-                    UNSUPPORTED);
+                    vm.vm().title(), tier.name(), Optional.empty(), Duration.ZERO, "", Target.MISSED, UNSUPPORTED);
         }
         Duration dataLoss = replicationLoss(vm);
         if (failure.kind() == Kind.SITE && vm.recovery().isPresent()) {

@@ -109,7 +109,14 @@ final class ImpactEvaluator {
 
     private StoppedVm down(DesignVm vm, String cause) {
         return new StoppedVm(
-                vm.name(), design.group(vm).name(), Location.NOWHERE, "", Optional.empty(), Optional.empty(), false, cause);
+                vm.name(),
+                design.group(vm).name(),
+                Location.NOWHERE,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                cause);
     }
 
     private StoppedVm calculated(

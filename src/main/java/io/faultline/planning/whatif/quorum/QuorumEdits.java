@@ -156,7 +156,11 @@ final class QuorumEdits {
                     ? Optional.of(TargetHardware.Strategy.REPLACE)
                     : listed ? Optional.of(TargetHardware.Strategy.EXTEND) : target.strategy();
             return scenario.withTarget(new TargetHardware(
-                    strategy, target.storage(), target.values().with(field, value), target.architecture(), target.compared()));
+                    strategy,
+                    target.storage(),
+                    target.values().with(field, value),
+                    target.architecture(),
+                    target.compared()));
         };
     }
 }

@@ -34,7 +34,8 @@ public record DesignRehearsal(String procedure, StoredRehearsal.Result result, S
         Map<String, DesignRehearsal> latest = new LinkedHashMap<>();
         for (StoredRehearsal stored : finished) {
             qualifier(stored, designs, index)
-                    .flatMap(text -> stored.result().map(result -> new DesignRehearsal(stored.procedure(), result, text)))
+                    .flatMap(text ->
+                            stored.result().map(result -> new DesignRehearsal(stored.procedure(), result, text)))
                     .ifPresent(rehearsal -> latest.put(rehearsal.procedure(), rehearsal));
         }
         return List.copyOf(latest.values());

@@ -1,6 +1,5 @@
 package io.faultline.planning.workshop.analysis;
 
-import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.coordination.gate.WorkKind;
 import io.faultline.coordination.gate.WorkRequest;
@@ -12,7 +11,6 @@ import io.faultline.planning.result.current.PlacedVm;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.simulation.sweep.AnalysisSubject;
-import io.faultline.planning.simulation.sweep.FailureSweep;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.time.Instant;

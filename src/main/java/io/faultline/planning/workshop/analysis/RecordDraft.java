@@ -126,8 +126,8 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
                 entered.objections().strip(),
                 entered.review(),
                 StatedPosition.of(workshop, designs.choices(), names, index).stream()
-                        .map(one -> new DecisionNotes.Position(
-                                one.name(), one.agrees(), one.datedStance(), one.reason()))
+                        .map(one ->
+                                new DecisionNotes.Position(one.name(), one.agrees(), one.datedStance(), one.reason()))
                         .toList(),
                 workshop.actions().stream()
                         .map(action -> new DecisionNotes.Action(action.text(), action.owner(), action.due()))

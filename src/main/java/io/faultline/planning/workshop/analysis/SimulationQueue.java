@@ -258,7 +258,8 @@ public final class SimulationQueue {
             try {
                 listener.accept(this);
             } catch (RuntimeException | Error fault) {
-                LOG.warn("A page could not show the progress of a simulation", SimulationFailures.withoutMessage(fault));
+                LOG.warn(
+                        "A page could not show the progress of a simulation", SimulationFailures.withoutMessage(fault));
             }
         }
     }

@@ -1,5 +1,4 @@
 package io.faultline.planning.workshop.edit;
-import io.faultline.planning.result.QuestionFields;
 
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
@@ -10,6 +9,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.assessment.architecture.HostReplacement;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.QuestionFields;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -59,7 +59,8 @@ public final class OpenQuestions {
         List<ScenarioField<?>> missing =
                 missing(List.of(check), design, assessed).toList();
         return check.result() == CheckOutcome.OPEN && QuestionFields.OPTIONAL.containsAll(missing)
-                ? QuestionFields.relevant(QuestionFields.named(check), design, assessed).toList()
+                ? QuestionFields.relevant(QuestionFields.named(check), design, assessed)
+                        .toList()
                 : missing;
     }
 

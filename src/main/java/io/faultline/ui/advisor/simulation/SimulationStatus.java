@@ -72,7 +72,10 @@ public final class SimulationStatus extends Div {
 
     private boolean isFollowing() {
         return subscription != null
-                && List.of(SimulationQueue.Status.WAITING, SimulationQueue.Status.RUNNING, SimulationQueue.Status.SERVER_BUSY)
+                && List.of(
+                                SimulationQueue.Status.WAITING,
+                                SimulationQueue.Status.RUNNING,
+                                SimulationQueue.Status.SERVER_BUSY)
                         .contains(subscription.status());
     }
 

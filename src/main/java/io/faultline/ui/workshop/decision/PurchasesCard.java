@@ -47,8 +47,7 @@ final class PurchasesCard extends Div {
         this.state = state;
         currency = PriceFields.currency(state);
         table.setClassName("flow-result");
-        FlowCard card =
-                FlowCard.titled(
+        FlowCard card = FlowCard.titled(
                 "Purchases",
                 PriceListDialog.link(state),
                 Controls.link("Details and download", this::openDetails),
@@ -67,7 +66,8 @@ final class PurchasesCard extends Div {
     }
 
     private void showCheaper() {
-        var list = new PriceList(state.summary().designs(), state.inputs().given().prices());
+        var list =
+                new PriceList(state.summary().designs(), state.inputs().given().prices());
         cheaper.removeAll();
         state.selectedDesign()
                 .flatMap(list::cheaperThan)
@@ -138,13 +138,14 @@ final class PurchasesCard extends Div {
             String sum = part.total()
                     .map(total -> BillOfMaterialsText.shortMoney(bill, total))
                     .orElse("–");
-            totals.add(
-                    new Div(new Span(label + " "), Pieces.span("dim", PriceTotal.omissions(part) + " "), new Span(sum)));
+            totals.add(new Div(
+                    new Span(label + " "), Pieces.span("dim", PriceTotal.omissions(part) + " "), new Span(sum)));
         }
     }
 
     private Row createRow(PriceKey key) {
-        var row = new Row(new NativeTableRow(), new Div(), new Span(), PriceFields.price(state, "Unit price", key), new Span());
+        var row = new Row(
+                new NativeTableRow(), new Div(), new Span(), PriceFields.price(state, "Unit price", key), new Span());
         row.price().setLabel("");
         List.of(row.name(), row.quantity(), row.price(), row.amount())
                 .forEach(cell -> row.element().add(new NativeTableCell(cell)));
@@ -153,7 +154,9 @@ final class PurchasesCard extends Div {
 
     private void openDetails() {
         var pane = new BillOfMaterialsPane(
-                bill, item -> PriceFields.price(state, item.title() + ", per " + item.kind().unit(), PriceKey.ofKind(item)));
+                bill,
+                item -> PriceFields.price(
+                        state, item.title() + ", per " + item.kind().unit(), PriceKey.ofKind(item)));
         state.observe(pane, () -> pane.show(bill));
         new FlowDialog("Bill of materials", pane).wide().open();
     }

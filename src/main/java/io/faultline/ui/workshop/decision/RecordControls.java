@@ -98,9 +98,8 @@ final class RecordControls extends Div {
         dialog.open();
         evidence.gather((draft, findings) -> {
             dialog.close();
-            DecisionNotes notes = state.workshop()
-                    .map(workshop -> notes(draft, workshop))
-                    .orElseGet(this::notes);
+            DecisionNotes notes =
+                    state.workshop().map(workshop -> notes(draft, workshop)).orElseGet(this::notes);
             show.accept(draft.write(findings, state.inputs().given().prices(), notes));
         });
     }

@@ -128,7 +128,9 @@ final class RunbookCard extends Div {
                     .filter(one -> one.title().equals(result.procedure()))
                     .findFirst();
             if (procedure.filter(main::contains).isEmpty()) {
-                addRow(result.procedure(), procedure.map(controls::of).orElseGet(() -> ProcedureControls.resultOnly(result)));
+                addRow(
+                        result.procedure(),
+                        procedure.map(controls::of).orElseGet(() -> ProcedureControls.resultOnly(result)));
             }
         }
     }
@@ -138,7 +140,9 @@ final class RunbookCard extends Div {
         return state.context()
                 .flatMap(c -> state.designs()
                         .map(designs -> DesignRehearsal.select(
-                                c.services().rehearsals().results(c.id(), c.browser()), designs, state.selectedIndex())))
+                                c.services().rehearsals().results(c.id(), c.browser()),
+                                designs,
+                                state.selectedIndex())))
                 .orElse(List.of());
     }
 

@@ -28,8 +28,8 @@ final class AddedOptions {
     void add(StandardArchitecture architecture, Optional<Integer> replaced) {
         replaced.ifPresent(this::deselect);
         awaited = Optional.of(architecture);
-        editTarget(target -> target.withCompared(
-                Stream.concat(without(target, architecture), Stream.of(architecture)).toList()));
+        editTarget(target -> target.withCompared(Stream.concat(without(target, architecture), Stream.of(architecture))
+                .toList()));
     }
 
     /// Removes the added design at an index.

@@ -77,7 +77,7 @@ final class FailureDetails extends Div {
             return;
         }
         WorkshopDesigns designs = state.designs().orElseThrow();
-    List<View> offered = selection.design().isBuilt() ? List.of(View.values()) : List.of(View.SINGLE);
+        List<View> offered = selection.design().isBuilt() ? List.of(View.values()) : List.of(View.SINGLE);
         view = offered.contains(view) ? view : View.SINGLE;
         views.setItems(offered);
         views.setValue(view);
@@ -100,7 +100,9 @@ final class FailureDetails extends Div {
             content.setVisible(content.getComponentCount() > 0);
         }
         List<?> nextRuns = List.of(
-                designs.inputs().revision(), selection.index(), selection.proof().isPresent());
+                designs.inputs().revision(),
+                selection.index(),
+                selection.proof().isPresent());
         if (!nextRuns.equals(shownRuns)) {
             shownRuns = nextRuns;
             showRuns(selection, !withVms);

@@ -1,5 +1,4 @@
 package io.faultline.ui.workshop.options;
-import io.faultline.planning.workshop.analysis.CardFocus;
 
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
@@ -13,6 +12,7 @@ import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.diagram.FailedPart;
+import io.faultline.planning.workshop.analysis.CardFocus;
 import io.faultline.planning.workshop.analysis.WorkshopDesigns;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
@@ -148,12 +148,14 @@ public final class OptionsStep extends StepPane {
         }
         boolean priced = new PriceList(designs, state.inputs().given().prices()).hasPrices();
         compared.cards()
-                .forEach(index -> cards.get(index)
-                        .show(designs.get(index), summary.isRecommended(index), priced));
+                .forEach(index -> cards.get(index).show(designs.get(index), summary.isRecommended(index), priced));
         grid.getElement()
                 .setAttribute("data-cards", String.valueOf(compared.cards().size()));
-        added.takeFocusTarget().filter(compared.cards()::contains).ifPresent(index -> cards.get(index).focus());
-        var lines = new OtherOptionsList(state, compared, added, index -> cards.get(index).selectAndFocus());
+        added.takeFocusTarget()
+                .filter(compared.cards()::contains)
+                .ifPresent(index -> cards.get(index).focus());
+        var lines = new OtherOptionsList(
+                state, compared, added, index -> cards.get(index).selectAndFocus());
         if (changed("others", compared, lines.getElement().getTextRecursively())) {
             otherLines.removeAll();
             otherLines.add(

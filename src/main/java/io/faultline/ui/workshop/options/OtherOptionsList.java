@@ -1,18 +1,18 @@
 package io.faultline.ui.workshop.options;
-import com.vaadin.flow.component.Text;
-import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.result.ConfirmedAlternative;
-import io.faultline.planning.result.ComparedDesigns;
 
+import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.planning.result.ArchitectureChoice;
+import io.faultline.planning.result.ComparedDesigns;
+import io.faultline.planning.result.ConfirmedAlternative;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -25,8 +25,8 @@ final class OtherOptionsList extends UnorderedList {
     OtherOptionsList(FlowState state, ComparedDesigns compared, AddedOptions added, IntConsumer select) {
         List<DesignResult> designs = state.summary().designs();
         boolean brief = compared.cards().size() > 1;
-        boolean open = compared.cards().stream()
-                .anyMatch(index -> designs.get(index).finalState() == VerdictState.UNKNOWN);
+        boolean open =
+                compared.cards().stream().anyMatch(index -> designs.get(index).finalState() == VerdictState.UNKNOWN);
         for (int index : compared.lines()) {
             DesignResult design = designs.get(index);
             ListItem line = addLine(design.name(), reason(design, brief, open));
@@ -40,7 +40,9 @@ final class OtherOptionsList extends UnorderedList {
             ListItem line = addLine(other.name().text(), text(other.reason(), brief));
             if (state.canEdit() && other.best().isPresent()) {
                 line.add(link(
-                        "Assess", other.name().text(), () -> added.add(other.name().type(), compared.nextReplaced())));
+                        "Assess",
+                        other.name().text(),
+                        () -> added.add(other.name().type(), compared.nextReplaced())));
             }
         }
         if (state.canEdit() && others.stream().anyMatch(other -> other.best().isPresent())) {

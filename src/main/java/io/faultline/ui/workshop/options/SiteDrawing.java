@@ -1,7 +1,7 @@
 package io.faultline.ui.workshop.options;
-import io.faultline.planning.result.diagram.DiagramState.Vms;
 
 import io.faultline.planning.result.diagram.DesignDiagram.Hosts;
+import io.faultline.planning.result.diagram.DiagramState.Vms;
 import io.faultline.planning.result.diagram.FailedPart;
 import java.util.Locale;
 
@@ -35,8 +35,7 @@ final class SiteDrawing {
             boolean down = failed == FailedPart.SITE || (failed == FailedPart.HOST && place == 0);
             boolean diskDown = failed == FailedPart.STORAGE && (array || place == 0);
             shapes.append(box(down ? "host is-failed" : "host", x, 14, step - GAP, 31));
-            shapes.append(
-                    vm(middle, down || (diskDown && !array && !hosts.hasPool()) ? Vms.STOPPED : vms));
+            shapes.append(vm(middle, down || (diskDown && !array && !hosts.hasPool()) ? Vms.STOPPED : vms));
             if (!array) {
                 shapes.append(box(down || diskDown ? "disk is-failed" : "disk", x, 50, step - GAP, 8));
             }

@@ -52,7 +52,8 @@ public final class PriceListDialog extends FlowDialog {
     }
 
     private void refresh() {
-        var list = new PriceList(state.summary().designs(), state.inputs().given().prices());
+        var list =
+                new PriceList(state.summary().designs(), state.inputs().given().prices());
         List<PriceRow> rows = list.rows();
         List<List<String>> texts = rows.stream()
                 .map(row -> List.of(row.key().name(), row.name(), neededBy(list, row)))

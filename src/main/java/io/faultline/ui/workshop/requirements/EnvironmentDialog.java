@@ -1,5 +1,4 @@
 package io.faultline.ui.workshop.requirements;
-import io.faultline.planning.result.QuestionFields;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
@@ -10,6 +9,7 @@ import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.planning.result.QuestionFields;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.workshop.edit.DemandProperties;
 import io.faultline.ui.advisor.element.Pieces;

@@ -1,5 +1,4 @@
 package io.faultline.ui.workshop.requirements;
-import io.faultline.planning.result.QuestionFields;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
@@ -8,6 +7,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.planning.result.QuestionFields;
 import io.faultline.planning.workshop.edit.OpenQuestions;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;

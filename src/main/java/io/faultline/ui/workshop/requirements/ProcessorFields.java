@@ -1,5 +1,4 @@
 package io.faultline.ui.workshop.requirements;
-import java.util.stream.Stream;
 
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Processor;
@@ -14,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Creates the fields for processor names. Each shows the generations that were recognized, or a warning.
 final class ProcessorFields {
@@ -44,8 +44,8 @@ final class ProcessorFields {
     }
 
     private static TextField described(TextField field) {
-        Runnable describe = () ->
-                field.setHelperText(helperText(parseList(field.getValue()).value().orElse(List.of())));
+        Runnable describe = () -> field.setHelperText(
+                helperText(parseList(field.getValue()).value().orElse(List.of())));
         field.addValueChangeListener(_ -> describe.run());
         describe.run();
         return field;

@@ -1,5 +1,4 @@
 package io.faultline.ui.workshop.requirements;
-import io.faultline.planning.result.QuestionFields;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -10,6 +9,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.planning.result.QuestionFields;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.workshop.edit.DemandProperties;
 import io.faultline.planning.workshop.edit.OpenQuestions;

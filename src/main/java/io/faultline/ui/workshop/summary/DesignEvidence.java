@@ -43,8 +43,9 @@ record DesignEvidence(DesignResult design, Explained rules) {
     }
 
     Component sizing() {
-        Map<String, String> drives =
-                design.drivesUnlessOnArray().map(_ -> design.figures().driveRows()).orElse(Map.of());
+        Map<String, String> drives = design.drivesUnlessOnArray()
+                .map(_ -> design.figures().driveRows())
+                .orElse(Map.of());
         var capacity = new Section(new CapacityPane(design.figures()));
         capacity.setVisible(!design.figures().sums().isEmpty());
         return page(

@@ -1,5 +1,4 @@
 package io.faultline.ui.workshop.summary;
-import io.faultline.planning.result.ConfirmedAlternative;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.dependency.StyleSheet;
@@ -14,6 +13,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.report.summary.PurchaseSummary;
 import io.faultline.planning.result.AssessmentSummary;
+import io.faultline.planning.result.ConfirmedAlternative;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.verdict.VerdictState;

@@ -60,7 +60,8 @@ final class RequirementResults extends Div {
                 design.requirements().stream().flatMap(verdict -> verdict.reasons().stream()), CheckOutcome.FAILED);
         add(
                 DesignContent.section("Advantages", new Paragraph(first ? "" : reasons.inFavor())),
-                DesignContent.section(first ? "Architecture" : "Why it is not ranked first", CitedList.of(choice, rules)),
+                DesignContent.section(
+                        first ? "Architecture" : "Why it is not ranked first", CitedList.of(choice, rules)),
                 results(design, rules),
                 DesignContent.section(
                         "VMs to review",

@@ -24,7 +24,8 @@ class DiskSizesTest {
                 "vInfo",
                 "VM,Powerstate,Memory," + id + "\na,poweredOn,4096,vm-1\nb,poweredOn,4096,vm-2\nc,poweredOn,,vm-3",
                 "vDisk",
-                "VM,Capacity MiB,Shared Bus," + id + "\nb,100,2,vm-1\nb,50,0,vm-1\nx,200,0,vm-2\nc,300,0,\nlost,9,0,vm-9",
+                "VM,Capacity MiB,Shared Bus," + id
+                        + "\nb,100,2,vm-1\nb,50,0,vm-1\nx,200,0,vm-2\nc,300,0,\nlost,9,0,vm-9",
                 "vMemory",
                 "VM,Size MiB," + id + "\ny,2048,vm-3"));
 
@@ -46,14 +47,16 @@ class DiskSizesTest {
                 "vDisk",
                 "VM,Capacity MiB,VM ID\na,100,vm-1\nb,200,vm-1\nx,400,vm-1"));
 
-        assertThat(inventory.vms()).extracting(vm -> vm.disks().provisionedBytes()).containsExactly(100 * MB, 200 * MB);
+        assertThat(inventory.vms())
+                .extracting(vm -> vm.disks().provisionedBytes())
+                .containsExactly(100 * MB, 200 * MB);
         assertThat(inventory.notes()).anyMatch(note -> note.startsWith("Rows of vDisk") && note.contains("'x'"));
     }
 
     @Test
     void aDiskWithoutACapacityIsReported() throws IOException {
-        Inventory inventory =
-                read(workbook("vInfo", "VM,Powerstate,Memory\na,poweredOn,4096", "vDisk", "VM,Capacity MiB\na,100\na,n/a"));
+        Inventory inventory = read(
+                workbook("vInfo", "VM,Powerstate,Memory\na,poweredOn,4096", "vDisk", "VM,Capacity MiB\na,100\na,n/a"));
 
         assertThat(inventory.notes()).anyMatch(note -> note.startsWith("Disks without a capacity"));
     }

@@ -1,19 +1,17 @@
 package io.faultline.planning.result.diagram;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
-
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.advisor.AnswerFixture;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FailedPartTest {

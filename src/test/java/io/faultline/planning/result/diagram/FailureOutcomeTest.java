@@ -28,7 +28,9 @@ class FailureOutcomeTest {
                     AnswerFixture.calculated(AnswerFixture.scenario("""
                             needs: { unplannedHostFailure: { rto: 10m } }
                             have: { hosts: 2, hostMemory: 256GB, vmCount: 6, vmMemory: 48GB, sharedStorage: yes, witness: yes }
-                            """)).analysis().designs())
+                            """))
+                            .analysis()
+                            .designs())
             .designs()
             .getFirst()
             .withImpacts(List.of());
@@ -41,7 +43,8 @@ class FailureOutcomeTest {
         assertThat(host.severity()).isEqualTo(Severity.UNKNOWN);
         assertThat(downtime(host).note()).isEqualTo("calculated");
         assertThat(FailureOutcome.of(CLUSTER, FailedPart.STORAGE).figures()).isEmpty();
-        assertThat(DiagramState.of(CLUSTER, FailedPart.STORAGE).at(Role.PRIMARY)).isEqualTo(Vms.IDLE);
+        assertThat(DiagramState.of(CLUSTER, FailedPart.STORAGE).at(Role.PRIMARY))
+                .isEqualTo(Vms.IDLE);
     }
 
     @Test
@@ -57,7 +60,8 @@ class FailureOutcomeTest {
     @Test
     void aMissingPartIsNotPending() {
         assertThat(FailureOutcome.of(CLUSTER, FailedPart.WAN_LINK).severity()).isEqualTo(Severity.NOT_APPLICABLE);
-        assertThat(DiagramState.of(CLUSTER, FailedPart.WAN_LINK).at(Role.PRIMARY)).isEqualTo(Vms.RUNNING);
+        assertThat(DiagramState.of(CLUSTER, FailedPart.WAN_LINK).at(Role.PRIMARY))
+                .isEqualTo(Vms.RUNNING);
     }
 
     @Test
@@ -95,7 +99,13 @@ class FailureOutcomeTest {
 
     private static FailureOutcome hostFailure(StoppedVm... stopped) {
         var impact = new FailureImpact(
-                new SingleFailure(Kind.HOST, "HV01"), 6, List.of(stopped), false, Quorum.PRIMARY_SITE, Basis.SIMULATED, "");
+                new SingleFailure(Kind.HOST, "HV01"),
+                6,
+                List.of(stopped),
+                false,
+                Quorum.PRIMARY_SITE,
+                Basis.SIMULATED,
+                "");
         return FailureOutcome.of(CLUSTER.withImpacts(List.of(impact)), FailedPart.HOST);
     }
 }

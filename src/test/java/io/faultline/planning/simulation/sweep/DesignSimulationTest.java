@@ -134,7 +134,8 @@ class DesignSimulationTest {
         List.of(FailedPart.values()).reversed().forEach(part -> finish(simulation, part));
         DesignProof inOrder = DesignProof.run(assessed, LIMITS, Proof.SEED);
         assertThat(simulation.result().evidence()).isEqualTo(inOrder.evidence());
-        assertThat(simulation.design().requirements()).isEqualTo(inOrder.design().requirements());
+        assertThat(simulation.design().requirements())
+                .isEqualTo(inOrder.design().requirements());
         assertThat(simulation.design().impacts()).isEqualTo(simulated("replica").impacts());
     }
 

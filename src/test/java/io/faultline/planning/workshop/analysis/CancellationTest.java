@@ -68,9 +68,12 @@ class CancellationTest {
         WorkshopInputs inputs = services.workshops.inputs(id, BrowserToken.NONE);
         accounts.actAsNobody();
         Deque<WorkSteps> steps = new ArrayDeque<>();
-        var calculator = new DesignCalculator(Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(steps::add))));
+        var calculator = new DesignCalculator(
+                Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(steps::add))));
         var writer = new RecordDraft(
-                new FailureSweeps(new SimulationQueue(TestGates.stepping(steps::add))), calculator.designs(inputs, (_, _) -> {}), 0);
+                new FailureSweeps(new SimulationQueue(TestGates.stepping(steps::add))),
+                calculator.designs(inputs, (_, _) -> {}),
+                0);
 
         var cancelled = writer.findings(WorkOwner.SERVER, calculator, _ -> {}, (_, _) -> {});
         assertThat(steps.element().next()).isTrue();

@@ -29,7 +29,8 @@ class RunbookSimulationsTest {
     private static final DesignResult DESIGN = assess();
 
     private final List<WorkSteps> started = new ArrayList<>();
-    private final RunbookSimulations simulations = new RunbookSimulations(new SimulationQueue(TestGates.stepping(started::add)));
+    private final RunbookSimulations simulations =
+            new RunbookSimulations(new SimulationQueue(TestGates.stepping(started::add)));
 
     @Test
     void pagesShareOneRunThatContinuesWhenOneLeaves() {

@@ -30,8 +30,8 @@ class SimulationQueueTest {
 
         Set<Integer> notified = new HashSet<>();
         List<Subscription<CardFocus>> pages = IntStream.range(0, 50)
-                .mapToObj(page ->
-                        fixture.open(scenario(0)).subscribe(request("visitor " + page), CardFocus.RECOMMENDED, () -> notified.add(page)))
+                .mapToObj(page -> fixture.open(scenario(0))
+                        .subscribe(request("visitor " + page), CardFocus.RECOMMENDED, () -> notified.add(page)))
                 .toList();
 
         assertThat(pages).extracting(Subscription::status).containsOnly(Status.RUNNING);
@@ -47,9 +47,10 @@ class SimulationQueueTest {
     void aPageThatThrowsDoesNotKeepItsSlot() {
         ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(SimulationQueue.class))
                 .setLevel(ch.qos.logback.classic.Level.OFF);
-        Subscription<CardFocus> page = fixture.open(scenario(0)).subscribe(request("visitor"), CardFocus.RECOMMENDED, () -> {
-            throw new AssertionError("planted");
-        });
+        Subscription<CardFocus> page = fixture.open(scenario(0))
+                .subscribe(request("visitor"), CardFocus.RECOMMENDED, () -> {
+                    throw new AssertionError("planted");
+                });
         fixture.runOldest();
         assertThat(page.status()).isEqualTo(Status.FINISHED);
         assertThat(fixture.running()).isZero();
@@ -107,8 +108,8 @@ class SimulationQueueTest {
 
     @Test
     void aGateThatRefusesIsReportedAsBusy() {
-        ScenarioAnalyses queue =
-                new ScenarioAnalyses(new SimulationQueue(new WorkGate().withLimits(WorkKind.DESIGN_SIMULATION, WorkLimits.of(0, 0, 3))));
+        ScenarioAnalyses queue = new ScenarioAnalyses(
+                new SimulationQueue(new WorkGate().withLimits(WorkKind.DESIGN_SIMULATION, WorkLimits.of(0, 0, 3))));
         assertThat(queue.open(Advisor.shipped(), scenario(0), CalculationProgress.NONE)
                         .subscribe(request("Ada"), CardFocus.RECOMMENDED, () -> {})
                         .status())

@@ -33,8 +33,8 @@ class WorkshopRecordTest {
     private final AccountRoom accounts = new AccountRoom();
     private final WorkshopServicesFixture services = new WorkshopServicesFixture(accounts);
     private final Deque<WorkSteps> steps = new ArrayDeque<>();
-    private final DesignCalculator calculator =
-            new DesignCalculator(Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(steps::add))));
+    private final DesignCalculator calculator = new DesignCalculator(
+            Advisor.shipped(), new ScenarioAnalyses(new SimulationQueue(TestGates.stepping(steps::add))));
     private final WorkshopId id;
 
     WorkshopRecordTest() {

@@ -17,7 +17,8 @@ class SimulationStatusTest extends BrowserlessTest {
     @Test
     void aStoppedSimulationCanBeResumedAndIsHiddenOnceFinished() {
         var fixture = new AnswerFixture();
-        var status = new SimulationStatus(fixture.open(Founding.STORAGE_MOVE.scenario()), CardFocus.RECOMMENDED, () -> {});
+        var status =
+                new SimulationStatus(fixture.open(Founding.STORAGE_MOVE.scenario()), CardFocus.RECOMMENDED, () -> {});
         UI.getCurrent().add(status);
 
         AnswerFixture.press(status, "Stop");

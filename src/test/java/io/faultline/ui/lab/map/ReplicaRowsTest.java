@@ -1,9 +1,9 @@
 package io.faultline.ui.lab.map;
-import io.faultline.fabric.command.OperatorCommand.StartVm;
-import io.faultline.fabric.command.ReplicationCommand.StartFailover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.fabric.command.OperatorCommand.StartVm;
+import io.faultline.fabric.command.ReplicationCommand.StartFailover;
 import io.faultline.fabric.command.ReplicationCommand.TestFailover;
 import io.faultline.testing.Story;
 import io.faultline.testing.TwoPlaces;

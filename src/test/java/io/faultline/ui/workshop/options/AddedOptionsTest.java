@@ -1,10 +1,10 @@
 package io.faultline.ui.workshop.options;
-import io.faultline.ui.flows.SimulatedBrowser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.ui.advisor.AnswerFixture;
+import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowFixture;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;
@@ -34,8 +34,12 @@ class AddedOptionsTest extends FlowFixture {
 
         awaitDesigns(browser.press("Assess: " + STRETCH));
         assertThat(cards(browser)).containsExactly(AZURE, REPLICA, STRETCH);
-        assertThat(browser.texts(".selected .option-name")).singleElement().asString().contains(AZURE, "Recommended");
-        assertThat(browser.texts(".other-options-note")).containsExactly("Assess moves “Stretch cluster” to this list.");
+        assertThat(browser.texts(".selected .option-name"))
+                .singleElement()
+                .asString()
+                .contains(AZURE, "Recommended");
+        assertThat(browser.texts(".other-options-note"))
+                .containsExactly("Assess moves “Stretch cluster” to this list.");
 
         browser.press("Select: " + STRETCH);
         SimulatedBrowser reopened = advisor(state(browser).linkQuery(), FlowStep.OPTIONS);

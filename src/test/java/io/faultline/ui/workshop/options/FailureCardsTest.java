@@ -103,7 +103,8 @@ class FailureCardsTest extends FlowFixture {
 
     @Test
     void storageReplicaIsMarkedAsCalculatedAndSaysWhy() {
-        SimulatedBrowser browser = advisor(AnswerFixture.scenario(TWO_SITES.formatted("storageReplica")), FlowStep.OPTIONS);
+        SimulatedBrowser browser =
+                advisor(AnswerFixture.scenario(TWO_SITES.formatted("storageReplica")), FlowStep.OPTIONS);
         Card site = select(browser, FailedPart.SITE);
 
         assertAgreement(design(browser), FailedPart.SITE, site);
@@ -116,7 +117,12 @@ class FailureCardsTest extends FlowFixture {
     ///
     /// @param drawings the SVG of each site
     private record Card(
-            FailureImpact impact, String text, String icon, List<String> times, String diagram, List<String> drawings) {}
+            FailureImpact impact,
+            String text,
+            String icon,
+            List<String> times,
+            String diagram,
+            List<String> drawings) {}
 
     private record Cards(Map<FailedPart, Card> byFailure) {
 
@@ -156,7 +162,8 @@ class FailureCardsTest extends FlowFixture {
 
     private static Card select(SimulatedBrowser browser, FailedPart part) {
         browser.press(part.title())
-                .await(() -> assertThat(browser.texts(".selected .impact-line progress")).isEmpty());
+                .await(() -> assertThat(browser.texts(".selected .impact-line progress"))
+                        .isEmpty());
         List<String> drawings = browser.onView(
                 FlowFrame.class,
                 frame -> Screens.all(frame, OptionCard.class).stream()
@@ -168,9 +175,11 @@ class FailureCardsTest extends FlowFixture {
         return new Card(
                 design(browser).impact(part.kind().orElseThrow()).orElseThrow(),
                 browser.texts(".selected .option-recovery").getFirst(),
-                browser.attributes(".selected .impact-line .flow-icon", "aria-label").getFirst(),
+                browser.attributes(".selected .impact-line .flow-icon", "aria-label")
+                        .getFirst(),
                 browser.texts(".selected .recovery-value"),
-                browser.attributes(".selected .architecture-diagram", "aria-label").getFirst(),
+                browser.attributes(".selected .architecture-diagram", "aria-label")
+                        .getFirst(),
                 drawings);
     }
 
@@ -179,8 +188,12 @@ class FailureCardsTest extends FlowFixture {
         String where = design.name() + ", " + part;
         assertThat(impact.basis()).as(where).isNotEqualTo(Basis.UNAVAILABLE);
         assertThat(card.text()).as(where).contains(impact.basis() == Basis.SIMULATED ? "Simulated" : "Calculated");
-        assertThat(card.icon().equals("No outage")).as(where).isEqualTo(impact.stopped().isEmpty());
-        assertThat(card.text().contains("keep running")).as(where).isEqualTo(impact.stopped().isEmpty());
+        assertThat(card.icon().equals("No outage"))
+                .as(where)
+                .isEqualTo(impact.stopped().isEmpty());
+        assertThat(card.text().contains("keep running"))
+                .as(where)
+                .isEqualTo(impact.stopped().isEmpty());
         assertThat(card.text().contains("stay down")).as(where).isEqualTo(impact.count(Location.NOWHERE) > 0);
         assertTimes(design, part, card, where);
         assertDiagram(design, card, where);
@@ -233,7 +246,9 @@ class FailureCardsTest extends FlowFixture {
                         .as(where + " at " + site.name())
                         .isEqualTo(arrived > 0 || (site.role() == Role.PRIMARY && untouched > 0));
             }
-            assertThat(card.diagram().contains("VMs run at " + site.name())).as(where).isEqualTo(drawn);
+            assertThat(card.diagram().contains("VMs run at " + site.name()))
+                    .as(where)
+                    .isEqualTo(drawn);
             Quorum own = site.role() == Role.PRIMARY ? Quorum.PRIMARY_SITE : Quorum.SECOND_SITE;
             assertThat(card.diagram().contains(site.name() + " keeps quorum"))
                     .as(where)

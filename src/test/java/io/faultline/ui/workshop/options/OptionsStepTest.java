@@ -30,7 +30,8 @@ class OptionsStepTest extends FlowFixture {
 
         awaitImpacts(browser.press("Host"));
         assertThat(diagrams(browser)).allMatch(label -> label.contains("Host down"));
-        assertThat(browser.texts(".option-recovery").getFirst()).contains("fail over to Secondary", "Simulated", "No target set");
+        assertThat(browser.texts(".option-recovery").getFirst())
+                .contains("fail over to Secondary", "Simulated", "No target set");
         assertThat(browser.texts(".option-recovery").getLast()).contains("No target set");
 
         String other = browser.texts(".option-name h2").get(1);
@@ -101,7 +102,7 @@ class OptionsStepTest extends FlowFixture {
 
         browser.press("Failure details").press("Double failures").press("Test failures");
         browser.await(() -> assertThat(browser.text()).contains("Failure matrix", "Invoke-Fault"));
-        
+
         assertThat(browser.press("Single failures").texts(".runs tbody tr")).hasSize(20);
         browser.press("Replay run 11 in the sandbox")
                 .await(() -> assertThat(browser.path()).contains("bench/"));
@@ -124,7 +125,8 @@ class OptionsStepTest extends FlowFixture {
     }
 
     private static SimulatedBrowser awaitImpacts(SimulatedBrowser browser) {
-        return browser.await(() -> assertThat(browser.texts(".impact-line progress")).isEmpty());
+        return browser.await(
+                () -> assertThat(browser.texts(".impact-line progress")).isEmpty());
     }
 
     private static List<String> diagrams(SimulatedBrowser browser) {

@@ -52,7 +52,8 @@ public final class CollectorReader {
         Consumer<String> note = text -> notes.add(file + ": " + text);
         var collected = new CollectedObject(root, "", note);
         Optional<CollectedObject> cluster = collected.object("cluster");
-        if (cluster.filter(one -> one.has("witness") && one.text("witness").isEmpty()).isPresent()) {
+        if (cluster.filter(one -> one.has("witness") && one.text("witness").isEmpty())
+                .isPresent()) {
             note.accept("The witness type is empty, as when the collector ran in PowerShell 7. Roles and volumes may "
                     + "be wrong too. Run the current collector in Windows PowerShell.");
         }

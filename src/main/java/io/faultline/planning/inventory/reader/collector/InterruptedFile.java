@@ -35,7 +35,8 @@ public final class InterruptedFile {
             return text;
         } catch (JacksonException malformed) {
             boolean atEnd = malformed.getLocation() != null
-                    && malformed.getLocation().getLineNr() >= text.stripTrailing().lines().count();
+                    && malformed.getLocation().getLineNr()
+                            >= text.stripTrailing().lines().count();
             return end >= 0 && atEnd ? text.substring(0, end) + "]}" : text;
         }
     }

@@ -130,8 +130,7 @@ public final class VmMerger {
                 first.replication(),
                 first.averageWriteBytesPerSecond(),
                 notes.largest("memory in use", rows, InventoryVm::usedMemoryBytes, Units::size),
-                new InventoryVm.Devices(
-                        firmware.isEmpty() ? null : InventoryVm.Firmware.valueOf(firmware), null, null),
+                new InventoryVm.Devices(firmware.isEmpty() ? null : InventoryVm.Firmware.valueOf(firmware), null, null),
                 null);
     }
 

@@ -27,7 +27,10 @@ class CollectedWritesTest {
     }
 
     private static List<WriteSamples> samples(Inventory inventory) {
-        return inventory.vms().stream().map(InventoryVm::writeSamples).filter(Objects::nonNull).toList();
+        return inventory.vms().stream()
+                .map(InventoryVm::writeSamples)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Test
@@ -61,7 +64,9 @@ class CollectedWritesTest {
         for (int end = third - 2; end < TEXT.indexOf("]}", third) + 2; end++) {
             Inventory inventory = read(TEXT.substring(0, end));
 
-            assertThat(samples(inventory).getFirst().seconds()).as("cut at " + end).isEqualTo(600);
+            assertThat(samples(inventory).getFirst().seconds())
+                    .as("cut at " + end)
+                    .isEqualTo(600);
             assertThat(inventory.notes()).anyMatch(note -> note.contains("interrupted"));
         }
         assertThat(read(TEXT.substring(0, TEXT.indexOf("{\"time\""))).notes())
@@ -72,7 +77,9 @@ class CollectedWritesTest {
     void damageElsewhereIsRefused() {
         for (String text : List.of(
                 TEXT.substring(0, TEXT.indexOf("\"failures\"")), TEXT.replaceFirst("\"seconds\":300", "seconds"))) {
-            assertThatThrownBy(() -> read(text)).isInstanceOf(ProblemException.class).hasMessageContaining("not valid");
+            assertThatThrownBy(() -> read(text))
+                    .isInstanceOf(ProblemException.class)
+                    .hasMessageContaining("not valid");
         }
     }
 

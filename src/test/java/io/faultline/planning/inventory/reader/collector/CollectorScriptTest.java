@@ -1,13 +1,12 @@
 package io.faultline.planning.inventory.reader.collector;
-import java.time.Instant;
-import io.faultline.planning.inventory.reader.SampleFiles;
-import io.faultline.planning.inventory.reader.InventoryReader;
-import io.faultline.planning.inventory.WriteSamples;
-import io.faultline.planning.inventory.Inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.inventory.WriteSamples;
+import io.faultline.planning.inventory.reader.InventoryReader;
+import io.faultline.planning.inventory.reader.SampleFiles;
 import io.faultline.testing.PowerShell7;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
