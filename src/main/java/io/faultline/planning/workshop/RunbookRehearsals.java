@@ -50,7 +50,6 @@ public class RunbookRehearsals {
 
     /// Opens the environment as the automated run had it before a procedure. Only the facilitator may.
     ///
-
     /// @param procedure one of the runbook that has a recording
     /// @throws ProblemException if the runbook is too large to store
     @ForSignedIn

@@ -75,7 +75,8 @@ final class ReferenceReplay {
         List<ExpectedEffect> own = effects.computeIfAbsent(script.id(), _ -> new ArrayList<>());
         boolean more = replay.advance(script.commands(), script.end(), done -> {
             outages.accept(done);
-            if (done.command() instanceof Command command && VmEffects.covers(command)) {
+            Command command = done.command();
+            if (command != null && VmEffects.covers(command)) {
                 changing.add(script.id());
             }
             commands.derive(done).ifPresent(effect -> {

@@ -72,7 +72,7 @@ class FailureOutcomeTest {
         assertThat(outcome.text()).isEqualTo("1 of 6 VMs restarts");
         assertThat(downtime(outcome).text()).isEqualTo("1 min");
         assertThat(downtime(outcome).note()).startsWith("up to ");
-        assertThat(hostFailure(restarted(Duration.ofSeconds(600))).severity()).isEqualTo(Severity.OUTAGE);
+        assertThat(hostFailure(restarted(Duration.ofMinutes(10))).severity()).isEqualTo(Severity.OUTAGE);
         assertThat(hostFailure(restarted(Duration.ofSeconds(601))).severity()).isEqualTo(Severity.FAILED);
     }
 
