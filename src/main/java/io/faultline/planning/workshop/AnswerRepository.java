@@ -79,8 +79,9 @@ final class AnswerRepository {
                 .list();
     }
 
-    /// Stores a scenario in which only the prices have changed. No verdict depends on them.
-    void savePrices(WorkshopId id, Scenario given) {
+    /// Stores a scenario in which only the prices or the compared architectures have changed. No verdict depends on
+    /// them, so positions, rehearsals and records stay current.
+    void saveWithinRevision(WorkshopId id, Scenario given) {
         sql.sql("update workshop set price_revision = price_revision + 1, scenario = ? where id = ?")
                 .params(ScenarioText.of(given), id.value())
                 .update();

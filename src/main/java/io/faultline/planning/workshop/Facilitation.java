@@ -190,11 +190,11 @@ public class Facilitation {
         change(id, _ -> {
             WorkshopAnswers stored = store.answers().find(id).orElseThrow().answers();
             WorkshopAnswers edited = edit.apply(stored);
-            if (!edited.withoutPrices().equals(stored.withoutPrices())) {
+            if (!edited.revisionContent().equals(stored.revisionContent())) {
                 save(id, edited);
             } else if (!edited.equals(stored)) {
                 validate(edited.given());
-                store.answers().savePrices(id, edited.given());
+                store.answers().saveWithinRevision(id, edited.given());
             }
         });
     }

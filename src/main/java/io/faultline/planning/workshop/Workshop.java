@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /// A workshop as one viewer may see it.
 ///
-/// @param revision   changes whenever the inventory, the scenario (except its prices) or the options do
+/// @param revision   changes whenever the inventory, the scenario (except its prices and compared
+///                   architectures) or the options do
 /// @param invitation the secret of the invitation link; only for the facilitator, and only while people can join
 /// @param revealed   whether everyone sees all positions
 /// @param decisions  newest first

@@ -51,6 +51,12 @@ public record WorkshopAnswers(
         return new WorkshopAnswers(given.withPrices(UnitPrices.NONE), options, otherClusters, tierRules);
     }
 
+    /// Returns what verdicts depend on: everything except the prices and the architectures added for comparison.
+    WorkshopAnswers revisionContent() {
+        return withScenario(given.withTarget(given.target().withCompared(List.of())))
+                .withoutPrices();
+    }
+
     WorkshopAnswers withOptions(EnvironmentOptions other) {
         return new WorkshopAnswers(given, other, otherClusters, tierRules);
     }

@@ -2,6 +2,7 @@ package io.faultline.planning.workshop;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
+import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.InventoryClusters;
@@ -29,6 +30,14 @@ public record WorkshopInputs(
         String problem,
         LocalDate today) {
 
+    /// Identifies the list of designs. Adding or removing an architecture changes it, but starts no revision.
+    public record Version(int revision, List<StandardArchitecture> compared) {
+
+        static Version of(int revision, WorkshopAnswers answers) {
+            return new Version(revision, answers.given().target().compared());
+        }
+    }
+
     static WorkshopInputs of(int revision, WorkshopAnswers answers, Optional<Inventory> inventory, LocalDate today) {
         Optional<InventoryClusters> clusters = inventory.map(InventoryClusters::of);
         Optional<Environment> environment = Optional.empty();
@@ -53,6 +62,10 @@ public record WorkshopInputs(
     /// Returns the inputs of a scenario that is not stored and has no inventory.
     public static WorkshopInputs of(int revision, Scenario given, LocalDate today) {
         return of(revision, WorkshopAnswers.of(given), Optional.empty(), today);
+    }
+
+    public Version version() {
+        return Version.of(revision, answers);
     }
 
     WorkshopInputs withPrices(UnitPrices prices) {

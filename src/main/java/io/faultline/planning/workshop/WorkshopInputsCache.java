@@ -41,7 +41,8 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
         if (stored.inventory().isEmpty()) {
             forget(workshop.id());
         }
-        var loaded = cached != null && cached.value().revision() == stored.revision()
+        var version = WorkshopInputs.Version.of(stored.revision(), stored.answers());
+        var loaded = cached != null && cached.value().version().equals(version)
                 ? cached.value().withPrices(stored.answers().given().prices())
                 : stored.resolve(today);
         inputs.put(workshop.id(), new CachedInputs(loaded, workshop.priceRevision()));

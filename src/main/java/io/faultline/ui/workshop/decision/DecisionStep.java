@@ -149,10 +149,10 @@ public final class DecisionStep extends StepPane {
         overview.setVisible(false);
         document.removeAll();
         var outdated = StatusIcon.CONDITION.line("The inputs or the design have changed. Open this again.");
-        var opened = List.of(state.inputs().revision(), state.selectedIndex());
+        var opened = List.of(state.inputs().version(), state.selectedIndex());
         state.observe(
                 outdated,
-                () -> outdated.setVisible(!opened.equals(List.of(state.inputs().revision(), state.selectedIndex()))));
+                () -> outdated.setVisible(!opened.equals(List.of(state.inputs().version(), state.selectedIndex()))));
         document.add(back, outdated, content);
         back.focus();
     }

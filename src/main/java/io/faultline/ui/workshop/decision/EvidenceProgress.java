@@ -30,14 +30,14 @@ final class EvidenceProgress extends Div {
     private CompletableFuture<?> running = CompletableFuture.allOf();
     private int generation;
     private final BusyRetry retry = new BusyRetry();
-    private List<Integer> subject = List.of();
+    private List<?> subject = List.of();
 
     EvidenceProgress(FlowState state) {
         this.state = state;
         add(status, progress);
         addDetachListener(_ -> stop());
         state.observe(this, () -> {
-            if (!subject.isEmpty() && !subject.equals(List.of(state.inputs().revision(), state.selectedIndex()))) {
+            if (!subject.isEmpty() && !subject.equals(List.of(state.inputs().version(), state.selectedIndex()))) {
                 fail("The inputs or the selected design have changed. Check the design, and try again.");
             }
         });
@@ -49,7 +49,7 @@ final class EvidenceProgress extends Div {
             fail("The changed inputs have no design yet. Check the design, and try again.");
             return;
         }
-        subject = List.of(state.inputs().revision(), state.selectedIndex());
+        subject = List.of(state.inputs().version(), state.selectedIndex());
         var draft = new RecordDraft(state.services().sweeps(), state.designs().orElseThrow(), state.selectedIndex());
         var simulated = new CompletableFuture<Boolean>();
         var bar = new ProgressIndicator("Progress of the failure results");

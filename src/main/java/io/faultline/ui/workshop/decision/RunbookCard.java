@@ -53,7 +53,7 @@ final class RunbookCard extends Div {
         addClassName("runbook-card");
         addDetachListener(_ -> clear());
         state.observe(this, () -> {
-            List<Object> current = List.of(state.inputs().revision(), state.isOutdated(), state.selectedIndex());
+            List<Object> current = List.of(state.inputs().version(), state.isOutdated(), state.selectedIndex());
             if (!current.equals(subject)) {
                 subject = current;
                 simulate();

@@ -42,7 +42,7 @@ abstract class AbstractFlowState implements FlowState {
     private Optional<WorkshopDesigns> designs = Optional.empty();
     private Optional<SimulationStatus> status = Optional.empty();
     private DesignChoices choices = DesignChoices.NONE;
-    private int requestedRevision;
+    private Optional<WorkshopInputs.Version> requested = Optional.empty();
     private int resultVersion;
     private boolean simulationStopped;
 
@@ -76,9 +76,9 @@ abstract class AbstractFlowState implements FlowState {
     /// Notifies the listeners. If the inputs have changed, their calculation replaces the one in progress.
     final void update() {
         WorkshopInputs inputs = inputs();
-        if (inputs.revision() != requestedRevision) {
-            boolean opening = requestedRevision == 0;
-            requestedRevision = inputs.revision();
+        if (!requested.equals(Optional.of(inputs.version()))) {
+            boolean opening = requested.isEmpty();
+            requested = Optional.of(inputs.version());
             simulation.removeAll();
             summary.stop();
             DesignCalculator calculator = services.calculator();

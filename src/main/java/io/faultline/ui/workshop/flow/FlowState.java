@@ -32,7 +32,7 @@ public interface FlowState {
     /// Returns whether the designs are missing or belong to earlier inputs.
     default boolean isOutdated() {
         return designs()
-                .filter(calculated -> calculated.inputs().revision() == inputs().revision())
+                .filter(calculated -> calculated.inputs().version().equals(inputs().version()))
                 .isEmpty();
     }
 

@@ -82,7 +82,7 @@ final class FailureDetails extends Div {
         views.setItems(offered);
         views.setValue(view);
         boolean withVms = !designs.subjects().isEmpty();
-        List<?> next = List.of(view, designs.inputs().revision(), view == View.DOUBLE ? selection.index() : 0);
+        List<?> next = List.of(view, designs.inputs().version(), view == View.DOUBLE ? selection.index() : 0);
         if (!next.equals(shown)) {
             shown = next;
             content.removeAll();

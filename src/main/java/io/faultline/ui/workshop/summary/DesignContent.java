@@ -18,15 +18,15 @@ import java.util.function.IntSupplier;
 @StyleSheet("flow-summary.css")
 final class DesignContent extends Div {
 
-    private List<Integer> shownDesign = List.of();
+    private List<?> shownDesign = List.of();
     private int shownVersion = -1;
 
     DesignContent(FlowState state, IntSupplier index, Function<DesignResult, Component> render) {
         addClassName("design-content");
         state.observe(this, () -> {
             getElement().setAttribute("aria-busy", String.valueOf(state.isOutdated()));
-            List<Integer> design = List.of(
-                    state.designs().map(designs -> designs.inputs().revision()).orElse(0), index.getAsInt());
+            List<?> design =
+                    List.of(state.designs().map(designs -> designs.inputs().version()), index.getAsInt());
             if (design.equals(shownDesign) && state.resultVersion() == shownVersion) {
                 return;
             }
