@@ -46,5 +46,7 @@ public record ArchitectureChoice(
             ArchitectureName name, Check reason, List<Check> trace, Optional<BestDesign> best) {}
 
     /// The outline of a design that is not assessed in full. Listing its architecture under `compare` does that.
-    public record BestDesign(String title, Cost cost, List<Change> changes) {}
+    ///
+    /// @param meetsEverything whether no requirement is Unknown or Not met
+    public record BestDesign(String title, Cost cost, List<Change> changes, boolean meetsEverything) {}
 }

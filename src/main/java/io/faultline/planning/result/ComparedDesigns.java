@@ -1,6 +1,7 @@
 package io.faultline.planning.result;
 
 import io.faultline.planning.result.ArchitectureChoice.Role;
+import io.faultline.planning.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +12,10 @@ import java.util.stream.Stream;
 ///
 /// The first design and the recommendation always have a card, and so has the [ConfirmedAlternative]. The remaining
 /// cards go to the selected design, then to the added ones from the latest, and then to those that meet everything.
+/// An Unknown design gets none of them while an architecture that meets everything is only listed.
 ///
 /// @param cards at most three, always with the first and the selected design
-/// @param lines the designs that fail more requirements than the first, or for which there is no room
+/// @param lines the other designs, except the sizes that were not requested
 /// @param otherSizes the designs that differ from an earlier one only in size, except the selected one
 /// @param nextReplaced the card that gives way to an added design; empty while there is room
 public record ComparedDesigns(
@@ -42,7 +44,9 @@ public record ComparedDesigns(
                 .filter(index -> withSizes || !sizes.contains(index))
                 .toList();
         int failed = designs.getFirst().failed().size();
+        boolean confirmedListed = listsConfirmedArchitecture(designs.getFirst());
         Stream<Integer> others = offered.stream()
+                .filter(index -> !confirmedListed || designs.get(index).finalState() != VerdictState.UNKNOWN)
                 .filter(index -> designs.get(index).failed().size() <= failed)
                 .sorted(Comparator.comparing(index -> !ConfirmedAlternative.meetsEverything(designs.get(index))));
         List<Integer> cards = Stream.concat(preferred.stream(), others)
@@ -54,6 +58,13 @@ public record ComparedDesigns(
                 offered.stream().filter(index -> !cards.contains(index)).toList(),
                 sizes,
                 cards.stream().skip(MOST_CARDS - 1L).findFirst());
+    }
+
+    private static boolean listsConfirmedArchitecture(DesignResult first) {
+        return first.choice().stream()
+                .flatMap(choice -> choice.others().stream())
+                .flatMap(other -> other.best().stream())
+                .anyMatch(ArchitectureChoice.BestDesign::meetsEverything);
     }
 
     /// Returns the designs that never give way. One card remains for the user's choice.

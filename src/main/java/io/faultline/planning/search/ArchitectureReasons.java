@@ -164,7 +164,10 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                                         ofAlternative(plan),
                                         plan.rating().checks(),
                                         Optional.of(new BestDesign(
-                                                DesignTitle.of(plan.design()), plan.cost(), plan.changes())))
+                                                DesignTitle.of(plan.design()),
+                                                plan.cost(),
+                                                plan.changes(),
+                                                DesignShortlist.meetsEverything(plan))))
                                 : unfit(plan.outline(), ofAlternative(plan)));
             }
         }

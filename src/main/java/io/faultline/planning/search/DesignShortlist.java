@@ -110,7 +110,7 @@ final class DesignShortlist {
         return plan.unmet() == 0 && plan.count(VerdictState.UNKNOWN) > 0;
     }
 
-    private static boolean meetsEverything(DesignPlan plan) {
+    static boolean meetsEverything(DesignPlan plan) {
         return plan.unmet() == 0 && plan.count(VerdictState.UNKNOWN) == 0;
     }
 

@@ -15,6 +15,7 @@ import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.ConfirmedAlternative;
 import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.workshop.analysis.DesignKey;
 import io.faultline.source.ProblemException;
 import java.util.List;
@@ -72,6 +73,25 @@ class ComparedArchitecturesTest {
         assertThat(ComparedDesigns.of(assessment.allDesigns(), 0, false).nextReplaced())
                 .as("The Unknown alternative gives way first")
                 .contains(1);
+    }
+
+    @Test
+    void anUnknownDesignWithoutPurchasesHasNoCardWhileAnArchitectureThatMeetsEverythingIsListed() {
+        String yaml = """
+            format: faultline/scenario/1
+            needs: {unplannedHostFailure: {rpo: 15m, rto: 2h}}
+            have: {vmCount: 6, vcpus: 16, vmMemory: 80GB, vmStorage: 3TB, domain: yes}
+            """;
+        Assessment assessment = ASSESSOR.assess(Scenario.of("test.yaml", yaml));
+
+        assertThat(assessment.withoutPurchases().finalState()).isEqualTo(VerdictState.UNKNOWN);
+        assertThat(cards(assessment, 0)).containsExactly("Replica pair", "S2D cluster");
+        assertThat(ComparedDesigns.of(assessment.allDesigns(), 0, false).lines())
+                .map(index -> assessment.allDesigns().get(index))
+                .containsExactly(assessment.withoutPurchases());
+        assertThat(cards(assessment, assessment.allDesigns().size() - 1))
+                .as("It has a card once it is selected")
+                .containsExactly("Replica pair", "S2D cluster", "Existing hosts, if any");
     }
 
     @Test
