@@ -7,6 +7,8 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import io.faultline.advisor.Scenario;
+import io.faultline.planning.workshop.link.ScenarioLink;
+import io.faultline.ui.advisor.AnswerFixture;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +73,42 @@ class DesignFlowIT extends Journey {
         }
         flow.toggleProjectorMode();
         assertFits("normal mode", 1920, 1080, "16px");
+    }
+
+    @Test
+    void threePricedCardsFitBelowAnOpenQuestionAndACheaperDesign() {
+        var flow = new DesignFlowPage(page);
+        open("/advisor?step=options&s=" + ScenarioLink.of(AnswerFixture.scenario("""
+                needs: { plannedHostMaintenance: yes, unplannedHostFailure: { rto: 10m },
+                  siteDisaster: { rpo: 15m, rto: 4h } }
+                have: { vmCount: 12, vcpus: 300, vmMemory: 700GB, vmStorage: 32TB, writes: 20MB/s, secondSite: no,
+                  sharedStorage: yes, azure: yes, domain: yes }
+                target: { strategy: replace, compare: [stretchCluster] }
+                prices: { currency: EUR, host: 18500, datacenterCorePack: 770, standardCorePack: 130,
+                  networkSwitch: 4500, sharedStoragePerTb: 200, secondSite: 900, wanLink: 450 }""")));
+        flow.button("Price list").click();
+        flow.field("Unit price: Azure Site Recovery").fill("23");
+        flow.field("Unit price: Azure storage and compute").fill("2500");
+        flow.button("Close").click();
+        assertThat(flow.button("Cost details")).isVisible();
+        assertThat(flow.button("Answer")).isVisible();
+        assertThat(page.locator(".option-card:visible")).hasCount(3);
+        flow.awaitSimulation();
+        assertFits("normal mode", 1440, 900, "16px");
+        assertFits("normal mode", 1280, 720, "16px");
+        picture("options-three-cards");
+        assertEquals(List.of(), Axe.seriousInBothThemes(page, "three cards"));
+
+        flow.toggleProjectorMode();
+        for (String step : List.of("Requirements", "Options")) {
+            flow.goTo(step);
+            assertFits(step, 1600, 900, "20px");
+            assertFits(step, 1280, 720, "16px");
+        }
+
+        page.getByText(Pattern.compile("^Other options \\(")).press("Enter");
+        flow.button("Assess: Cluster with Storage Replica").press("Enter");
+        assertThat(flow.button("Select: Cluster with Storage Replica")).isFocused();
     }
 
     private void assertFits(String where, int width, int height, String fontSize) {

@@ -73,16 +73,27 @@ public record CheaperDesign(
                 + " Compared with " + reference.name() + ", it " + costs();
     }
 
-    /// Returns the difference as the rest of a sentence, such as `costs 7,704 EUR less to buy.`
-    public String costs() {
+    /// Names the design and the difference in one line, for a screen that offers [#sentence()] on request.
+    public String summary() {
+        return design.name() + (design.finalState() == VerdictState.MET_IF ? " can meet" : " meets")
+                + " every requirement" + design.coverage().qualifier() + " and " + difference()
+                + (saving(BillOfMaterials::toConfirm).signum() < 0 ? ", without the licenses to confirm." : ".");
+    }
+
+    private String difference() {
         String once = difference(oneTimeSaving()) + " to buy";
         String monthly = difference(monthlySaving()) + " per " + bill.period();
         boolean savesOnce = oneTimeSaving().signum() > 0;
         String other = (savesOnce ? monthlySaving() : oneTimeSaving()).signum() == 0
                 ? ""
                 : (isTradeOff() ? ", but " : " and ") + (savesOnce ? monthly : once);
+        return "costs " + (savesOnce ? once : monthly) + other;
+    }
+
+    /// Returns the difference as the rest of a sentence, such as `costs 7,704 EUR less to buy.`
+    public String costs() {
         BigDecimal licenses = saving(BillOfMaterials::toConfirm);
-        return "costs " + (savesOnce ? once : monthly) + other + "."
+        return difference() + "."
                 + (licenses.signum() < 0
                         ? " With the licenses to confirm, it costs "
                                 + difference(oneTimeSaving().add(licenses)) + " to buy."

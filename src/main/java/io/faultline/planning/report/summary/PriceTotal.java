@@ -16,8 +16,14 @@ import java.util.stream.Stream;
 /// The total of a bill at the user's prices.
 ///
 /// @param amount what is paid once
-/// @param note the recurring charges, and what the amounts leave out; may be empty
-public record PriceTotal(String amount, String note) {
+/// @param recurring such as `1,350 EUR per month`; may be empty
+/// @param caveats what the amounts leave out or rest on; may be empty
+public record PriceTotal(String amount, String recurring, String caveats) {
+
+    /// Returns the recurring charges and the caveats; may be empty.
+    public String note() {
+        return recurring.isEmpty() ? caveats : "plus " + recurring + (caveats.isEmpty() ? "" : "; " + caveats);
+    }
 
     /// Returns the total; empty while a main item has no price or no quantity.
     public static Optional<PriceTotal> of(DesignResult design, UnitPrices prices) {
@@ -25,25 +31,24 @@ public record PriceTotal(String amount, String note) {
         if (!bill.missing().isEmpty()) {
             return Optional.empty();
         }
-        String note = Stream.of(
-                        bill.recurring()
-                                .total()
-                                .map(sum ->
-                                        "plus " + BillOfMaterialsText.shortMoney(bill, sum) + " per " + bill.period())
-                                .orElse(""),
+        String recurring = bill.recurring()
+                .total()
+                .map(sum -> BillOfMaterialsText.shortMoney(bill, sum) + " per " + bill.period())
+                .orElse("");
+        String caveats = Stream.of(
                         omissions(bill),
                         bill.hasFallbackPrices() ? "with fallback prices" : "",
                         design.questions().isEmpty() ? "" : "open questions may add purchases")
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
         BigDecimal oneTime = bill.oneTime().total().orElse(BigDecimal.ZERO);
-        return Optional.of(new PriceTotal(BillOfMaterialsText.shortMoney(bill, oneTime), note));
+        return Optional.of(new PriceTotal(BillOfMaterialsText.shortMoney(bill, oneTime), recurring, caveats));
     }
 
     /// Returns the total of a design as a sentence, or the items that prevent it.
     public static String describe(DesignResult design, UnitPrices prices) {
         return of(design, prices)
-                .map(total -> total.amount + (total.note.isEmpty() ? "" : ", " + total.note) + ".")
+                .map(total -> total.amount + (total.note().isEmpty() ? "" : ", " + total.note()) + ".")
                 .orElseGet(() -> "No total. " + BillOfMaterialsText.missing(BillOfMaterials.of(design, prices)));
     }
 

@@ -32,9 +32,9 @@ final class ImpactRow extends Div {
     ImpactRow(Runnable openWhatIf) {
         bars = new RecoveryBars(openWhatIf);
         whatIf = Controls.link(WhatIfTopic.RECOVERY.title(), openWhatIf);
-        addClassNames("option-row", "option-recovery");
+        addClassNames("comparison-row", "option-recovery");
         add(
-                Pieces.div("option-label", new Div("Impact")),
+                Pieces.div("comparison-label", new Div("Impact")),
                 Pieces.div("flow-line impact-line", icon, new Div(text, new Span(" "), whatIf), source, progress),
                 bars,
                 group);

@@ -25,7 +25,6 @@ import io.faultline.ui.workshop.summary.ConditionsDialog;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 
 /// One design in the comparison. Its buttons outlive updates, so that they keep the focus.
@@ -46,7 +45,7 @@ final class OptionCard extends Article {
     private final NativeButton conditions;
     private final Span noConditions = new Span("None");
     private final Div verdict = new Div();
-    private final Div total = new Div();
+    private final TotalLabel total = new TotalLabel();
     private final Div totalRow = row("Total", total);
     private final NativeButton select;
     private final NativeButton remove;
@@ -58,7 +57,7 @@ final class OptionCard extends Article {
         this.state = state;
         this.index = index;
         remove = Controls.link("Remove", () -> removal.accept(index));
-        select = Controls.button("Select", "", () -> state.select(index));
+        select = Controls.button("Select", "small", () -> state.select(index));
         conditions = Controls.link("", () -> ConditionsDialog.open(state, index));
         cpu = whatIfLink("", WhatIfTopic.CPU);
         quorum = whatIfLink("", WhatIfTopic.QUORUM);
@@ -86,7 +85,7 @@ final class OptionCard extends Article {
         badge.setVisible(recommended);
         remove.setVisible(state.canEdit() && ArchitectureChoice.Role.ADDED.isOf(design));
         remove.setAriaLabel("Remove: " + design.name());
-        Stream.of(verdict, total).forEach(Div::removeAll);
+        verdict.removeAll();
         showTopic(cpu, design.cpuSummary());
         showTopic(quorum, design.quorumSummary());
         quorum.setVisible(WhatIfSelection.appliesTo(WhatIfTopic.QUORUM, design));
@@ -102,7 +101,7 @@ final class OptionCard extends Article {
         }
         design.failed().forEach(failed -> verdict.add(StatusIcon.FAILED.line(failed.title() + " not met")));
         totalRow.setVisible(priced);
-        total.add(new TotalLabel(state, design));
+        total.show(design, state.inputs().given().prices());
         boolean selected = state.selectedIndex() == index;
         setClassName("selected", selected);
         select.setText(selected ? "Selected" : "Select");
@@ -150,6 +149,6 @@ final class OptionCard extends Article {
     }
 
     private static Div row(String label, Component content) {
-        return Pieces.div("option-row", Pieces.span("option-label", label), content);
+        return Pieces.div("comparison-row", Pieces.span("comparison-label", label), content);
     }
 }

@@ -3,9 +3,7 @@ package io.faultline.ui.workshop.options;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
-import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
-import com.vaadin.flow.component.html.Section;
 import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
@@ -15,7 +13,6 @@ import io.faultline.planning.result.diagram.FailedPart;
 import io.faultline.planning.workshop.analysis.CardFocus;
 import io.faultline.planning.workshop.analysis.WorkshopDesigns;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
@@ -46,8 +43,7 @@ public final class OptionsStep extends StepPane {
     private final Div toolbar;
     private final Div problem = Pieces.div("options-problem flow-result");
     private final Div grid = Pieces.div("option-cards flow-result");
-    private final Div otherLines = new Div();
-    private final Section others = Pieces.section("other-options", new H2("Other options"), otherLines);
+    private final OtherOptionsPane others = new OtherOptionsPane();
     private final List<OptionCard> cards = new ArrayList<>();
     private final NativeButton sizes = Controls.link("", this::toggleSizes);
     private final NativeButton reset;
@@ -65,6 +61,7 @@ public final class OptionsStep extends StepPane {
                 Pieces.span("dim", "Failure"),
                 selector,
                 Controls.link("Failure details", () -> FailureDetails.open(state)),
+                others.button(),
                 legend);
         reset = Controls.link("Return to the recommendation", this::returnToRecommendation);
         requirements = Controls.link("Go to Requirements", () -> state.goTo(FlowStep.REQUIREMENTS));
@@ -138,7 +135,7 @@ public final class OptionsStep extends StepPane {
         problem.add(CoverageNotes.lines(state, selected, state::selectedIndex));
         new PriceList(designs, state.inputs().given().prices())
                 .cheaperThan(designs.getFirst())
-                .ifPresent(cheaper -> problem.add(StatusIcon.CONDITION.line(cheaper.sentence())));
+                .ifPresent(cheaper -> problem.add(ProblemLine.of(cheaper)));
         for (int index = cards.size(); index < designs.size(); index++) {
             cards.add(new OptionCard(state, index, added::remove));
             grid.addComponentAtIndex(index, cards.getLast());
@@ -155,14 +152,9 @@ public final class OptionsStep extends StepPane {
                 .filter(compared.cards()::contains)
                 .ifPresent(index -> cards.get(index).focus());
         var lines = new OtherOptionsList(
-                state, compared, added, index -> cards.get(index).selectAndFocus());
-        if (changed("others", compared, lines.getElement().getTextRecursively())) {
-            otherLines.removeAll();
-            otherLines.add(
-                    lines.getChildren().findAny().isPresent()
-                            ? lines
-                            : Controls.hint(
-                                    "No other architecture is a candidate for these requirements and this hardware."));
+                state, compared, added, index -> cards.get(index).selectAndFocus(), others::closeDialog);
+        if (changed("others", compared, state.selectedIndex(), lines.getElement().getTextRecursively())) {
+            others.show(lines, compared.nextReplaced().isPresent());
         }
     }
 

@@ -22,9 +22,17 @@ import java.util.function.IntConsumer;
 /// The designs and architectures that have no card, each with the reason why it is not recommended.
 final class OtherOptionsList extends UnorderedList {
 
-    OtherOptionsList(FlowState state, ComparedDesigns compared, AddedOptions added, IntConsumer select) {
+    private final Runnable beforeAction;
+    private int count;
+
+    /// Creates the list.
+    ///
+    /// @param beforeAction runs when any of the links is selected
+    OtherOptionsList(
+            FlowState state, ComparedDesigns compared, AddedOptions added, IntConsumer select, Runnable beforeAction) {
+        this.beforeAction = beforeAction;
         List<DesignResult> designs = state.summary().designs();
-        boolean brief = compared.cards().size() > 1;
+        boolean brief = compared.cards().size() == 2;
         boolean open =
                 compared.cards().stream().anyMatch(index -> designs.get(index).finalState() == VerdictState.UNKNOWN);
         for (int index : compared.lines()) {
@@ -48,9 +56,15 @@ final class OtherOptionsList extends UnorderedList {
         if (state.canEdit() && others.stream().anyMatch(other -> other.best().isPresent())) {
             compared.nextReplaced()
                     .ifPresent(index -> add(Pieces.in(
-                            new ListItem("Assess moves “" + designs.get(index).name() + "” to this list."),
+                            new ListItem("Assess moves “" + designs.get(index).name() + "” to this list"
+                                    + (index == state.selectedIndex() ? " and deselects it." : ".")),
                             "other-options-note")));
         }
+    }
+
+    /// Returns the number of options.
+    int count() {
+        return count;
     }
 
     /// Returns why a design is not recommended.
@@ -76,11 +90,15 @@ final class OtherOptionsList extends UnorderedList {
     private ListItem addLine(String name, String reason) {
         var line = new ListItem(Pieces.span("other-option-name", name + ": "), new Span(reason + " "));
         add(line);
+        count++;
         return line;
     }
 
-    private static NativeButton link(String verb, String name, Runnable action) {
-        NativeButton link = Controls.link(verb, action);
+    private NativeButton link(String verb, String name, Runnable action) {
+        NativeButton link = Controls.link(verb, () -> {
+            beforeAction.run();
+            action.run();
+        });
         link.setAriaLabel(verb + ": " + name);
         return link;
     }

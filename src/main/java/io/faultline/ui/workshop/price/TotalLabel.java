@@ -1,22 +1,57 @@
 package io.faultline.ui.workshop.price;
 
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.UnitPrices;
+import io.faultline.planning.report.BillOfMaterials;
+import io.faultline.planning.report.price.PriceKey;
 import io.faultline.planning.report.summary.PriceTotal;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowDialog;
+import io.faultline.units.Plural;
+import java.util.Optional;
 
-/// The total on a design's card, or the main items that still lack a price.
+/// The total on a design's card, or what prevents it, in one line. Its link outlives updates, to keep the focus.
 public final class TotalLabel extends Div {
 
-    public TotalLabel(FlowState state, DesignResult design) {
+    private final Span amount = Pieces.span("option-amount", "");
+    private final Span remark = Pieces.span("dim", "");
+    private final NativeButton details = Controls.link("", this::openDetails);
+    private String title = "";
+    private String description = "";
+
+    public TotalLabel() {
         addClassName("option-total");
-        UnitPrices prices = state.inputs().given().prices();
-        PriceTotal.of(design, prices)
-                .ifPresentOrElse(
-                        total -> add(
-                                Pieces.span("option-amount", total.amount()), Pieces.span("dim", " " + total.note())),
-                        () -> add(Pieces.span("dim", PriceTotal.describe(design, prices))));
+        add(amount, remark, details);
+    }
+
+    public void show(DesignResult design, UnitPrices prices) {
+        title = "Total: " + design.name();
+        description = PriceTotal.describe(design, prices);
+        Optional<PriceTotal> total = PriceTotal.of(design, prices);
+        amount.setText(total.map(PriceTotal::amount).orElse(""));
+        amount.setVisible(total.isPresent());
+        remark.setText(total.map(known -> known.recurring().isEmpty() ? "" : "+ " + known.recurring())
+                .orElse("No total."));
+        details.setVisible(total.map(known -> !known.caveats().isEmpty()).orElse(true));
+        details.setText(total.isPresent() ? "Notes" : missing(BillOfMaterials.of(design, prices)));
+        details.setAriaLabel(details.getText() + ": " + design.name());
+    }
+
+    private static String missing(BillOfMaterials bill) {
+        long unpriced = bill.missing().stream()
+                .filter(line -> bill.unitPrice(line).isEmpty())
+                .map(PriceKey::of)
+                .distinct()
+                .count();
+        return unpriced == 0 ? "Quantity unknown" : Plural.of(unpriced, "price") + " missing";
+    }
+
+    private void openDetails() {
+        new FlowDialog(title, new Paragraph(description)).open();
     }
 }

@@ -67,11 +67,15 @@ class PurchasesCardTest extends FlowFixture {
         list.rows().forEach(row -> page.fill("Unit price: " + row.name(), "1"));
         page.fill(azure, "").press("Close");
         assertThat(page.text())
-                .contains("No total. Not priced: Azure storage and compute.", "per month")
-                .doesNotContain("Compared with");
+                .contains("No total. 1 price missing", "per month")
+                .doesNotContain("Cost details");
+        assertThat(page.press("1 price missing: Cluster with Site Recovery").text())
+                .contains("No total. Not priced: Azure storage and compute.");
+        page.press("Close");
 
         page.press("Price list").fill(azure, "5000").press("Close");
-        assertThat(page.text()).contains("Compared with", "less per month").doesNotContain("No total");
+        assertThat(page.text()).contains("less per month").doesNotContain("No total");
+        assertThat(page.press("Cost details").text()).contains("Compared with");
     }
 
     @Test

@@ -126,7 +126,7 @@ class OutputAgreementTest extends FlowFixture {
                 .isEqualTo(designVerdict(printed, design));
         List<String> texts = printed.jsonConditions(design, "text");
         String more = texts.size() > 1 ? " +" + (texts.size() - 1) + "\u00a0more" : "";
-        assertThat(browser.texts(".selected .option-row"))
+        assertThat(browser.texts(".selected .comparison-row"))
                 .contains("Conditions " + (texts.isEmpty() ? "None" : texts.getFirst() + more));
     }
 

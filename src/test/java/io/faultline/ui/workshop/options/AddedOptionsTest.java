@@ -38,14 +38,15 @@ class AddedOptionsTest extends FlowFixture {
                 .singleElement()
                 .asString()
                 .contains(AZURE, "Recommended");
-        assertThat(browser.texts(".other-options-note"))
+        assertThat(openOthers(browser).texts(".other-options-note"))
                 .containsExactly("Assess moves “Stretch cluster” to this list.");
 
-        browser.press("Select: " + STRETCH);
+        browser.press("Close").press("Select: " + STRETCH);
         SimulatedBrowser reopened = advisor(state(browser).linkQuery(), FlowStep.OPTIONS);
         assertThat(cards(reopened)).containsExactly(AZURE, REPLICA, STRETCH);
         assertThat(reopened.texts(".selected h2")).containsExactly(STRETCH);
 
+        assertThat(openOthers(browser).text()).contains("to this list and deselects it.");
         awaitDesigns(browser.press("Assess: " + VOLUMES));
         assertThat(cards(browser)).containsExactly(AZURE, REPLICA, VOLUMES);
         awaitDesigns(browser.press("Remove: " + VOLUMES));
@@ -64,7 +65,35 @@ class AddedOptionsTest extends FlowFixture {
 
         participant.await(() -> assertThat(cards(participant)).containsExactly(AZURE, REPLICA, STRETCH));
         assertThat(participant.texts(".option-name")).noneMatch(text -> text.contains("Remove"));
-        assertThat(participant.texts(".other-options").getFirst()).doesNotContain("Assess");
+        assertThat(openOthers(participant).texts(".other-option-lines").getFirst())
+                .contains(VOLUMES)
+                .doesNotContain("Assess");
+    }
+
+    @Test
+    void addingAndRemovingACardKeepsPositionsAndTheSelectedDesign() {
+        SimulatedBrowser facilitator = workshop(scenario(""), FlowStep.OPTIONS).press("Select: " + REPLICA);
+        SimulatedBrowser participant = participant(facilitator, "Ines", FlowStep.DECISION)
+                .press("State your position")
+                .choose(REPLICA)
+                .fill("Your reason", "No cloud")
+                .press("Save position");
+        int revision = state(facilitator).inputs().revision();
+
+        awaitDesigns(facilitator.press("Assess: " + STRETCH));
+        awaitDesigns(openOthers(facilitator).press("Assess: " + VOLUMES));
+        awaitDesigns(facilitator.press("Remove: " + VOLUMES));
+
+        assertThat(cards(facilitator)).containsExactly(AZURE, REPLICA, STRETCH);
+        assertThat(facilitator.texts(".selected h2")).containsExactly(REPLICA);
+        assertThat(state(facilitator).inputs().revision())
+                .as("Records and rehearsals are current while the revision stays")
+                .isEqualTo(revision);
+        awaitText(goTo(facilitator, FlowStep.DECISION).press("Reveal positions"), "agrees.");
+        awaitText(participant, "Your position is saved.");
+
+        act(facilitator, state -> state.edit(_ -> scenario(", hosts: 4")));
+        awaitText(participant, "Check your position.");
     }
 
     @Test
@@ -76,6 +105,10 @@ class AddedOptionsTest extends FlowFixture {
 
         awaitDesigns(browser.press("Return to the recommendation"));
         assertThat(browser.texts(".selected h2")).containsExactly(AZURE);
+    }
+
+    private static SimulatedBrowser openOthers(SimulatedBrowser browser) {
+        return browser.press(browser.texts(".options-toolbar .btn").getFirst());
     }
 
     private static List<String> cards(SimulatedBrowser browser) {
