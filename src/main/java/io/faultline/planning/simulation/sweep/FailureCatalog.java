@@ -1,8 +1,6 @@
 package io.faultline.planning.simulation.sweep;
 
 import io.faultline.advisor.ActualLayout.HostRole;
-import io.faultline.console.ScriptArguments;
-import io.faultline.console.Shell;
 import io.faultline.fabric.SiteId;
 import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.host.Host;
@@ -19,6 +17,7 @@ import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.SingleFailure.Kind;
 import io.faultline.planning.simulation.FailureRun;
 import io.faultline.planning.simulation.FailureRunner;
+import io.faultline.planning.simulation.FaultScripts;
 import io.faultline.planning.simulation.Proof;
 import io.faultline.planning.simulation.SimulationCoverage;
 import java.time.Duration;
@@ -63,7 +62,7 @@ final class FailureCatalog {
         hosts.stream()
                 .map(host -> host.site().name())
                 .forEach(site -> commands.put(
-                        new SingleFailure(Kind.SITE, site), "Invoke-Fault -Site " + ScriptArguments.quote(site)));
+                        new SingleFailure(Kind.SITE, site), FaultScripts.site(site)));
         swept = List.copyOf(commands.keySet());
         if (ofKind(Kind.STORAGE).findAny().isEmpty()) {
             addStorage(volume -> !volume.isPooled());
@@ -89,12 +88,12 @@ final class FailureCatalog {
             if (selected.test(volume)
                     && ownVms.stream().anyMatch(vm -> vm.spec().uses(volume.id()))) {
                 systems.computeIfAbsent(volume.storage(), _ -> new ArrayList<>())
-                        .add(ScriptArguments.quote(volume.id().name()));
+                        .add(volume.id().name());
             }
         }
         SimulationCoverage.standInStorage(design).ifPresent(systems::remove);
         systems.forEach((name, volumes) -> commands.put(
-                new SingleFailure(Kind.STORAGE, name), "Invoke-Fault -Volume " + String.join(",", volumes)));
+                new SingleFailure(Kind.STORAGE, name), FaultScripts.volumes(volumes)));
     }
 
     /// The links of the primary site, to the second site and to Azure, fail together.
@@ -106,7 +105,7 @@ final class FailureCatalog {
         SiteId site = primary.site();
         String links = initial.places().lines().stream()
                 .filter(line -> line.one().equals(site) || line.other().equals(site))
-                .map(line -> Shell.print(new Incident.FailSiteLine(line.one(), line.other())))
+                .map(line -> FaultScripts.of(new Incident.FailSiteLine(line.one(), line.other())))
                 .collect(Collectors.joining("; "));
         if (!links.isEmpty()) {
             commands.put(new SingleFailure(Kind.WAN_LINK, "WAN link"), links);
@@ -114,7 +113,7 @@ final class FailureCatalog {
     }
 
     private void add(Kind kind, String component, Incident incident) {
-        commands.put(new SingleFailure(kind, component), Shell.print(incident));
+        commands.put(new SingleFailure(kind, component), FaultScripts.of(incident));
     }
 
     /// Returns the hosts, then the shared storage, then the sites with the primary site first.
