@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Looks for the least that a fabric does not stand: every fault alone, then every two of those that it stands alone,
@@ -27,15 +26,14 @@ import org.jspecify.annotations.Nullable;
 public final class Breaker {
     private static final SimTime BEGUN = SimTime.ZERO.plus(Duration.ofMinutes(30));
 
-    private final Snapshot<FabricState> fabric;
+    private final FailureRunner runner;
     private final Optional<Fabric> design;
     private final Limits limits;
-    private final Duration decision;
     private final List<Fault> faults;
     private final List<Mend> mends;
     private final Deque<Runnable> steps = new ArrayDeque<>();
     /// What a fault alone has led to.
-    private final Map<Fault, Trial> alone = new HashMap<>();
+    private final Map<Fault, FailureRun> alone = new HashMap<>();
     private final List<Struck> struck = new ArrayList<>();
     private final List<Mended> mended = new ArrayList<>();
     private int done;
@@ -67,22 +65,16 @@ public final class Breaker {
         }
     }
 
-    /// @param fabric   as it is when it is struck; it is not touched
-    /// @param decision time until people have noticed and decided
-    /// @param bought   what could be built instead, beside what can be done with what is there
+    /// Plans the single failures.
+    ///
+    /// @param bought what could be built instead, beside what can be done with what is there
     private Breaker(
-            Snapshot<FabricState> fabric,
-            Limits limits,
-            Duration decision,
-            List<Mend> bought,
-            Optional<Fabric> design,
-            boolean hostsAlike) {
+            FailureRunner runner, Limits limits, List<Mend> bought, Optional<Fabric> design, boolean hostsAlike) {
         this.design = design;
-        this.fabric = fabric;
+        this.runner = runner;
         this.limits = limits;
-        this.decision = decision;
-        this.faults = Faults.of(fabric.state(), hostsAlike);
-        this.mends = new ArrayList<>(Mend.of(fabric.state()));
+        this.faults = Faults.of(runner.initialState(), hostsAlike);
+        this.mends = new ArrayList<>(Mend.of(runner.initialState()));
         this.mends.addAll(bought);
         faults.forEach(fault -> steps.add(() -> strikeAlone(fault)));
         steps.add(this::pairs);
@@ -104,7 +96,8 @@ public final class Breaker {
         }
         Limits limits = Limits.of(design.scenario().together());
         boolean hostsAlike = design.scenario().actual().hosts().isEmpty();
-        return new Breaker(running(fabric), limits, fabric.decision(), bought, Optional.of(fabric), hostsAlike);
+        var runner = new FailureRunner(running(fabric), fabric.decision(), FailureRunner.longestRecovery(design));
+        return new Breaker(runner, limits, bought, Optional.of(fabric), hostsAlike);
     }
 
     private static void addIfPossible(List<Mend> mends, String title, String price, InfrastructureDesign changed) {
@@ -116,14 +109,14 @@ public final class Breaker {
     }
 
     private static Snapshot<FabricState> running(Fabric fabric) {
-        Simulation<FabricState, Command, Event, Timer> life = Trial.begin(fabric);
+        Simulation<FabricState, Command, Event, Timer> life = fabric.start();
         life.advanceTo(BEGUN);
         return life.snapshot();
     }
 
     /// Of a fabric that runs, as it is now; what is there can be mended, and nothing is bought.
     public static Breaker of(Snapshot<FabricState> fabric, Limits limits, Duration decision) {
-        return new Breaker(fabric, limits, decision, List.of(), Optional.empty(), true);
+        return new Breaker(new FailureRunner(fabric, decision, Duration.ZERO), limits, List.of(), Optional.empty(), true);
     }
 
     /// The design that is struck, where it is one.
@@ -171,9 +164,9 @@ public final class Breaker {
     }
 
     private void strikeAlone(Fault fault) {
-        Trial trial = Trial.from(fabric).live(fault.lines(), decision);
-        alone.put(fault, trial);
-        add(Blow.alone(fault), trial.outcome());
+        FailureRun run = run(runner, List.of(fault));
+        alone.put(fault, run);
+        add(Blow.alone(fault), run.outcome());
     }
 
     private void pairs() {
@@ -208,7 +201,7 @@ public final class Breaker {
                         && one.blow().faults().size() == 2
                         && blow.faults().stream().allMatch(one.blow()::has));
         if (!known) {
-            add(blow, outcome(fabric, blow, alone.get(blow.first())));
+            add(blow, outcome(runner, blow, alone.get(blow.first())));
         }
     }
 
@@ -244,25 +237,31 @@ public final class Breaker {
                     .filter(blow -> !blow.has(mend.prevents().get()))
                     .toList();
         }
-        Snapshot<FabricState> changed = mend.fabric().orElse(fabric);
-        Snapshot<FabricState> better = mend.lines().isEmpty()
+        FailureRunner changed = mend.fabric().map(runner::in).orElse(runner);
+        FailureRunner better = mend.lines().isEmpty()
                 ? changed
-                : Trial.from(changed).live(mend.lines(), decision).after();
+                : changed.runNow(mend.lines(), false).afterwards();
         return blows.stream()
                 .filter(blow -> !limits.of(blow).isKeptBy(outcome(better, blow, null)))
                 .toList();
     }
 
-    /// @param lived through the first fault alone, where that has been tried
-    private Outcome outcome(Snapshot<FabricState> from, Blow blow, @Nullable Trial lived) {
-        List<String> first = blow.first().lines();
-        List<String> second = blow.second().map(Fault::lines).orElse(List.of());
+    /// Simulates one fault or two.
+    ///
+    /// @param firstAlone the run of the first fault, if it is known
+    private static Outcome outcome(FailureRunner from, Blow blow, @Nullable FailureRun firstAlone) {
         if (blow.timing() != Timing.LATER) {
-            return Trial.from(from)
-                    .live(Stream.concat(first.stream(), second.stream()).toList(), decision)
-                    .outcome();
+            return run(from, blow.faults()).outcome();
         }
-        Trial before = lived != null ? lived : Trial.from(from).live(first, decision);
-        return Trial.from(before.after()).live(second, decision).outcome().after(before.outcome());
+        FailureRun before = firstAlone != null ? firstAlone : run(from, List.of(blow.first()));
+        return run(before.afterwards(), List.of(blow.second().orElseThrow()))
+                .outcome()
+                .after(before.outcome());
+    }
+
+    private static FailureRun run(FailureRunner from, List<Fault> together) {
+        return from.runNow(
+                together.stream().flatMap(fault -> fault.lines().stream()).toList(),
+                together.stream().anyMatch(fault -> fault.kind() == Fault.Kind.SITE));
     }
 }

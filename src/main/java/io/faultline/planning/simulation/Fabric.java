@@ -1,8 +1,14 @@
 package io.faultline.planning.simulation;
 
 import io.faultline.blueprint.Blueprint;
+import io.faultline.fabric.command.Command;
+import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.Timer;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.kernel.Simulation;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
+import io.faultline.simulation.FabricSimulation;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.time.Duration;
@@ -54,5 +60,10 @@ public record Fabric(String text, Blueprint blueprint, List<String> assumed, Dur
                 .min(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         return new Fabric(text, blueprint, assumed, decision.plus(failover));
+    }
+
+    /// Starts a simulation at time zero.
+    Simulation<FabricState, Command, Event, Timer> start() {
+        return FabricSimulation.start(blueprint.state(), blueprint.seed());
     }
 }

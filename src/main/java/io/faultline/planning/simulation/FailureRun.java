@@ -45,7 +45,7 @@ public final class FailureRun {
         Trial trial = new Trial(branch.environment(), plan.watched());
         plan.cause().accept(trial);
         Trial.Recovery recovery = trial
-        .new Recovery(runner.fabric().decision(), runner.longestRecovery(), plan.operators(), plan.unrecoverable());
+        .new Recovery(runner.decision(), runner.longestRecovery(), plan.operators(), plan.unrecoverable());
         started = new Started(trial, recovery, after, branch.commands());
     }
 
@@ -79,6 +79,11 @@ public final class FailureRun {
                 .intervention()
                 .map(Trial.Intervention::found)
                 .orElseGet(this::state);
+    }
+
+    /// Returns a runner for further failures in the environment as this run has left it.
+    FailureRunner afterwards() {
+        return runner.in(started().trial().after());
     }
 
     /// Returns when the failure struck, from the start of the environment.

@@ -9,8 +9,10 @@ import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
+import io.faultline.kernel.Snapshot;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.simulation.FabricSimulation;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -24,7 +26,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Runs independent failures in one environment of a design. The healthy environment is simulated once, and each
+/// Runs independent failures in one environment. The healthy environment is simulated once, and each
 /// failure branches from it, so the order of the runs changes no result. Nothing is repaired. Not thread-safe.
 public final class FailureRunner {
 
@@ -55,7 +57,8 @@ public final class FailureRunner {
     record Branch(Simulation<FabricState, Command, Event, Timer> environment, List<Outcome.Line> commands) {}
 
     private final Simulation<FabricState, Command, Event, Timer> healthy;
-    private final Fabric fabric;
+    private final FabricState initial;
+    private final Duration decision;
     private final SimTime start;
     private final Duration longestRecovery;
     private final Optional<WritePeak> peak;
@@ -67,11 +70,34 @@ public final class FailureRunner {
     private final Map<SimTime, Simulation<FabricState, Command, Event, Timer>> passed = new HashMap<>();
 
     FailureRunner(InfrastructureDesign design, Fabric fabric, Simulation<FabricState, Command, Event, Timer> healthy) {
-        this.fabric = fabric;
+        this(
+                healthy,
+                fabric.blueprint().state(),
+                fabric.decision(),
+                longestRecovery(design),
+                WritePeak.in(design, healthy));
+    }
+
+    /// Creates a runner for an environment that is already running.
+    ///
+    /// @param decision        the time until operators act
+    /// @param longestRecovery how long a VM may take to return by the environment's own settings
+    FailureRunner(Snapshot<FabricState> running, Duration decision, Duration longestRecovery) {
+        this(FabricSimulation.from(running), running.state(), decision, longestRecovery, Optional.empty());
+    }
+
+    private FailureRunner(
+            Simulation<FabricState, Command, Event, Timer> healthy,
+            FabricState initial,
+            Duration decision,
+            Duration longestRecovery,
+            Optional<WritePeak> peak) {
         this.healthy = healthy;
+        this.initial = initial;
+        this.decision = decision;
+        this.longestRecovery = longestRecovery;
+        this.peak = peak;
         start = healthy.now();
-        longestRecovery = design.get(GUEST_BOOT).plus(design.resiliencyPeriod());
-        peak = WritePeak.in(design, healthy);
     }
 
     /// Returns a runner for a design whose hosts have only the memory that VMs may use.
@@ -79,11 +105,22 @@ public final class FailureRunner {
     /// @throws io.faultline.source.ProblemException if the design cannot be simulated
     public static FailureRunner withReserve(DesignResult assessed) {
         Fabric fabric = DesignBlueprint.fabricWithReserve(assessed.design()).withFailoverTimeOf(assessed);
-        return new FailureRunner(assessed.design(), fabric, Trial.begin(fabric));
+        return new FailureRunner(assessed.design(), fabric, fabric.start());
     }
 
-    public Fabric fabric() {
-        return fabric;
+    /// Returns a runner with the same operators for another running environment.
+    FailureRunner in(Snapshot<FabricState> running) {
+        return new FailureRunner(running, decision, longestRecovery);
+    }
+
+    /// Returns the state before any failure.
+    public FabricState initialState() {
+        return initial;
+    }
+
+    /// Returns the time until operators act.
+    public Duration decision() {
+        return decision;
     }
 
     /// Plans a fault at the moment at which it loses the most data, and watches all VMs.
@@ -91,11 +128,22 @@ public final class FailureRunner {
     /// @param fault     one command line
     /// @param losesSite whether operators start replicas before they force quorum
     public FailureRun failAtWorstMoment(String fault, boolean losesSite) {
+        Duration after = healthy.state().replicas().current().isEmpty() ? WITHOUT_REPLICATION : WITH_REPLICATION;
+        return planForAllVms(after, OptionalInt.of(0), List.of(fault), losesSite);
+    }
+
+    /// Runs commands and waits at the start of the environment, watches all VMs, and returns the finished run.
+    FailureRun runNow(List<String> lines, boolean losesSite) {
+        return planForAllVms(Duration.ZERO, OptionalInt.empty(), lines, losesSite)
+                .finish();
+    }
+
+    private FailureRun planForAllVms(Duration after, OptionalInt peakRank, List<String> lines, boolean losesSite) {
         return plan(new Plan(
-                healthy.state().replicas().current().isEmpty() ? WITHOUT_REPLICATION : WITH_REPLICATION,
-                OptionalInt.of(0),
+                after,
+                peakRank,
                 _ -> true,
-                trial -> trial.type(fault),
+                trial -> lines.forEach(trial::type),
                 losesSite ? OnCall::afterSiteFailure : OnCall::lines,
                 FailureRunner::hasLostItsDisks));
     }
@@ -104,6 +152,10 @@ public final class FailureRunner {
     FailureRun plan(Plan plan) {
         waiting.merge(start.plus(plan.after()), 1, Integer::sum);
         return new FailureRun(this, plan);
+    }
+
+    static Duration longestRecovery(InfrastructureDesign design) {
+        return design.get(GUEST_BOOT).plus(design.resiliencyPeriod());
     }
 
     Duration longestRecovery() {

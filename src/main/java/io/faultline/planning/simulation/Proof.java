@@ -65,7 +65,7 @@ public final class Proof {
     /// @param seed gives every design of a scenario the same failures
     /// @throws io.faultline.source.ProblemException if the design cannot be simulated
     public Proof(DesignResult assessed, ProductLimits limits, int runs, long seed) {
-        this(assessed, limits, runs, seed, Trial::begin);
+        this(assessed, limits, runs, seed, Fabric::start);
     }
 
     /// Simulates the failures in another environment than the design's blueprint, such as one that a runbook built.

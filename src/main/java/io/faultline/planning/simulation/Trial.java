@@ -11,7 +11,6 @@ import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Snapshot;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.Stage;
-import io.faultline.simulation.FabricSimulation;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -40,38 +39,15 @@ final class Trial {
     private final Rehearsal run;
     private final List<Outcome.Line> done = new ArrayList<>();
 
-    /// @param fabric as it is when it happens; nobody else goes on with it
-    Trial(Simulation<FabricState, Command, Event, Timer> fabric) {
-        this(fabric, _ -> true);
-    }
-
+    /// Starts to watch an environment.
+    ///
+    /// @param fabric  as it is when the failure happens; nothing else may advance it
     /// @param watched the VMs whose outage and data loss are measured
     Trial(Simulation<FabricState, Command, Event, Timer> fabric, Predicate<VmId> watched) {
         begun = fabric.now();
         services = new Services(fabric.state(), watched);
         run = Rehearsal.on(
                 new Stage(fabric, Optional.empty(), services), fabric.snapshot().seed());
-    }
-
-    static Trial from(Snapshot<FabricState> fabric) {
-        return new Trial(FabricSimulation.from(fabric));
-    }
-
-    static Simulation<FabricState, Command, Event, Timer> begin(Fabric fabric) {
-        return FabricSimulation.start(
-                fabric.blueprint().state(), fabric.blueprint().seed());
-    }
-
-    /// @param lines    waits and cmdlets that make it happen
-    /// @param decision time until people have noticed and decided
-    Trial live(List<String> lines, Duration decision) {
-        lines.forEach(this::type);
-        Recovery recovery = new Recovery(decision, Duration.ZERO, OnCall::lines, (_, _) -> false);
-        boolean more = true;
-        while (more) {
-            more = recovery.step();
-        }
-        return this;
     }
 
     /// The first command of an operator.

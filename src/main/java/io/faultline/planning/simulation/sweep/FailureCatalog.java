@@ -45,7 +45,7 @@ final class FailureCatalog {
     FailureCatalog(DesignResult assessed) {
         design = assessed.design();
         runner = FailureRunner.withReserve(assessed);
-        initial = runner.fabric().blueprint().state();
+        initial = runner.initialState();
         Set<String> names = design.vms().stream().map(DesignVm::name).collect(Collectors.toSet());
         ownVms = initial.vms().stream()
                 .filter(vm -> names.contains(vm.id().name()))
@@ -140,7 +140,7 @@ final class FailureCatalog {
 
     /// Returns the time until operators act.
     Duration decision() {
-        return runner.fabric().decision();
+        return runner.decision();
     }
 
     /// Plans the run of a failure.
