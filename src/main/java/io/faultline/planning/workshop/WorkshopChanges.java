@@ -3,6 +3,7 @@ package io.faultline.planning.workshop;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.planning.inventory.Inventory;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,7 +26,7 @@ public final class WorkshopChanges {
 
     private final ChangeFeed feed;
     private final Set<Page> pages = ConcurrentHashMap.newKeySet();
-    private final List<Consumer<Inventory>> inventoryListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Optional<Inventory>>> inventoryListeners = new CopyOnWriteArrayList<>();
 
     private record Page(WorkshopId workshop, Runnable changed) {}
 
@@ -55,7 +56,8 @@ public final class WorkshopChanges {
     }
 
     /// Adds a listener that drops what it has derived from an inventory when any server deletes that inventory.
-    public void onInventoryDeleted(Consumer<Inventory> listener) {
+    /// It receives the inventory if this server still has it in memory.
+    public void onInventoryDeleted(Consumer<Optional<Inventory>> listener) {
         inventoryListeners.add(listener);
     }
 
@@ -66,7 +68,7 @@ public final class WorkshopChanges {
         afterCommit(() -> updatePages(workshop));
     }
 
-    void inventoryDeleted(Inventory inventory) {
+    void inventoryDeleted(Optional<Inventory> inventory) {
         inventoryListeners.forEach(listener -> listener.accept(inventory));
     }
 

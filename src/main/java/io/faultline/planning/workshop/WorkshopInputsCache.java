@@ -1,12 +1,16 @@
 package io.faultline.planning.workshop;
 
 import io.faultline.coordination.ChangeFeed;
+import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.workshop.WorkshopRepository.Header;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The parsed inputs of recently used workshops.
 ///
@@ -20,6 +24,9 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
     private final AnswerRepository answers;
     private final WorkshopChanges changes;
     private final SequencedMap<WorkshopId, CachedInputs> inputs = new LinkedHashMap<>(16, 0.75f, true);
+
+    /// The workshops whose inventory has left this cache. Results that were derived from it may still be in memory.
+    private final Set<WorkshopId> evicted = new HashSet<>();
 
     private record CachedInputs(WorkshopInputs value, int priceRevision) {}
 
@@ -47,7 +54,10 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
                 : stored.resolve(today);
         inputs.put(workshop.id(), new CachedInputs(loaded, workshop.priceRevision()));
         if (inputs.size() > CAPACITY) {
-            inputs.pollFirstEntry();
+            var oldest = inputs.pollFirstEntry();
+            if (oldest.getValue().value().inventory().isPresent()) {
+                evicted.add(oldest.getKey());
+            }
         }
         return loaded;
     }
@@ -63,9 +73,11 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
 
     /// Drops the inputs of a workshop that has been deleted, or whose inventory has.
     synchronized void forget(WorkshopId id) {
-        Optional.ofNullable(inputs.remove(id))
-                .flatMap(cached -> cached.value().inventory())
-                .ifPresent(changes::inventoryDeleted);
+        Optional<Inventory> inventory = Optional.ofNullable(inputs.remove(id))
+                .flatMap(cached -> cached.value().inventory());
+        if (evicted.remove(id) || inventory.isPresent()) {
+            changes.inventoryDeleted(inventory);
+        }
     }
 
     @Override
@@ -79,15 +91,16 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
     }
 
     private synchronized List<WorkshopId> cachedIds() {
-        return List.copyOf(inputs.keySet());
+        return Stream.concat(inputs.keySet().stream(), evicted.stream()).toList();
     }
 
     private synchronized void forgetIfDeleted(WorkshopId id) {
         CachedInputs cached = inputs.get(id);
-        if (cached != null
-                && (cached.value().inventory().isPresent()
-                        ? !workshops.hasInventory(id)
-                        : workshops.find(id).isEmpty())) {
+        boolean hadInventory = evicted.contains(id)
+                || (cached != null && cached.value().inventory().isPresent());
+        if (hadInventory
+                ? !workshops.hasInventory(id)
+                : (cached != null && workshops.find(id).isEmpty())) {
             forget(id);
         }
     }

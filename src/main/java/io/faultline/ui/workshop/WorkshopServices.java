@@ -36,7 +36,12 @@ public record WorkshopServices(
         InstantSource clock) {
 
     public WorkshopServices {
-        changes.onInventoryDeleted(sweeps::forget);
+        changes.onInventoryDeleted(deleted -> {
+            deleted.ifPresent(sweeps::forget);
+            sweeps.forgetInventories();
+            analyses.forgetInventories();
+            runbooks.forgetInventories();
+        });
     }
 
     public DesignCalculator calculator() {

@@ -15,6 +15,7 @@ import io.faultline.planning.workshop.BrowserToken;
 import io.faultline.planning.workshop.Workshop;
 import io.faultline.planning.workshop.WorkshopId;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.exam.ScenarioExamBanners;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.workshop.flow.FlowFrame;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -31,10 +32,12 @@ import org.jspecify.annotations.Nullable;
 class WorkshopView extends FlowFrame implements BeforeEnterObserver, AfterNavigationObserver {
 
     private final WorkshopServices services;
+    private final ScenarioExamBanners banners;
     private @Nullable StoredFlowState stored;
 
-    WorkshopView(WorkshopServices services) {
+    WorkshopView(WorkshopServices services, ScenarioExamBanners banners) {
         this.services = services;
+        this.banners = banners;
     }
 
     @Override
@@ -51,10 +54,13 @@ class WorkshopView extends FlowFrame implements BeforeEnterObserver, AfterNaviga
         Workshop workshop = found.get();
         if (stored == null
                 || !state().flatMap(FlowState::workshop).map(Workshop::id).equals(Optional.of(workshop.id()))) {
+            var exams = new Div();
+            banners.addTo(exams);
             stored = new StoredFlowState(services, workshop, browser, this::showNoAccess);
             open(stored);
             addComponentAsFirst(new InjectedFailurePane(stored));
             addComponentAsFirst(new WorkshopNotices(stored));
+            exams.getChildren().toList().forEach(this::addComponentAsFirst);
         }
         FlowStep joinAt = workshop.revealed() ? FlowStep.DECISION : FlowStep.OPTIONS;
         show(event.getRouteParameters().get("tab"), workshop.facilitating() ? FlowStep.TODAY : joinAt);

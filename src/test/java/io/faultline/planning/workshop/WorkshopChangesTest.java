@@ -46,7 +46,7 @@ class WorkshopChangesTest {
             var dropped = new LinkedBlockingQueue<Inventory>();
             WorkshopId id = first.facilitation.create("Data center");
             second.changes.subscribe(id, updates::release);
-            second.changes.onInventoryDeleted(dropped::add);
+            second.changes.onInventoryDeleted(deleted -> deleted.ifPresent(dropped::add));
 
             first.facilitation.importInventory(id, TestInventories.cluster(2, 4));
             assertThat(updates.tryAcquire(30, TimeUnit.SECONDS)).isTrue();

@@ -11,6 +11,7 @@ import io.faultline.planning.result.current.PlacedVm;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.simulation.sweep.AnalysisSubject;
+import io.faultline.planning.simulation.sweep.FailureSweep;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.time.Instant;
@@ -96,6 +97,11 @@ public final class FailureSweeps {
         forgetIf(other -> other.vms().isEmpty()
                 ? other.hosts().stream().anyMatch(host -> hosts.contains(host.source()))
                 : hasAny(other, vms));
+    }
+
+    /// Drops all sweeps, including those of a deleted inventory's earlier revisions. Pages that show one keep it.
+    public synchronized void forgetInventories() {
+        jobs.clear();
     }
 
     private static boolean hasAny(Environment environment, Set<InventoryVm> vms) {

@@ -69,6 +69,13 @@ public final class RunbookSimulations {
         return new Subscription(job, queued);
     }
 
+    /// Drops the runs for inventories, because one has been deleted. A design does not say from which inventory or
+    /// from which of its revisions it comes, so all go. An open page keeps its run until it leaves.
+    public synchronized void forgetInventories() {
+        jobs.values().removeIf(Job::isForInventory);
+        kept.removeIf(Job::isForInventory);
+    }
+
     /// One page's interest in a run.
     public final class Subscription {
         private final Job job;
@@ -86,7 +93,7 @@ public final class RunbookSimulations {
         public void cancel() {
             synchronized (RunbookSimulations.this) {
                 queued.cancel();
-                if (!queue.hasPages(job) && !kept.contains(job)) {
+                if (!queue.hasPages(job) && jobs.containsValue(job) && !kept.contains(job)) {
                     keepIfFinished(job);
                 }
             }
@@ -115,6 +122,10 @@ public final class RunbookSimulations {
         Job(DesignResult design, Supplier<RunbookRun> start) {
             this.design = design;
             this.start = start;
+        }
+
+        boolean isForInventory() {
+            return design.design().hasActualVms();
         }
 
         @Override

@@ -56,6 +56,12 @@ public final class ScenarioAnalyses {
         }
     }
 
+    /// Drops the analyses of inventories, because one has been deleted. A scenario does not say from which inventory
+    /// or from which of its revisions it comes, so all go. Pages that still show one keep it.
+    public synchronized void forgetInventories() {
+        jobs.keySet().removeIf(key -> !key.scenario().actual().vms().isEmpty());
+    }
+
     /// Forgets the analyses that were used least recently. Pages that still show one keep it.
     private void evict() {
         long vms = jobs.values().stream().mapToLong(job -> job.vms).sum();

@@ -88,6 +88,16 @@ class AssignedScenarioTest extends FlowFixture {
     }
 
     @Test
+    void aWorkshopShowsTheExam() {
+        SimulatedBrowser learner = startExam(true)
+                .open("/workshops")
+                .fill("Workshop name", "Notes")
+                .press("Create workshop");
+        assertThat(learner.text()).containsOnlyOnce("Back to “Night shift”");
+        assertThat(goTo(learner, FlowStep.REQUIREMENTS).text()).containsOnlyOnce("Back to “Night shift”");
+    }
+
+    @Test
     void aClosedBookExamRefusesReplaysAndRehearsals() {
         SimulatedBrowser learner = awaitSimulation(startExam(false)).press("Failure details");
         assertThatThrownBy(() -> learner.press("Replay run 1 in the sandbox")).isInstanceOf(RestrictedException.class);
