@@ -50,4 +50,13 @@ public sealed interface CurrentStateFact extends DesignFact {
             return Plural.grouped(unsupported, "unsupported guest");
         }
     }
+
+    /// The shared volumes of an inventory, and the disks on them at their full size.
+    ///
+    /// Present for the current state if the inventory has these sizes, unless a pool's drives are stated.
+    record VolumeSpace(
+            @Figure("Size of the shared volumes") long volumeBytes,
+            @Figure("Size of the VM disks") long provisionedBytes,
+            @Figure("Share that is not provisioned") double freePercent)
+            implements CurrentStateFact {}
 }

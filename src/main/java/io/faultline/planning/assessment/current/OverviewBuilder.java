@@ -12,6 +12,8 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.advisor.facts.CurrentStateFact.ReplicaCoverage;
+import io.faultline.advisor.facts.MemoryCapacity;
+import io.faultline.advisor.facts.PoolCapacity;
 import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.planning.assessment.check.DesignRuleRunner;
 import io.faultline.planning.environment.Environment;
@@ -41,8 +43,9 @@ public final class OverviewBuilder {
 
     // The rules on which the headline rests. A custom rule with the same ID takes the place of each.
     private static final String ALL_VMS_FIT = "DME-001";
-    private static final String SPARE_MEMORY = "DME-002";
+    static final String SPARE_MEMORY = "DME-002";
     private static final String QUORUM = "DQU-002";
+    private static final String SPARE_QUORUM = "DQU-005";
     private static final String FAILOVER = "DCS-001";
 
     private final EnvironmentFacts facts;
@@ -166,7 +169,7 @@ public final class OverviewBuilder {
         return (needsOtherHost && checks.reports(FAILOVER, FAILED))
                 || requirement.verdicts().getFirst().reasons().stream()
                         .limit(1)
-                        .anyMatch(reason -> checks.reports(reason.rule(), FAILED));
+                        .anyMatch(reason -> checks.fails(reason.rule()));
     }
 
     private String headline(Map<String, String> offline, boolean recovers, List<RequirementSummary> unmet) {
@@ -214,14 +217,30 @@ public final class OverviewBuilder {
         return "Add " + (facts.hosts.isEmpty() ? "your hosts" : missing) + " to see what a host failure does.";
     }
 
-    private static String reservation(List<RequirementSummary> unmet, boolean cpuShort) {
+    private String reservation(List<RequirementSummary> unmet, boolean cpuShort) {
         if (unmet.isEmpty()) {
-            return cpuShort ? ", but CPU is short." : ".";
+            return shortcoming(cpuShort).map(text -> ", but " + text).orElse("") + ".";
         }
         Need need = unmet.getFirst().need();
         return unmet.size() == 1 && need != Need.UNPLANNED_HOST_FAILURE && need != Need.NO_EXTERNAL_SAN
                 ? ", but " + Phrases.lowerFirst(ScenarioTerms.title(need)) + " is not met."
                 : ", but " + Plural.of(unmet.size(), "requirement is", "requirements are") + " not met.";
+    }
+
+    /// Returns a failed check that limits good news even if no requirement is judged.
+    private Optional<String> shortcoming(boolean cpuShort) {
+        if (cpuShort) {
+            return Optional.of("CPU is short");
+        }
+        if (checks.spare.failures().findAny().isPresent() || checks.reports(SPARE_QUORUM, FAILED)) {
+            return Optional.of("the policy's " + checks.spare.policy() + " is not met");
+        }
+        if (checks.about(PoolCapacity.class).anyMatch(result -> result.outcome() == FAILED)) {
+            return Optional.of("storage is short");
+        }
+        return checks.about(MemoryCapacity.class).anyMatch(result -> result.outcome() == FAILED)
+                ? Optional.of("memory headroom is short")
+                : Optional.empty();
     }
 
     private List<String> unknown() {

@@ -117,6 +117,17 @@ class EnvironmentOverviewTest {
     }
 
     @Test
+    void aRequirementThatOnlyThePolicyFailsIsExplainedOnce() {
+        var overview = judged(
+                cluster(4, 66),
+                "needs: {unplannedHostFailure: yes}\npolicy: {spareHosts: 2}\nhave: {sharedStorage: yes, witness: yes}");
+        assertThat(overview.headline()).endsWith(", but 1 requirement is not met.");
+        assertThat(titles(overview))
+                .startsWith("Memory is 32 GB short with 2 hosts down")
+                .noneMatch(title -> title.startsWith("Not met"));
+    }
+
+    @Test
     void aStandaloneHostRecoversFromItsReplicasAtTheSecondSite() {
         var settings = new InventoryVm.Settings(false, null, null, List.of(), List.of(), "dr", 300);
         var replicated = vm("app", "a", GB, InventoryVm.Status.RUNNING, settings);

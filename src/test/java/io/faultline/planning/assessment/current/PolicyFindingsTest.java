@@ -3,6 +3,8 @@ package io.faultline.planning.assessment.current;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventoryVm;
@@ -16,6 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
 class PolicyFindingsTest {
@@ -36,6 +40,61 @@ class PolicyFindingsTest {
                 .doesNotContain(below);
         assertThat(titles(cluster, "policy: {headroomPercent: 90}\nhave: {peakCpuCores: 20}"))
                 .contains("CPU headroom is below policy");
+    }
+
+    @Test
+    void twoSpareHostsAreCheckedBesideOneFailure() {
+        String policy = "policy: {spareHosts: 2}\nhave: {sharedStorage: yes, witness: yes}";
+        Inventory tight = TestInventories.cluster(4, 66);
+        assertThat(titles(tight, policy))
+                .contains("Memory is 32 GB short with 2 hosts down", "Memory covers one host failure");
+        assertThat(overview(tight, policy).headline()).endsWith("one host failure, but the policy's N+2 is not met.");
+        assertThat(overview(tight, policy.replace('2', '1')).headline()).endsWith("one host failure.");
+
+        Inventory ample = TestInventories.cluster(4, 12);
+        assertThat(titles(ample, policy)).contains("Memory covers 2 host failures");
+        assertThat(overview(ample, policy).headline()).endsWith("one host failure.");
+        assertThat(titles(TestInventories.cluster(2, 4), policy)).contains("The policy's N+2 is not met");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "50, 20, ''",
+        "85, 0, ''",
+        "85, 20, Storage headroom may be below policy",
+        "95, 0, Storage has little headroom",
+        "110, 0, Storage is overprovisioned"
+    })
+    void sharedVolumesAreComparedWithTheirDisks(int provisionedPercent, int headroom, String finding) {
+        var environment = TestEnvironments.environment(
+                TestInventories.cluster(3, 9),
+                headroom == 0 ? "have: {}" : "policy: {headroomPercent: " + headroom + "}");
+        long disks = environment.current().get(ScenarioField.VM_STORAGE);
+        var overview = OverviewBuilder.of(
+                        environment, Optional.of(100 * disks / provisionedPercent), new Assessor(Advisor.shipped()))
+                .build(Optional.empty(), List.of());
+        assertThat(overview.findings())
+                .extracting(EnvironmentFinding::title)
+                .filteredOn(title -> title.startsWith("Storage"))
+                .isEqualTo(finding.isEmpty() ? List.of() : List.of(finding));
+    }
+
+    @Test
+    void aPoolBelowThePolicysHeadroomLimitsTheHeadline() {
+        assertThat(pool("9TB").findings().getFirst().title()).isEqualTo("Storage headroom is below policy");
+        assertThat(pool("9TB").headline()).endsWith(", but storage is short.");
+        assertThat(pool("2TB").headline()).endsWith("one host failure.");
+    }
+
+    private static EnvironmentOverview pool(String disks) {
+        var scenario = Scenario.of("test", """
+                format: faultline/scenario/1
+                needs: {}
+                policy: {headroomPercent: 40}
+                have: {hosts: 3, hostMemory: 256GB, vmMemory: 96GB, oneCluster: yes, sharedStorage: no,
+                       localDrives: yes, capacityDrives: 4, capacityDriveSize: 4TB, vmStorage: %s}
+                """.formatted(disks));
+        return OverviewBuilder.of(scenario, new Assessor(Advisor.shipped())).build(Optional.empty(), List.of());
     }
 
     @Test
