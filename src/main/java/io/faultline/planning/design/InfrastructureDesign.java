@@ -98,6 +98,13 @@ public record InfrastructureDesign(
         return technology != null && vm.limitationFor(technology).isPresent();
     }
 
+    /// Returns whether the number of VMs is listed or stated, as opposed to assumed.
+    public boolean isVmCountKnown() {
+        return hasActualVms()
+                || values().isStated(ScenarioField.VM_COUNT)
+                || groups().stream().allMatch(VmGroup::countStated);
+    }
+
     public List<Integer> hostIndexes(Predicate<DesignHost> selected) {
         return IntStream.range(0, hosts.size())
                 .filter(host -> selected.test(hosts.get(host)))

@@ -8,19 +8,14 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.verdict.Check;
-import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
 import io.faultline.planning.result.verdict.RequirementVerdict;
-import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.result.verdict.VmCoverage;
-import io.faultline.units.Plural;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Names the main weakness of a design and the failures that it does not protect against. It decides no verdict.
+/// Names the main weakness of a design. It decides no verdict.
 public record DesignDrawbacks(DesignResult assessed) {
 
     /// Returns whether all hosts depend on one SAN or file server.
@@ -77,55 +72,6 @@ public record DesignDrawbacks(DesignResult assessed) {
                 .findFirst();
     }
 
-    /// Returns the failures for which no recovery is planned. Replication copies damage too, so only backup covers it.
-    List<String> notCovered() {
-        InfrastructureDesign design = assessed.design();
-        List<String> failures = new ArrayList<>();
-        for (Need need : Need.values()) {
-            partlyCovered(need).ifPresent(failures::add);
-        }
-        if (!design.topology().clustered()) {
-            // A replica at another site also takes over from one failed host.
-            describe(
-                            withoutReplica().stream()
-                                    .filter(group -> !group.technologies().containsKey(Need.UNPLANNED_HOST_FAILURE))
-                                    .toList(),
-                            "host failure")
-                    .ifPresent(failures::add);
-        }
-        if (hasOneArray()) {
-            describe(withoutReplica(), arrayName() + " failure").ifPresent(failures::add);
-        }
-        if (!design.topology().stretched() || hasOneArray()) {
-            unprotected(Need.SITE_DISASTER, "site failure").ifPresent(failures::add);
-        }
-        if (!design.groups().stream().allMatch(group -> group.technologies().containsValue(Technology.BACKUP))) {
-            failures.add("data corruption");
-        }
-        return failures;
-    }
-
-    /// Names a failure with the number of VMs that its technology cannot protect.
-    private Optional<String> partlyCovered(Need need) {
-        List<RequirementVerdict> verdicts = assessed.requirements().stream()
-                .filter(verdict -> verdict.need() == need)
-                .toList();
-        VmCoverage coverage = VmCoverage.of(verdicts, assessed.design().vms().size());
-        int unprotected = coverage.vms() - coverage.coveredVms();
-        return unprotected == 0
-                ? Optional.empty()
-                : Optional.of(
-                        Phrases.lowerFirst(ScenarioTerms.title(need)) + " (" + Plural.grouped(unprotected, "VM") + ")");
-    }
-
-    private Optional<String> unprotected(Need need, String failure) {
-        return describe(
-                assessed.design().groups().stream()
-                        .filter(group -> !group.technologies().containsKey(need))
-                        .toList(),
-                failure);
-    }
-
     /// Returns the groups that have no copy on other storage to fail over to.
     List<VmGroup> withoutReplica() {
         return assessed.design().groups().stream()
@@ -143,18 +89,7 @@ public record DesignDrawbacks(DesignResult assessed) {
         };
     }
 
-    private Optional<String> describe(List<VmGroup> exposed, String failure) {
-        List<VmGroup> all = assessed.design().groups();
-        if (exposed.isEmpty()) {
-            return Optional.empty();
-        }
-        String groups = exposed.size() == 1 && !exposed.getFirst().name().isEmpty()
-                ? exposed.getFirst().name()
-                : Plural.of(exposed.size(), "group");
-        return Optional.of(exposed.size() == all.size() ? failure : failure + " (" + groups + ")");
-    }
-
-    private String arrayName() {
+    String arrayName() {
         return assessed.design().storage().kind() == StorageLayout.Kind.SAN ? "SAN" : "file server";
     }
 }

@@ -10,7 +10,6 @@ import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
-import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.result.bill.Bill;
@@ -32,14 +31,11 @@ import io.faultline.planning.result.verdict.TopicVerdict;
 import io.faultline.planning.result.verdict.VerdictAdvice;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VmCoverage;
-import io.faultline.units.Plural;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Everything that the advisor decided about one design. Cards, records, JSON and runbooks read it.
@@ -160,31 +156,12 @@ public record DesignResult(
 
     /// Returns the checks of all requirements that ended in one way, by topic, without those of [#coverage()].
     public List<Check> checks(CheckOutcome outcome) {
-        Stream<Check> untyped = outcome == CheckOutcome.NOT_CHECKED
-                ? Stream.concat(
-                        new UntypedVms(design).notChecked().stream(),
-                        changes.stream().flatMap(change -> change.causes().stream()))
-                : Stream.empty();
-        return Check.select(
-                        Stream.concat(requirements.stream().flatMap(RequirementVerdict::checksBesideCoverage), untyped),
-                        outcome)
-                .stream()
-                .sorted(Comparator.comparing(Check::topic))
-                .toList();
+        return new DesignChecks(this).withOutcome(outcome);
     }
 
     /// Returns the capacity checks that passed.
     public List<Check> sizing() {
-        Set<DesignTopic> topics = EnumSet.of(
-                DesignTopic.CPU_CAPACITY,
-                DesignTopic.MEMORY,
-                DesignTopic.STORAGE,
-                DesignTopic.LIVE_MIGRATION,
-                DesignTopic.REPLICATION,
-                DesignTopic.BACKUP);
-        return checks(CheckOutcome.PASSED).stream()
-                .filter(check -> topics.contains(check.topic()))
-                .toList();
+        return new DesignChecks(this).sizing();
     }
 
     /// Returns the recommendation in one sentence.
@@ -247,23 +224,7 @@ public record DesignResult(
 
     /// Returns the state in words, such as `1 of 3 requirements not met`.
     public String status() {
-        List<RequirementSummary> results = byNeed();
-        VerdictState worst = finalState();
-        long affected =
-                results.stream().filter(result -> result.state() == worst).count();
-        String all = Plural.of(results.size(), "requirement");
-        String some = affected == results.size() ? all : affected + " of " + all;
-        return switch (worst) {
-            case MET ->
-                results.isEmpty()
-                        ? "No requirements"
-                        : all + " met" + coverage().qualifier();
-            case MET_IF ->
-                all + " met" + coverage().qualifier() + " with "
-                        + (dependsOnlyOnPurchases() ? "purchases" : "conditions");
-            case UNKNOWN -> some + " unknown";
-            case NOT_MET -> some + " not met";
-        };
+        return new DesignStatus(this).text();
     }
 
     public List<Check> unchecked() {
@@ -289,27 +250,14 @@ public record DesignResult(
         return new DesignDrawbacks(this).mainDrawback();
     }
 
-    /// Returns the failures for which the design plans no recovery, such as `site failure`.
+    /// Returns the failures after which VMs stay down, such as `site failure`.
     public List<String> notCovered() {
-        return new DesignDrawbacks(this).notCovered();
+        return new UncoveredFailures(this).phrases();
     }
 
     /// Returns one statement of each rule that judged the design, in the order of the rule IDs.
     public List<Sentence> appliedRules() {
-        Map<String, Sentence> byRule = new TreeMap<>();
-        Stream.<Stream<? extends Sentence>>of(
-                        requirements.stream()
-                                .flatMap(
-                                        verdict -> Stream.concat(verdict.reasons().stream(), verdict.trace().stream())),
-                        changes.stream().flatMap(change -> change.causes().stream()),
-                        choice.stream().flatMap(choice -> choice.trace().stream()),
-                        advice.design().because().stream(),
-                        advice.design().despite().stream(),
-                        advice.design().doesNotProtect().stream())
-                .<Sentence>flatMap(statements -> statements)
-                .filter(statement -> !statement.rule().isEmpty())
-                .forEach(statement -> byRule.putIfAbsent(statement.rule(), statement));
-        return List.copyOf(byRule.values());
+        return new DesignChecks(this).appliedRules();
     }
 
     /// Returns what must be bought for a requirement although the user did not ask for it, such as `memory`.
@@ -322,14 +270,7 @@ public record DesignResult(
                 .toList();
     }
 
-    private boolean dependsOnlyOnPurchases() {
-        return limits().isEmpty()
-                && changes.stream()
-                        .allMatch(change -> DesignCondition.of(change).isEmpty());
-    }
-
     /// Returns the design with verdicts that take its simulation into account, one for each requirement in order.
-
     public DesignResult withVerdicts(List<RequirementVerdict> verdicts) {
         return copy(name, verdicts, failures, impacts);
     }
@@ -385,6 +326,7 @@ public record DesignResult(
                 sweep,
                 kinds);
     }
+
     /// Returns a short name. It promises no purchases only if there are hosts to keep.
     public String label() {
         return label(design, choice);

@@ -8,7 +8,10 @@ import io.faultline.advisor.facts.InitialReplication;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.result.UncoveredFailures.Exposure;
+import io.faultline.planning.result.failure.FailureImpact.Location;
 import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.failure.SingleFailure.Kind;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
 import io.faultline.planning.result.verdict.ScenarioTerms;
@@ -41,9 +44,14 @@ public record DesignRisks(DesignResult assessed) {
         if (design.technologies().isEmpty()) {
             return risks;
         }
-        if (hasOneArray()) {
-            boolean replicated = new DesignDrawbacks(assessed).withoutReplica().size()
-                    < design.groups().size();
+        var uncovered = new UncoveredFailures(assessed);
+        if (dependsOnOneArray()) {
+            boolean replicated = uncovered
+                    .impact(Kind.STORAGE)
+                    .map(impact ->
+                            impact.stopped().stream().anyMatch(vm -> vm.returns() && vm.location() != Location.RESTORED))
+                    .orElseGet(() -> new DesignDrawbacks(assessed).withoutReplica().size()
+                            < design.groups().size());
             risks.add(new Risk(
                     (design.storage().kind() == StorageLayout.Kind.SAN ? "Single SAN" : "Single file server")
                             + (design.assumesArray() ? " (assumed)" : ""),
@@ -62,22 +70,25 @@ public record DesignRisks(DesignResult assessed) {
                     "No quorum witness" + assumed(ScenarioField.WITNESS),
                     "quorum rests on the votes of the nodes alone."));
         }
-        List<VmGroup> atOneSite = without(Need.SITE_DISASTER);
-        if (!atOneSite.isEmpty() && !design.topology().stretched()) {
+        Optional<Exposure> atOneSite = lostWithSite();
+        if (atOneSite.isPresent()) {
             boolean unused = design.values().given().secondSite() == Told.YES;
-            boolean partial = atOneSite.size() < design.groups().size();
+            boolean partial = atOneSite.get().vms() > 0
+                    || atOneSite.get().groups().size() < design.groups().size();
             risks.add(new Risk(
                     partial
                             ? "Partial disaster recovery"
                             : unused ? "Nothing is replicated to the second site" : "Single site",
-                    (partial || unused ? "a site failure" : "its failure") + " stops " + vms(atOneSite)
+                    (partial || unused ? "a site failure" : "its failure") + " stops " + vms(atOneSite.get())
                             + ", with no recovery planned."));
         }
-        List<VmGroup> onOneHost = without(Need.UNPLANNED_HOST_FAILURE);
-        if (!onOneHost.isEmpty() && !design.topology().clustered()) {
+        if (!without(Need.UNPLANNED_HOST_FAILURE).isEmpty() && !design.topology().clustered()) {
             risks.add(new Risk(
                     "No failover cluster",
-                    "the design plans no restart after a host failure for " + vms(onOneHost) + "."));
+                    uncovered
+                            .exposure(Kind.HOST)
+                            .map(down -> "the design plans no restart after a host failure for " + vms(down) + ".")
+                            .orElse("recovery from a host failure relies on replication or backup.")));
         }
         if (design.topology().secondaryHosts() == 1) {
             risks.add(new Risk(
@@ -114,16 +125,25 @@ public record DesignRisks(DesignResult assessed) {
         return !assessed.design().technologies().isEmpty()
                 && switch (result.failure().kind()) {
                     case HOST -> false;
-                    case STORAGE, WITNESS, WAN_LINK -> hasOneArray();
+                    case STORAGE, WITNESS, WAN_LINK -> dependsOnOneArray();
                     case SITE ->
-                        result.missedTargets() == 0
-                                && !without(Need.SITE_DISASTER).isEmpty()
-                                && !assessed.design().topology().stretched();
+                        result.missedTargets() == 0 && lostWithSite().isPresent();
                 };
     }
 
-    private boolean hasOneArray() {
-        return new DesignDrawbacks(assessed).hasOneArray();
+    private boolean dependsOnOneArray() {
+        return new DesignDrawbacks(assessed).hasOneArray()
+                && new UncoveredFailures(assessed)
+                        .impact(Kind.STORAGE)
+                        .filter(impact -> impact.stopped().isEmpty())
+                        .isEmpty();
+    }
+
+    /// Returns who stays down after a site failure, if the design leaves some group without a recovery.
+    private Optional<Exposure> lostWithSite() {
+        return without(Need.SITE_DISASTER).isEmpty() || assessed.design().topology().stretched()
+                ? Optional.empty()
+                : new UncoveredFailures(assessed).exposure(Kind.SITE);
     }
 
     private Optional<String> manualFailover(Need need) {
@@ -143,6 +163,10 @@ public record DesignRisks(DesignResult assessed) {
         return assessed.design().groups().stream()
                 .filter(group -> !group.technologies().containsKey(need))
                 .toList();
+    }
+
+    private String vms(Exposure exposure) {
+        return exposure.vms() > 0 ? new UncoveredFailures(assessed).count(exposure) : vms(exposure.groups());
     }
 
     private String vms(List<VmGroup> groups) {

@@ -6,6 +6,7 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.planning.design.InfrastructureDesign;
@@ -130,7 +131,11 @@ public final class SimulationCoverage {
 
     /// Returns whether one redundant array takes the place of replicated storage or of a pool.
     static boolean usesStandIn(InfrastructureDesign design) {
-        boolean replicated = !design.isCurrent() || design.values().isYes(COPIED_DISKS);
+        // A design that only keeps a stretch cluster adds no replication to its array.
+        boolean keepsArray = design.storage().kind().isArray()
+                && !design.technologies().contains(Technology.STRETCHED_CLUSTER)
+                && !design.technologies().contains(Technology.CAMPUS_CLUSTER);
+        boolean replicated = design.values().isYes(COPIED_DISKS) || !(design.isCurrent() || keepsArray);
         return (design.topology().stretched() && replicated)
                 || (design.storage().kind() == StorageLayout.Kind.POOL
                         && whyNoPool(design).isPresent());

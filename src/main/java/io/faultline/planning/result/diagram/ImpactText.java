@@ -1,13 +1,12 @@
 package io.faultline.planning.result.diagram;
 
-import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.design.InfrastructureDesign;
-import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureImpact.Location;
 import io.faultline.planning.result.failure.FailureImpact.StoppedVm;
 import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.result.failure.SiteTie;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
@@ -49,7 +48,10 @@ final class ImpactText {
         }
         if (impact.failure().kind() == SingleFailure.Kind.WAN_LINK
                 && design.topology().stretched()) {
-            quorum().ifPresent(phrases::add);
+            SiteTie.of(design, impact)
+                    .map(_ -> "either site may win")
+                    .or(this::quorum)
+                    .ifPresent(phrases::add);
         }
         return String.join("; ", phrases);
     }
@@ -64,6 +66,9 @@ final class ImpactText {
                 || !design.topology().stretched()) {
             quorum().ifPresent(text -> sentences.add(Phrases.upperFirst(text) + "."));
         }
+        SiteTie.of(design, impact)
+                .ifPresent(tie -> sentences.add(
+                        tie.explanation() + " In this run, " + quorum().orElseThrow() + "."));
         if (impact.needsOperator()) {
             sentences.add("An operator has to act. The downtime includes the time to decide.");
         }
@@ -117,9 +122,7 @@ final class ImpactText {
 
     /// An assumed number of VMs is not shown, as in the diagram.
     private boolean isCounted() {
-        return design.hasActualVms()
-                || design.values().isStated(ScenarioField.VM_COUNT)
-                || design.groups().stream().allMatch(VmGroup::countStated);
+        return design.isVmCountKnown();
     }
 
     private String verb(Location location, boolean one) {

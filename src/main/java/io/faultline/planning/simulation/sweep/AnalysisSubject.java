@@ -147,8 +147,8 @@ public final class AnalysisSubject {
         if (kind == SingleFailure.Kind.STORAGE && array) {
             notes.add("All shared volumes are assumed to be on this one array.");
         }
-        if (kind == SingleFailure.Kind.SITE && array && design.topology().stretched()) {
-            notes.add("The storage is assumed to survive the loss of either site.");
+        if (kind == SingleFailure.Kind.SITE && (array || !hasStandInStorage()) && design.topology().stretched()) {
+            notes.add(ImpactEvaluator.SURVIVING_STORAGE);
         }
         if (hasAssumedMemory(kind == SingleFailure.Kind.SITE)) {
             notes.add("Some memory sizes are assumed, so the result does not show whether the real VMs fit.");

@@ -10,7 +10,9 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.VmSettings.ReplicaHealth;
 import io.faultline.fabric.replica.Replication;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.planning.design.DesignValues;
+import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
@@ -129,6 +131,21 @@ final class FailureEvaluator {
                 : judged.map(tier.doubts()::get);
     }
 
+    /// Returns whether a VM's recovery relies on a technology that does not support it. Neither stand-in storage nor a
+    /// replica without some of its disks shows that such a VM returns.
+    static boolean isUnsupported(
+            InfrastructureDesign design, DesignVm vm, Kind kind, FabricState end, Interruption measured) {
+        boolean atSite = design.excludes(vm, Need.SITE_DISASTER);
+        if (!atSite && !design.excludes(vm, Need.UNPLANNED_HOST_FAILURE)) {
+            return false;
+        }
+        return (atSite && kind == Kind.SITE)
+                || end.replicas()
+                        .from(measured.vm())
+                        .filter(replication -> replication.failover() != null)
+                        .isPresent();
+    }
+
     private VmOutcome outcome(Interruption vm) {
         if (subject.vm(vm.vm()).isEmpty()) {
             notes.add("The VMs of " + subject.environment().secondSite() + " have no targets in this assessment.");
@@ -136,13 +153,12 @@ final class FailureEvaluator {
         Tier tier = subject.tier(vm.vm());
         Demand demand = tier.demand(failure.kind());
         InfrastructureDesign design = subject.assessed().design();
-        // Neither stand-in storage nor a replica without some of its disks shows that such a VM returns.
-        if (failure.kind() == Kind.SITE
-                && subject.vm(vm.vm())
-                        .filter(own -> design.excludes(own, Need.SITE_DISASTER))
-                        .isPresent()) {
+        if (subject.vm(vm.vm())
+                .filter(own -> isUnsupported(design, own, failure.kind(), run.state(), vm))
+                .isPresent()) {
+            Target target = failure.kind() == Kind.SITE || demand.wanted() == Told.YES ? Target.MISSED : Target.NONE;
             return new VmOutcome(
-                    vm.vm().title(), tier.name(), Optional.empty(), Duration.ZERO, "", Target.MISSED, UNSUPPORTED);
+                    vm.vm().title(), tier.name(), Optional.empty(), Duration.ZERO, "", target, UNSUPPORTED);
         }
         Duration dataLoss = replicationLoss(vm);
         if (failure.kind() == Kind.SITE && vm.recovery().isPresent()) {

@@ -35,6 +35,8 @@ import java.util.stream.Collectors;
 /// Turns a finished run into a [FailureImpact], with calculated figures for what the simulator lacks.
 final class ImpactEvaluator {
 
+    static final String SURVIVING_STORAGE = "The storage is assumed to survive the loss of either site.";
+
     private static final String REPLICATED_STORAGE =
             "Quorum and restart are simulated. Storage replication and its data loss are calculated.";
 
@@ -183,7 +185,7 @@ final class ImpactEvaluator {
         }
 
         private StoppedVm stopped(DesignVm vm, Interruption measured) {
-            if (failure.kind() == Kind.SITE && design.excludes(vm, Need.SITE_DISASTER)) {
+            if (FailureEvaluator.isUnsupported(design, vm, failure.kind(), run.state(), measured)) {
                 return down(vm, FailureEvaluator.UNSUPPORTED);
             }
             Optional<UnsimulatedRecovery> other = tiers.get(vm.group())
@@ -202,7 +204,9 @@ final class ImpactEvaluator {
             Duration downtime = recovery.minus(measured.offline());
             Optional<Duration> dataLoss = Optional.of(measured.dataLoss());
             boolean changesStorage = restartsOnOtherCopy(measured);
-            if (changesStorage) {
+            if (changesStorage && SimulationCoverage.standInStorage(design).isEmpty()) {
+                reasons.add(SURVIVING_STORAGE);
+            } else if (changesStorage) {
                 reasons.add(REPLICATED_STORAGE);
                 if (!design.topology().campus()) {
                     dataLoss = storageFailover.map(RecoveryEstimate::rpo);

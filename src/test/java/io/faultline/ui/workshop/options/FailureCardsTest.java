@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
+import io.faultline.planning.result.WeakPoints;
 import io.faultline.planning.result.diagram.DesignDiagram;
 import io.faultline.planning.result.diagram.DesignDiagram.Role;
 import io.faultline.planning.result.diagram.DesignDiagram.Site;
@@ -36,6 +37,7 @@ import org.springframework.context.ApplicationContext;
 class FailureCardsTest extends FlowFixture {
 
     private static final String NO_TARGET = "No target set";
+    private static final String NOT_COVERED = "Not covered";
     private static final String TWO_SITES = """
             needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
             have: { hosts: 3, vmCount: 12, vmMemory: 96GB, vmStorage: 2TB, sharedStorage: yes, witness: yes,
@@ -59,6 +61,7 @@ class FailureCardsTest extends FlowFixture {
         assertThat(cards.of(FailedPart.HOST).text()).contains("3 of 6 VMs restart", "Simulated", NO_TARGET);
         assertThat(cards.of(FailedPart.STORAGE).text()).contains("All VMs keep running", "Simulated");
         assertThat(cards.of(FailedPart.STORAGE).diagram()).contains("Drive down");
+        assertThat(cards.of(FailedPart.HOST).notCovered()).isEqualTo("Site failure, data corruption");
     }
 
     @Test
@@ -71,6 +74,41 @@ class FailureCardsTest extends FlowFixture {
         assertThat(cards.of(FailedPart.HOST).text()).contains("3 of 6 VMs restart", "10 min");
         assertThat(cards.of(FailedPart.STORAGE).text()).contains("All VMs stay down", "Until repair");
         assertThat(cards.of(FailedPart.WITNESS).text()).contains("All VMs keep running");
+    }
+
+    @Test
+    void standaloneHostsDoNotCoverTheirLocalDisks() {
+        Cards cards = agreeingCards("""
+                needs: { storageMoveWithoutDowntime: yes }
+                have: { hosts: 2, hostMemory: 256GB, vmCount: 6, vmMemory: 48GB, sharedStorage: no, oneCluster: no }
+                """, FailedPart.HOST, FailedPart.STORAGE, FailedPart.SITE);
+        assertThat(cards.of(FailedPart.HOST).notCovered())
+                .isEqualTo("Host failure, storage failure (3 VMs), site failure, data corruption");
+    }
+
+    @Test
+    void replicasForAPlannedMoveAlsoCoverASiteFailureWithoutATarget() {
+        Cards cards = agreeingCards("""
+                needs: { plannedSiteMove: yes }
+                have: { hosts: 1, hostMemory: 256GB, vmCount: 6, vmMemory: 48GB, sharedStorage: no, secondSite: yes,
+                        azure: no, betweenSites: 1Gbit/s, writes: 2MB/s }
+                """, FailedPart.HOST, FailedPart.STORAGE, FailedPart.WAN_LINK, FailedPart.SITE);
+        assertThat(cards.of(FailedPart.SITE).text()).contains("All VMs fail over", NO_TARGET);
+        assertThat(cards.of(FailedPart.SITE).notCovered()).isEqualTo("Data corruption");
+    }
+
+    @Test
+    void aStretchClusterThatKeepsItsOnlyArrayStaysDownWithoutIt() {
+        String yaml = """
+                needs: { unplannedHostFailure: yes }
+                have: { hosts: 2, hostMemory: 256GB, vmCount: 6, vmMemory: 48GB, sharedStorage: yes, witness: yes,
+                        secondSite: yes, stretched: yes, oneCluster: yes, secondSiteHosts: 2 }
+                """;
+        Cards cards = agreeingCards(
+                yaml, FailedPart.HOST, FailedPart.STORAGE, FailedPart.WITNESS, FailedPart.WAN_LINK, FailedPart.SITE);
+        assertThat(cards.of(FailedPart.STORAGE).text()).contains("All VMs stay down");
+        assertThat(cards.of(FailedPart.STORAGE).notCovered()).startsWith("SAN failure");
+        assertThat(cards.of(FailedPart.SITE).impact().reason()).contains("assumed to survive");
     }
 
     @Test
@@ -91,11 +129,11 @@ class FailureCardsTest extends FlowFixture {
     }
 
     @Test
-    void aStretchClusterNamesTheSiteThatKeepsQuorumWithoutItsLink() {
+    void eitherSiteOfAStretchClusterMayKeepQuorumWithoutItsLink() {
         Cards cards = twoSites("stretchCluster");
 
         assertThat(cards.of(FailedPart.STORAGE).icon()).isEqualTo("Outage");
-        assertThat(cards.of(FailedPart.WAN_LINK).text()).contains("6 of 12 VMs restart; Primary keeps quorum");
+        assertThat(cards.of(FailedPart.WAN_LINK).text()).contains("6 of 12 VMs restart; either site may win");
         assertThat(cards.of(FailedPart.WAN_LINK).diagram()).contains("VMs run at Primary", "No VM runs at Secondary");
         assertThat(cards.of(FailedPart.HOST).text()).contains("3 of 12 VMs restart");
         assertThat(cards.of(FailedPart.SITE).diagram()).contains("No VM runs at Primary", "VMs run at Secondary");
@@ -122,7 +160,8 @@ class FailureCardsTest extends FlowFixture {
             String icon,
             List<String> times,
             String diagram,
-            List<String> drawings) {}
+            List<String> drawings,
+            String notCovered) {}
 
     private record Cards(Map<FailedPart, Card> byFailure) {
 
@@ -180,7 +219,12 @@ class FailureCardsTest extends FlowFixture {
                 browser.texts(".selected .recovery-value"),
                 browser.attributes(".selected .architecture-diagram", "aria-label")
                         .getFirst(),
-                drawings);
+                drawings,
+                browser.texts(".selected .comparison-row").stream()
+                        .filter(row -> row.startsWith(NOT_COVERED))
+                        .map(row -> row.substring(NOT_COVERED.length()).strip())
+                        .findFirst()
+                        .orElseThrow());
     }
 
     private static void assertAgreement(DesignResult design, FailedPart part, Card card) {
@@ -197,6 +241,27 @@ class FailureCardsTest extends FlowFixture {
         assertThat(card.text().contains("stay down")).as(where).isEqualTo(impact.count(Location.NOWHERE) > 0);
         assertTimes(design, part, card, where);
         assertDiagram(design, card, where);
+        assertGapsAndRisks(design, part, card, where);
+    }
+
+    /// The row and the record's risks name a failure only if VMs stay down after it.
+    private static void assertGapsAndRisks(DesignResult design, FailedPart part, Card card, String where) {
+        int down = card.impact().count(Location.NOWHERE);
+        String name = part == FailedPart.STORAGE ? "(SAN|file server|storage)" : part.title();
+        assertThat(card.notCovered().matches("(?i).*" + name + " failure.*"))
+                .as(where + ": " + card.notCovered())
+                .isEqualTo(down > 0);
+        String risks = String.join(" ", new WeakPoints(design, List.of()).ofDesign());
+        if (down == 0 && part == FailedPart.HOST) {
+            assertThat(risks).as(where).doesNotContain("plans no restart");
+        } else if (down == 0 && part == FailedPart.SITE) {
+            assertThat(risks).as(where).doesNotContain("no recovery planned");
+        } else if (part == FailedPart.STORAGE && risks.contains("one storage system")) {
+            assertThat(card.impact().stopped()).as(where).isNotEmpty();
+            assertThat(risks.contains("can be failed over"))
+                    .as(where)
+                    .isEqualTo(down < card.impact().stopped().size());
+        }
     }
 
     private static void assertTimes(DesignResult design, FailedPart part, Card card, String where) {

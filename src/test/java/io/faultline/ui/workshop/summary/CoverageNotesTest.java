@@ -35,7 +35,7 @@ class CoverageNotesTest extends FlowFixture {
         awaitText(
                 awaitSimulation(goTo(browser, FlowStep.OPTIONS)),
                 "1 requirement met for 7 of 10 VMs",
-                "Not covered Site failure (3 VMs)",
+                "Not covered SAN failure (3 VMs), site failure (3 VMs)",
                 "Not protected: NODE1");
         awaitText(goTo(browser, FlowStep.DECISION), "1 requirement met for 7 of 10 VMs", "Not protected: NODE1");
     }
