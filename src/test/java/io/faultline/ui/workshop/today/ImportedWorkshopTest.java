@@ -10,6 +10,7 @@ import io.faultline.ui.workshop.flow.FileTransfers;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
@@ -58,14 +59,9 @@ class ImportedWorkshopTest extends TodayFixture {
                 .fill("Rationale", "It fits.")
                 .press("Record");
         assertThat(awaitText(owner, "Decision record, version 1").text())
-                .contains(
-                        "Current state (calculated)",
-                        "None of these",
-                        "Too expensive",
-                        "5 MB/s",
-                        "secondSiteHosts: 1",
-                        "vcpusPerCore: 4",
-                        "assessmentDate:");
+                .contains("Current state (calculated)", "None of these", "Too expensive", "5 MB/s", "Assessment date:");
+        assertThat(new String(FileTransfers.download(owner, "Save as Markdown"), StandardCharsets.UTF_8))
+                .contains("secondSiteHosts: 1", "vcpusPerCore: 4", "assessmentDate:");
 
         try (var table =
                 new ReadableWorkbook(new ByteArrayInputStream(FileTransfers.download(owner, "Save VM table")))) {
