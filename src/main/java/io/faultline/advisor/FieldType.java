@@ -152,11 +152,20 @@ public record FieldType<T>(
     }
 
     static FieldType<Long> size(long least, long most) {
+        return size(least, most, Sizes::words);
+    }
+
+    /// Returns the type of an amount of storage. It is read like any size, and shown in GiB or TiB.
+    static FieldType<Long> storage(long most) {
+        return size(GB, most, Units::storage);
+    }
+
+    private static FieldType<Long> size(long least, long most, Function<Long, String> formatter) {
         return new FieldType<>(
                 Kind.SIZE,
                 node -> readBetween(Kind.SIZE, node, least, most, bytes -> Quantity.print(bytes)),
                 Quantity::printDecimal,
-                Sizes::words,
+                formatter,
                 List.of(),
                 least / GB + " GB to " + Sizes.words(most));
     }

@@ -103,13 +103,13 @@ public final class ScenarioField<T> {
             "vmStorage",
             Group.VMS,
             "Total size of VM disks",
-            FieldType.size(LARGEST_TOTAL),
+            FieldType.storage(LARGEST_TOTAL),
             "1 TB, 5 TB, 10 TB, 20 TB, 50 TB, 100 TB");
     public static final ScenarioField<Long> LARGEST_DISK = field(
             "largestDisk",
             Group.VMS,
             "Largest virtual disk",
-            FieldType.size(LARGEST_DISK_BYTES),
+            FieldType.storage(LARGEST_DISK_BYTES),
             "100 GB, 300 GB, 500 GB, 1 TB, 2 TB, 4 TB");
     public static final ScenarioField<Long> WRITES = field(
             "writes",
@@ -165,7 +165,7 @@ public final class ScenarioField<T> {
             "secondSiteStorage",
             Group.SECOND_SITE,
             "Usable storage at the second site",
-            FieldType.size(LARGEST_TOTAL),
+            FieldType.storage(LARGEST_TOTAL),
             "5 TB, 10 TB, 20 TB, 50 TB, 100 TB");
     public static final ScenarioField<Boolean> SECOND_SITE_CAPACITY = field(
             "secondSiteCapacity", Group.SECOND_SITE, "The second site can run all protected VMs", FieldType.YES_NO);
@@ -224,14 +224,14 @@ public final class ScenarioField<T> {
             "capacityDriveSize",
             Group.POOL,
             "Capacity drive size",
-            FieldType.size(LARGEST_TOTAL),
+            FieldType.storage(LARGEST_TOTAL),
             "1 TB, 2 TB, 4 TB, 8 TB, 16 TB");
     public static final ScenarioField<MediaType> CAPACITY_MEDIA =
             field("capacityMedia", Group.POOL, "Capacity drive type", FieldType.MEDIA);
     public static final ScenarioField<Integer> CACHE_DRIVES =
             field("cacheDrives", Group.POOL, "Cache drives per host", FieldType.count(0, 100), "0, 2, 4, 6");
     public static final ScenarioField<Long> CACHE_DRIVE_SIZE =
-            field("cacheDriveSize", Group.POOL, "Cache drive size", FieldType.size(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
+            field("cacheDriveSize", Group.POOL, "Cache drive size", FieldType.storage(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
     public static final ScenarioField<Resiliency> RESILIENCY =
             field("resiliency", Group.POOL, "Volume resiliency", FieldType.oneOf(Resiliency.class));
     public static final ScenarioField<Integer> MIRROR_PERCENT =
@@ -240,7 +240,7 @@ public final class ScenarioField<T> {
             "usableCapacity",
             Group.POOL,
             "Required usable capacity",
-            FieldType.size(LARGEST_TOTAL),
+            FieldType.storage(LARGEST_TOTAL),
             "5 TB, 10 TB, 20 TB, 50 TB, 100 TB, 200 TB");
 
     public static final ScenarioField<Boolean> ONE_CLUSTER =

@@ -2,6 +2,7 @@ package io.faultline.advisor;
 
 import io.faultline.units.Units;
 import java.math.BigDecimal;
+import java.util.stream.LongStream;
 
 /// Formats sizes for the facts of released rules, whose test suites expect GB as the smallest unit. Other code uses
 /// [Units].
@@ -27,5 +28,14 @@ public final class Sizes {
                 : BigDecimal.valueOf(Math.round((double) bytes * 100 / 0x1p40), 2)
                                 .stripTrailingZeros()
                                 .toPlainString() + " TB";
+    }
+
+    /// Formats an amount of storage like [Units#storage], or more finely if it would look equal to an amount that it
+    /// is compared with.
+    public static String storage(long bytes, long... compared) {
+        String text = Units.storage(bytes);
+        boolean ambiguous = LongStream.of(compared)
+                .anyMatch(other -> Math.abs(other - bytes) >= GB && Units.storage(other).equals(text));
+        return ambiguous ? Units.withBinaryPrefix(precise(bytes)) : text;
     }
 }

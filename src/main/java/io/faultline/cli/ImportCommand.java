@@ -140,7 +140,7 @@ final class ImportCommand implements Callable<Integer> {
                 + assumed(environment.hosts(), host -> !host.memoryKnown())
                 + "; " + Plural.grouped(rows.size(), "VM") + " with " + total(memory) + " of memory"
                 + assumed(rows, vm -> vm.memoryBytes() == null)
-                + " and " + total(disks) + " of storage"
+                + " and " + storage(disks) + " of storage"
                 + assumed(
                         rows,
                         vm -> vm.disks().provisionedBytes() == null
@@ -159,7 +159,7 @@ final class ImportCommand implements Callable<Integer> {
                 .mapToLong(Long::longValue)
                 .sum();
         if (stopped > 0) {
-            System.err.println("  Storage including VMs that are off: " + total(disks + stopped));
+            System.err.println("  Storage including VMs that are off: " + storage(disks + stopped));
         }
     }
 
@@ -167,6 +167,11 @@ final class ImportCommand implements Callable<Integer> {
     private static String total(long bytes) {
         double gigabytes = (double) bytes / (1L << 30);
         return Units.size(bytes) + (gigabytes < 1_024 ? "" : " (" + Units.count(Math.round(gigabytes)) + " GB)");
+    }
+
+    private static String storage(long bytes) {
+        double gibibytes = (double) bytes / (1L << 30);
+        return Units.storage(bytes) + (gibibytes < 1_024 ? "" : " (" + Units.count(Math.round(gibibytes)) + " GiB)");
     }
 
     private static <T> String assumed(List<T> parts, Predicate<T> unknown) {

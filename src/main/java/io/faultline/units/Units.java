@@ -33,6 +33,19 @@ public final class Units {
         return size((double) bytes);
     }
 
+    /// Formats an amount of storage with a binary prefix, because vendors sell it in decimal units: `858 GiB`,
+    /// `26.7 TiB`.
+    public static String storage(long bytes) {
+        double gibibytes = (double) bytes / 0x1p30;
+        double rounded = gibibytes >= 10 && gibibytes < 1_024 ? Math.rint(gibibytes) * 0x1p30 : (double) bytes;
+        return withBinaryPrefix(size(rounded));
+    }
+
+    /// Turns the `GB` or `TB` of a formatted binary size into `GiB` or `TiB`.
+    public static String withBinaryPrefix(String size) {
+        return size.replaceFirst("(?<=[KMGTP])B$", "iB");
+    }
+
     /// Formats a transfer or write rate: `512 KB/s`, `14.5 MB/s`, `1,192 MB/s`.
     public static String byteRate(double bytesPerSecond) {
         double megabytes = bytesPerSecond / MEGABYTE;

@@ -25,10 +25,10 @@ public record DesignLayout(
         @Figure("Scenario states an existing pool") boolean existingPool,
         @Figure("Scenario states a pool on one host") boolean singleNodePool,
 
-        @Figure(value = "Disks and replicas per host", sparse = true)
+        @Figure(value = "Disks and replicas per host", sparse = true, storage = true)
         long localRequiredBytes,
 
-        @Figure(value = "Raw local capacity per host", sparse = true)
+        @Figure(value = "Raw local capacity per host", sparse = true, storage = true)
         long localRawBytes)
         implements DesignFact {
 

@@ -7,7 +7,7 @@ import io.faultline.advisor.figure.Figure;
 /// Present for each link that VM or new volume replication crosses.
 public record InitialReplication(
         @Figure("Link") String name,
-        @Figure(value = "Data to copy", optional = true) long dataBytes,
+        @Figure(value = "Data to copy", optional = true, storage = true) long dataBytes,
         @Figure(value = "Copy time", optional = true) long copySeconds,
         @Figure("All figures specified") boolean complete,
         @Figure("Time permitted") long windowSeconds,
@@ -22,7 +22,7 @@ public record InitialReplication(
 
         @Figure("Permitted time is assumed") boolean windowAssumed,
 
-        @Figure(value = "Data that fits in that time", sparse = true)
+        @Figure(value = "Data that fits in that time", sparse = true, storage = true)
         long windowBytes,
 
         @Figure(value = "Speed required for that time", sparse = true)

@@ -45,7 +45,7 @@ public record LinkLoad(
         @Figure(value = "Required for the average and the RPO", sparse = true)
         long neededBitsPerSecond,
 
-        @Figure(value = "Backlog of the peak", sparse = true)
+        @Figure(value = "Backlog of the peak", sparse = true, storage = true)
         long backlogBytes,
 
         @Figure(value = "Peak duration in the calculation", sparse = true)

@@ -6,20 +6,20 @@ import io.faultline.advisor.figure.Figure;
 ///
 /// Present if the pool can be built.
 public record PoolCapacity(
-        @Figure("Usable capacity") long usableBytes,
+        @Figure(value = "Usable capacity", storage = true) long usableBytes,
 
-        @Figure(value = "Capacity required", optional = true)
+        @Figure(value = "Capacity required", optional = true, storage = true)
         long requiredBytes,
 
         @Figure("Capacity free") double freePercent,
         @Figure("Drives specified") boolean drivesStated,
         @Figure("Inventory lacks sizes") boolean incompleteInventory,
-        @Figure("Usable with decimal drive sizes") long decimalBytes,
+        @Figure(value = "Usable with decimal drive sizes", storage = true) long decimalBytes,
         @Figure("Free with decimal drive sizes") double decimalFreePercent,
         @Figure("Volumes") int volumes,
-        @Figure("Largest volume") long largestVolumeBytes,
+        @Figure(value = "Largest volume", storage = true) long largestVolumeBytes,
         @Figure("Volume limit") int maximumVolumes,
-        @Figure("Volume size limit") long maximumVolumeBytes,
+        @Figure(value = "Volume size limit", storage = true) long maximumVolumeBytes,
         @Figure("Total size of the disks is missing") boolean totalMissing,
         @Figure("Number of hosts is missing") boolean hostsMissing,
 

@@ -43,19 +43,19 @@ public sealed interface PrerequisiteFact extends DesignFact {
     ///
     /// Present if the pool can be built and its drives are specified.
     record PoolRawCapacity(
-            @Figure("Raw capacity per server") long serverBytes,
-            @Figure("Limit per server") long maximumServerBytes,
-            @Figure("Limit per server after an upgrade") long upgradedServerBytes,
-            @Figure("Raw capacity of the pool") long poolBytes,
-            @Figure("Limit per pool") long maximumPoolBytes,
-            @Figure("Limit per pool after an upgrade") long upgradedPoolBytes)
+            @Figure(value = "Raw capacity per server", storage = true) long serverBytes,
+            @Figure(value = "Limit per server", storage = true) long maximumServerBytes,
+            @Figure(value = "Limit per server after an upgrade", storage = true) long upgradedServerBytes,
+            @Figure(value = "Raw capacity of the pool", storage = true) long poolBytes,
+            @Figure(value = "Limit per pool", storage = true) long maximumPoolBytes,
+            @Figure(value = "Limit per pool after an upgrade", storage = true) long upgradedPoolBytes)
             implements PrerequisiteFact {}
 
     /// The VMs that Azure Site Recovery protects.
     ///
     /// Present for each requirement that uses it.
     record SiteRecoveryUse(
-            @Figure(value = "Largest virtual disk", optional = true)
+            @Figure(value = "Largest virtual disk", optional = true, storage = true)
             long largestDiskBytes,
 
             @Figure("Guest cluster") boolean guestCluster,
@@ -74,8 +74,8 @@ public sealed interface PrerequisiteFact extends DesignFact {
     record ReplicaHostShortage(
             @Figure("Hosts that lack storage") String shortHosts,
 
-            @Figure("Equal share of the storage") long shareBytes,
-            @Figure("Storage that the fullest host lacks") long shortageBytes,
+            @Figure(value = "Equal share of the storage", storage = true) long shareBytes,
+            @Figure(value = "Storage that the fullest host lacks", storage = true) long shortageBytes,
             @Figure("Its replicas, rounded up") String replicaSize,
 
             @Figure(value = "Its shortage, rounded up", traced = false)
@@ -86,9 +86,9 @@ public sealed interface PrerequisiteFact extends DesignFact {
     ///
     /// Present if the drives and the disk sizes are specified.
     record StandaloneDrives(
-            @Figure("Storage required per host") long hostBytes,
-            @Figure("Drives before RAID") long rawBytes,
-            @Figure("Usable when mirrored") long mirroredBytes)
+            @Figure(value = "Storage required per host", storage = true) long hostBytes,
+            @Figure(value = "Drives before RAID", storage = true) long rawBytes,
+            @Figure(value = "Usable when mirrored", storage = true) long mirroredBytes)
             implements PrerequisiteFact {}
 
     /// The volumes of an inventory that their VMs outgrow.
@@ -96,7 +96,7 @@ public sealed interface PrerequisiteFact extends DesignFact {
     /// Present if a design with growth keeps such volumes.
     record VolumeGrowth(
             @Figure("Volumes that become too small") long outgrownVolumes,
-            @Figure("Space that they lack") long lackingBytes)
+            @Figure(value = "Space that they lack", storage = true) long lackingBytes)
             implements PrerequisiteFact {}
 
     /// An owned link that carries today's writes, and the demand on it after growth.
@@ -124,7 +124,7 @@ public sealed interface PrerequisiteFact extends DesignFact {
             @Figure("Names") String names,
             @Figure("VMs of the group that it supports") long supportedVms,
 
-            @Figure(value = "Largest disk that Site Recovery replicates", sparse = true)
+            @Figure(value = "Largest disk that Site Recovery replicates", sparse = true, storage = true)
             long diskLimitBytes)
             implements PrerequisiteFact {}
 

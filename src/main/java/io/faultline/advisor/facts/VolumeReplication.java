@@ -10,6 +10,6 @@ public record VolumeReplication(
         @Figure("Volumes replicated") Told configured,
         @Figure("Volumes") int volumes,
 
-        @Figure(value = "Size of the volumes", optional = true)
+        @Figure(value = "Size of the volumes", optional = true, storage = true)
         long dataBytes)
         implements DesignFact {}

@@ -20,4 +20,7 @@ public @interface Figure {
 
     /// Whether zero means that the figure does not apply, so that traces leave it out.
     boolean sparse() default false;
+
+    /// Whether a size is one of storage, which is shown in GiB or TiB, and not of memory.
+    boolean storage() default false;
 }

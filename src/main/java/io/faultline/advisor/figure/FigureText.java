@@ -52,7 +52,7 @@ public final class FigureText {
                             && !isNearLimit(percent, facts)) {
                         value = Math.round(percent * 10) / 10.0;
                     }
-                    return Matcher.quoteReplacement(format(component.getName(), value));
+                    return Matcher.quoteReplacement(format(component, value, fact));
                 }
             }
             return Matcher.quoteReplacement(match.group());
@@ -77,7 +77,7 @@ public final class FigureText {
             if (selected.test(name) && component.getAnnotation(Figure.class).traced()) {
                 Figure figure = component.getAnnotation(Figure.class);
                 Object value = read(component, fact);
-                String text = format(name, value);
+                String text = format(component, value, fact);
                 boolean empty = text.isEmpty() || (value instanceof Number number && number.doubleValue() == 0);
                 if (empty && figure.sparse()) {
                     return;
@@ -95,6 +95,23 @@ public final class FigureText {
         } catch (ReflectiveOperationException impossible) {
             throw new LinkageError("Cannot read " + component, impossible);
         }
+    }
+
+    private static String format(RecordComponent component, Object value, Object fact) {
+        if (isStorage(component) && value instanceof Long bytes) {
+            return Sizes.storage(
+                    bytes,
+                    COMPONENTS.get(fact.getClass()).values().stream()
+                            .filter(FigureText::isStorage)
+                            .mapToLong(other -> (Long) read(other, fact))
+                            .toArray());
+        }
+        return format(component.getName(), value);
+    }
+
+    private static boolean isStorage(RecordComponent component) {
+        Figure figure = component.getAnnotation(Figure.class);
+        return figure != null && figure.storage();
     }
 
     private static String format(String name, Object value) {

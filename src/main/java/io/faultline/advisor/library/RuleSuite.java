@@ -95,12 +95,18 @@ public record RuleSuite(String rule, List<Case> cases) {
         return rules.judge(facts, Set.of()).conclusions().stream().collect(Collectors.groupingBy(Conclusion::rule));
     }
 
+    /// Suites of earlier releases expect `TB` and `GB` where a message now has `TiB` and `GiB`.
+    private static boolean contains(String message, String words) {
+        return message.contains(words)
+                || message.replaceAll("(?<= [KMGTP])iB", "B").contains(words);
+    }
+
     private static boolean agrees(Case one, List<Conclusion> said) {
         return said.isEmpty() != one.reports()
                 && one.state().map(state -> states(said).contains(state)).orElse(true)
                 && one.says()
                         .map(words -> said.stream()
-                                .anyMatch(each -> each.sentence().text().contains(words)))
+                                .anyMatch(each -> contains(each.sentence().text(), words)))
                         .orElse(true);
     }
 

@@ -146,8 +146,8 @@ final class StorageBuilder {
             if (largest > total) {
                 conflicts.put(
                         LARGEST_DISK,
-                        "The largest virtual disk (" + Units.size(largest) + ") exceeds the total size of VM disks ("
-                                + Units.size(total) + ").");
+                        "The largest virtual disk (" + Units.storage(largest) + ") exceeds the total size of VM disks ("
+                                + Units.storage(total) + ").");
             }
             return Shares.equal(total, count, VmPopulation.MB);
         }
@@ -189,8 +189,8 @@ final class StorageBuilder {
         if (total < used) {
             conflicts.put(
                     USABLE_CAPACITY,
-                    "The required usable capacity (" + Units.size(total) + ") is less than the total size of VM disks ("
-                            + Units.size(used) + ").");
+                    "The required usable capacity (" + Units.storage(total) + ") is less than the total size of VM disks ("
+                            + Units.storage(used) + ").");
             total = used;
         }
         VolumeLimits most = VolumeLimits.of(values.resolve(WINDOWS, WindowsVersion.WS2025));

@@ -107,7 +107,7 @@ final class VmSelection {
                     + "changed for " + ImportRemarks.some(renamed, "VM") + ".");
         }
         if (stoppedDiskBytes(false) > 0) {
-            remarks.assume("VMs that are off need " + Units.size(stoppedDiskBytes(false))
+            remarks.assume("VMs that are off need " + Units.storage(stoppedDiskBytes(false))
                     + " of disk space, and no memory or processors."
                     + " They are not replicated, unless their whole volume is.");
         }
@@ -279,7 +279,7 @@ final class VmSelection {
         } else if (figure.gaps() > 0) {
             remarks.ask(total);
             String subject = total == WRITES ? "write rate" : total == VM_MEMORY ? "memory" : "disk size";
-            String each = total == WRITES ? Units.byteRate(figure.filler()) : Units.size(figure.filler());
+            String each = total.type().formatter().apply(figure.filler());
             remarks.assume("The " + subject + " of " + Plural.grouped(figure.gaps(), "VM")
                     + (figure.isKnown()
                             ? " is an equal share of what the stated total leaves: " + each + " each."

@@ -58,7 +58,7 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
         table(bill.oneTime());
         if (bill.items().stream().anyMatch(item -> item.kind().isStorage() || item.kind() == CAPACITY_DRIVE)) {
             out.prose(
-                    "Storage is sold in decimal TB (0.91 TiB). Data and volumes are in binary TB (TiB), as in Windows.");
+                    "Storage is sold in decimal TB (0.91 TiB). Data and volumes are in TiB, which Windows writes as TB.");
         }
         onQuote.forEach(note -> out.prose(note.text()));
         out.section("Recurring charges, per " + bill.period());

@@ -137,7 +137,7 @@ public record RequirementSummary(
         if (need == Need.NO_EXTERNAL_SAN) {
             return PoolBreakdown.of(design.design())
                     .filter(PoolBreakdown::used)
-                    .map(drives -> Units.size(drives.pool().usableBytes()) + " usable")
+                    .map(drives -> Units.storage(drives.pool().usableBytes()) + " usable")
                     .orElse("Local drives");
         }
         return verdict.expected()

@@ -70,9 +70,8 @@ public final class ImportTotals {
         return environment
                 .scenario()
                 .have()
-                .get(field)
-                .map(Units::size)
-                .orElse(listed == 0 ? UNKNOWN : "At least " + Units.size(listed));
+                .display(field)
+                .orElse(listed == 0 ? UNKNOWN : "At least " + field.type().formatter().apply(listed));
     }
 
     /// Returns the name, memory, cores, processor, VM count and VM memory of each host.

@@ -89,7 +89,8 @@ public record InventoryDifferences(
                                     + ", startup " + size(memory.startupBytes()))
                             .orElse("none"));
             values.put("vCPUs", text(source.processors()));
-            values.put("disks", size(source.disks().provisionedBytes()));
+            Long disks = source.disks().provisionedBytes();
+        values.put("disks", disks == null ? UNKNOWN : Units.storage(disks));
             values.put("volume", text(source.disks().volume()));
             values.put(
                     "peak write rate",

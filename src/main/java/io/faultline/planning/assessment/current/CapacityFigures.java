@@ -159,14 +159,14 @@ record CapacityFigures(EnvironmentFacts facts, CurrentChecks checks) {
         long capacity =
                 facts.volumeBytes.or(() -> pool.map(PoolSize::usableBytes)).orElse(0L);
         long disks = facts.have.get(VM_STORAGE).orElse(0L);
-        String detail = disks == 0 ? "" : Units.size(disks) + " of VM disks";
+        String detail = disks == 0 ? "" : Units.storage(disks) + " of VM disks";
         if (disks == 0 || capacity <= 0) {
-            return unknown("Storage", capacity > 0 ? Units.size(capacity) + " usable" : detail);
+            return unknown("Storage", capacity > 0 ? Units.storage(capacity) + " usable" : detail);
         }
         double load = (double) disks / (double) capacity;
         String share = Math.round(100 * load) + "% provisioned";
         return new CapacityBar(
-                "Storage", detail + " on " + Units.size(capacity), share, OptionalDouble.of(load), false);
+                "Storage", detail + " on " + Units.storage(capacity), share, OptionalDouble.of(load), false);
     }
 
     private static CapacityBar compare(

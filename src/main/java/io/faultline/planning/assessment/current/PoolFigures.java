@@ -156,13 +156,13 @@ final class PoolFigures {
                 used.stream().mapToLong(Long::longValue).sum() + actual.layout().stoppedDiskBytes();
         return new SizingFigure(
                 Kind.POOL_RAW,
-                Optional.of(Units.size(pool.footprint(required))),
-                Units.size(required) + (required > vmBytes ? " of planned capacity with " : " of virtual disks with ")
+                Optional.of(Units.storage(pool.footprint(required))),
+                Units.storage(required) + (required > vmBytes ? " of planned capacity with " : " of virtual disks with ")
                         + pool.resiliency() + " resiliency on "
                         + Plural.grouped(servers, "server") + ", without headroom or the reserve for repairs."
                         + (used.size() == actual.vms().size() && usedBytes < vmBytes
-                                ? " The " + Units.size(usedBytes) + " in use would take "
-                                        + Units.size(pool.footprint(usedBytes)) + "."
+                                ? " The " + Units.storage(usedBytes) + " in use would take "
+                                        + Units.storage(pool.footprint(usedBytes)) + "."
                                 : "")
                         + (stretched ? " Each site needs such a pool." : "")
                         + (hosts > servers
@@ -210,11 +210,11 @@ final class PoolFigures {
         PoolSize pool = judged.size();
         return JudgedFacts.figure(
                 Kind.POOL_USABLE,
-                Units.size(judged.capacity().usableBytes()),
-                Units.size(pool.rawBytes()) + " raw, less " + Units.size(pool.reserveBytes()) + " of reserve, with "
+                Units.storage(judged.capacity().usableBytes()),
+                Units.storage(pool.rawBytes()) + " raw, less " + Units.storage(pool.reserveBytes()) + " of reserve, with "
                         + pool.resiliency() + " resiliency."
                         + (have.has(VM_STORAGE)
-                                ? " " + Units.size(judged.capacity().requiredBytes()) + " is required."
+                                ? " " + Units.storage(judged.capacity().requiredBytes()) + " is required."
                                 : ""),
                 judged.shortage());
     }

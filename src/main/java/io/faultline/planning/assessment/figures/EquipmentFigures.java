@@ -24,6 +24,7 @@ import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RecoveryEstimate.Phase;
+import io.faultline.units.Units;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
@@ -61,8 +62,8 @@ record EquipmentFigures(DesignFigures figures, CheckContext context, Infrastruct
                                 hosts,
                                 storage.shareBytes(),
                                 shortage,
-                                HostStorage.formatRequired(most),
-                                HostStorage.formatRequired(shortage)),
+                                Units.storage(most),
+                                Units.storage(shortage)),
                         Requirement::usesSecondSite);
             }
         });

@@ -26,6 +26,7 @@ import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.BillLine.Sizes;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Change;
+import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,15 +148,20 @@ final class HostPurchases {
             Optional<String> media = values.stated().display(CAPACITY_MEDIA).filter(_ -> capacity);
             Optional<String> sold = values.stated().display(size);
             String drive = Stream.concat(sold.stream(), media.stream()).collect(Collectors.joining(", "));
-            add(
+            String type = media.map(name -> ", " + name).orElse("");
+            // Saved prices have a binary size with TB as their key.
+            Optional<String> priced = values.isYes(ScenarioField.DECIMAL_DRIVE_SIZES)
+                    ? sold
+                    : values.stated().get(size).map(Units::size);
+            BillLine line = site.line(
                     kind,
-                    values.isStated(count) ? drives : 0,
+                    site.ifCounted(values.isStated(count) ? drives : 0),
                     Sizes.ofDrive(values.bounds(size).figure(), drive),
-                    sold.orElse("Size not specified")
-                            + media.map(name -> ", " + name).orElse(""),
+                    sold.orElse("Size not specified") + type,
                     site.design().storage().kind() == StorageLayout.Kind.POOL
                             ? "Storage Spaces Direct requires power-loss protection on SSDs, and a pass-through HBA (no RAID) for SAS and SATA drives."
                             : "");
+            list.add(line.withPricedAs(kind.priceName(priced.orElse("Size not specified") + type)));
         }
     }
 

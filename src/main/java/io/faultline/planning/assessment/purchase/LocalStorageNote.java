@@ -36,7 +36,7 @@ record LocalStorageNote(StoragePurchases storage) {
         List<String> amounts = new ArrayList<>();
         hosts.stream()
                 .collect(Collectors.groupingBy(
-                        host -> HostStorage.formatRequired(host.requiredBytes()),
+                        host -> Units.storage(host.requiredBytes()),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .forEach((size, alike) -> amounts.add(size + " on " + names(alike)));
@@ -49,7 +49,7 @@ record LocalStorageNote(StoragePurchases storage) {
                     detail));
         }
         String total =
-                Units.size(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
+                Units.storage(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
         if (!primary && design.layout().stoppedDiskBytes() > 0) {
             return Optional.of(new PurchaseNote(
                     PurchaseNote.Kind.EQUIPMENT,
@@ -80,7 +80,7 @@ record LocalStorageNote(StoragePurchases storage) {
         long total = InputBounds.of(values.given(), ScenarioField.SECOND_SITE_STORAGE)
                 .figure();
         return owners > 1 && total > 0 && values.isProposed(ScenarioField.SECOND_SITE_STORAGE)
-                ? " The purchases assume that each existing host has " + Units.size(total / owners) + " today."
+                ? " The purchases assume that each existing host has " + Units.storage(total / owners) + " today."
                 : "";
     }
 

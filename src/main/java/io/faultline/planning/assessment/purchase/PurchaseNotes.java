@@ -73,7 +73,7 @@ final class PurchaseNotes {
                 .filter(InitialReplication.class::isInstance)
                 .map(InitialReplication.class::cast)
                 .filter(copy -> !copy.azure() && copy.copySeconds() > copy.windowSeconds())
-                .map(copy -> "Provide encrypted external media to seed " + Units.size(copy.dataBytes())
+                .map(copy -> "Provide encrypted external media to seed " + Units.storage(copy.dataBytes())
                         + " of replicas: at least " + VendorUnits.terabytes(copy.dataBytes())
                         + " TB as drives are sold (decimal). They are not on the bill.")
                 .distinct()
@@ -94,9 +94,9 @@ final class PurchaseNotes {
                 && (design.topology().stretched()
                         || (total > design.layout().readings().sharedBytes() && !holdsTheVmsToday(demand)))) {
             add(
-                    "Confirm " + Units.size(total) + " of shared storage at "
+                    "Confirm " + Units.storage(total) + " of shared storage at "
                             + (atBothSites ? "each site." : "the primary site."),
-                    "Check that the existing shared storage provides " + Units.size(total)
+                    "Check that the existing shared storage provides " + Units.storage(total)
                             + (atBothSites ? " at each site" : "")
                             + " for the volumes, including their free space.");
         }

@@ -9,6 +9,7 @@ import io.faultline.planning.design.VendorUnits;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,8 +77,8 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
                 alike.stream().mapToLong(HostStorage::requiredBytes).summaryStatistics();
         String content = alike.getFirst().known()
                 ? (shared
-                                ? "The cluster stores " + HostStorage.formatRequired(required.getSum())
-                                : "A host stores up to " + HostStorage.formatRequired(required.getMax()))
+                                ? "The cluster stores " + Units.storage(required.getSum())
+                                : "A host stores up to " + Units.storage(required.getMax()))
                         + contents() + ". "
                 : "The size of these VMs' disks is not specified. ";
         String note = content + unitNote(total) + (shared ? "" : assumedShares());

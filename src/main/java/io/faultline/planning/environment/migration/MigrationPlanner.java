@@ -211,7 +211,7 @@ final class MigrationPlanner {
                 .flatMap(vm -> Stream.ofNullable(vm.source().disks().provisionedBytes()))
                 .mapToLong(Long::longValue)
                 .summaryStatistics();
-        String amount = (sizes.getCount() < vms.size() ? "at least " : "") + Units.size(sizes.getSum());
+        String amount = (sizes.getCount() < vms.size() ? "at least " : "") + Units.storage(sizes.getSum());
         return Plural.grouped(vms.size(), "VM") + (sizes.getCount() == 0 ? "" : " with " + amount + " of disks");
     }
 

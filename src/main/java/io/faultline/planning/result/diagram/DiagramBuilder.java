@@ -201,7 +201,7 @@ final class DiagramBuilder {
         long bytes = design.isCurrent() ? 0 : new StorageDemand(design).sharedBytes();
         return bytes == 0
                 ? ""
-                : Units.size(bytes) + " in " + Plural.of(design.volumes().size(), "volume");
+                : Units.storage(bytes) + " in " + Plural.of(design.volumes().size(), "volume");
     }
 
     /// Gives the data and not the capacity, which is often unknown for owned hosts.
@@ -214,7 +214,7 @@ final class DiagramBuilder {
                         .mapToLong(HostStorage::requiredBytes)
                         .max()
                         .orElse(0);
-        return most == 0 ? "" : "Up to " + HostStorage.formatRequired(most) + " of data per host";
+        return most == 0 ? "" : "Up to " + Units.storage(most) + " of data per host";
     }
 
     private String link(Predicate<VmGroup> selected, ScenarioField<Long> bandwidth) {

@@ -81,7 +81,7 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
         select(facts, PoolCapacity.class)
                 .filter(pool -> pool.drivesStated() && pool.requiredBytes() > 0 && pool.usableBytes() > 0)
                 .forEach(pool ->
-                        uses.add(bytes("Pool capacity", pool.requiredBytes(), pool.usableBytes(), limit, " usable")));
+                        uses.add(storage("Pool capacity", pool.requiredBytes(), pool.usableBytes(), limit)));
         select(facts, PoolTraffic.class)
                 .filter(traffic -> traffic.complete() && traffic.networkBitsPerSecond() > 0)
                 .forEach(traffic -> uses.add(new ResourceUse(
@@ -101,6 +101,14 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
                 100.0 * (double) required / (double) available,
                 limit,
                 Sizes.precise(required) + " of " + Sizes.precise(available) + suffix);
+    }
+
+    private static ResourceUse storage(String resource, long required, long usable, int limit) {
+        return new ResourceUse(
+                resource,
+                100.0 * (double) required / (double) usable,
+                limit,
+                Sizes.storage(required, usable) + " of " + Sizes.storage(usable, required) + " usable");
     }
 
     private static String when(String situation) {

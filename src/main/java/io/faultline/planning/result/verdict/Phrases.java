@@ -3,6 +3,7 @@ package io.faultline.planning.result.verdict;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Times;
 import io.faultline.fabric.Witness;
+import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.List;
 
@@ -39,6 +40,11 @@ public final class Phrases {
     public static String size(long bytes) {
         long gigabytes = Math.ceilDiv(bytes, 1L << 30);
         return gigabytes > 0 && gigabytes % 1_024 == 0 ? gigabytes / 1_024 + " TB" : gigabytes + " GB";
+    }
+
+    /// Formats an amount of storage as exactly as [#size]: `1088 GiB`, `2 TiB`.
+    public static String storage(long bytes) {
+        return Units.withBinaryPrefix(size(bytes));
     }
 
     public static String witness(Witness.Kind kind) {

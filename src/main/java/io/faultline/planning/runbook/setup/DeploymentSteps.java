@@ -154,7 +154,7 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
         return StepPlan.manual(
                 (context.today().isVmware() ? "Convert" : "Move") + " or retire the VMs that are off",
                 context.location(context.productionHosts()),
-                "The design has " + Units.size(context.design().layout().stoppedDiskBytes())
+                "The design has " + Units.storage(context.design().layout().stoppedDiskBytes())
                         + " of storage for the VMs that are off in the inventory, but no memory. "
                         + "They are not in the VM list, and no other step configures or protects them. Bring over those that are still needed and leave them off. "
                         + "Archive the others before you retire the old storage.",

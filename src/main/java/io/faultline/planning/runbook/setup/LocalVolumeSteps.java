@@ -7,6 +7,7 @@ import io.faultline.planning.runbook.ManualWork;
 import io.faultline.planning.runbook.RunbookContext;
 import io.faultline.planning.runbook.StepPlan;
 import io.faultline.replica.ReplicaReceiver;
+import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +29,7 @@ final class LocalVolumeSteps {
                         .map(context.target()::volume)
                         .ifPresent(volumes::add);
                 sizes.add(context.storagePath(host) + "\\ on " + host
-                        + (storage.known() ? " for " + HostStorage.formatRequired(storage.requiredBytes()) : ""));
+                        + (storage.known() ? " for " + Units.storage(storage.requiredBytes()) : ""));
             }
         }
         String action =

@@ -38,7 +38,7 @@ final class ReplicaPreconditions {
                 .distinct()
                 .mapToLong(InitialReplication::dataBytes)
                 .sum();
-        return Units.size(
+        return Units.storage(
                 recorded > 0
                         ? recorded
                         : seededVms(copies).stream()

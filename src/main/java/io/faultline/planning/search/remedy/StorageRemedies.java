@@ -16,10 +16,10 @@ import io.faultline.planning.assessment.check.OrderableSizes;
 import io.faultline.planning.assessment.check.Remedies;
 import io.faultline.planning.design.InputBounds;
 import io.faultline.planning.result.verdict.Change;
-import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.pool.VolumeLimits;
 import io.faultline.spaces.Resiliency;
 import io.faultline.units.Plural;
+import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -161,7 +161,7 @@ final class StorageRemedies {
                         LARGEST_SIZE,
                         bytes -> Change.of(
                                 Piece.DRIVES,
-                                "Provide " + Phrases.size(bytes) + " of usable storage at the second site",
+                                "Provide " + Units.storage(bytes) + " of usable storage at the second site",
                                 SECOND_SITE_STORAGE,
                                 bytes))
                 .stream()

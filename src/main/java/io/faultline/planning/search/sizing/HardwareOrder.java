@@ -36,6 +36,7 @@ import io.faultline.planning.design.InputBounds;
 import io.faultline.planning.result.hardware.HardwareText;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -147,7 +148,7 @@ public record HardwareOrder(HardwareTrial trial, Holdings hardware) {
         changed(SECOND_SITE_STORAGE)
                 .ifPresent(bytes -> changes.add(Change.of(
                         Piece.DRIVES,
-                        "Provide at least " + Phrases.size(bytes).replace("B", "iB")
+                        "Provide at least " + Units.storage(bytes)
                                 + " of usable storage at the second site",
                         SECOND_SITE_STORAGE,
                         bytes)));

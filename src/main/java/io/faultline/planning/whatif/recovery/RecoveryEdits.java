@@ -44,7 +44,7 @@ final class RecoveryEdits {
     }
 
     private DesignEdits find() {
-        total(RecoveryOptions.DATA, ScenarioField.VM_STORAGE, RecoveryCase::dataBytes, Units::size);
+        total(RecoveryOptions.DATA, ScenarioField.VM_STORAGE, RecoveryCase::dataBytes, Units::storage);
         total(
                 RecoveryOptions.CHANGES,
                 ScenarioField.AVERAGE_WRITES,

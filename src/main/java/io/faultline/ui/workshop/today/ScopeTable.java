@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -147,8 +148,8 @@ public final class ScopeTable extends Div {
                     "Host",
                     vm -> vm.listed().host().isEmpty() ? UNKNOWN : vm.listed().host());
         }
-        columns.put("Memory", vm -> size(vm.listed().source().memoryBytes()));
-        columns.put("Disks", vm -> size(vm.listed().source().disks().provisionedBytes()));
+        columns.put("Memory", vm -> size(vm.listed().source().memoryBytes(), Units::size));
+        columns.put("Disks", vm -> size(vm.listed().source().disks().provisionedBytes(), Units::storage));
         if (reasons.values().stream().allMatch(String::isEmpty)) {
             columns.put("Operating system", ScopeTable::operatingSystem);
         } else {
@@ -169,8 +170,8 @@ public final class ScopeTable extends Div {
                 .orElse(name);
     }
 
-    private static String size(@Nullable Long bytes) {
-        return bytes == null ? UNKNOWN : Units.size(bytes.longValue());
+    private static String size(@Nullable Long bytes, LongFunction<String> format) {
+        return bytes == null ? UNKNOWN : format.apply(bytes);
     }
 
     private Checkbox checkbox(ScopedVm vm) {

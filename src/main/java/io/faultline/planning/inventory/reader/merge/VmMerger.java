@@ -27,8 +27,8 @@ public final class VmMerger {
 
     private VmMerger(List<List<VmRow>> vms, MergeNotes notes) {
         this.notes = notes;
-        provisioned = new DiskColumn("storage", vm -> vm.disks().provisionedBytes(), Units::size, vms, notes);
-        used = new DiskColumn("used storage", vm -> vm.disks().usedBytes(), Units::size, vms, notes);
+        provisioned = new DiskColumn("storage", vm -> vm.disks().provisionedBytes(), Units::storage, vms, notes);
+        used = new DiskColumn("used storage", vm -> vm.disks().usedBytes(), Units::storage, vms, notes);
         writes = new DiskColumn(
                 "write rate", InventoryVm::writeBytesPerSecond, rate -> Units.byteRate(rate.longValue()), vms, notes);
     }
