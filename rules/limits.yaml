@@ -81,6 +81,8 @@ limits:
 
   # For figures that a scenario leaves out.
   planningFactor: { value: 3, chosen: A planning value must clear a limit this many times for Met if. }
+  ampleWriteFactor: { value: 20, chosen: A link that carries this many times the planned writes needs no condition on them. }
+  ampleWriteRate: { value: 500MB/s, chosen: The least that such a link must carry; one busy VM can fill a slower one. }
   shortestWritePeak: { value: 5m, chosen: A peak is measured over some minutes. A link that tolerates less gives a question instead of a condition. }
   vmPeakWrites: { value: 512KB/s, chosen: Peak write rate per VM in a mix of server workloads. }
   vmAverageWrites: { value: 100KB/s, chosen: About 8 GB of changes per VM and day. }

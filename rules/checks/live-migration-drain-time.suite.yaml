@@ -24,12 +24,12 @@ reports:
     facts:
       - HostDrain: { windowBytes: 2TB, plannedLoad: 1 }
     state: not checked
-    says: '2 TB'
+    says: '2 TiB'
   - case: usual sizes do not fit
     facts:
       - HostDrain: { windowBytes: 2TB, plannedLoad: 1.1 }
     state: question
-    says: '2 TB'
+    says: '2 TiB'
   - case: a usual speed suffices
     facts:
       - HostDrain: { windowBitsPerSecond: 50Mbit/s, plannedLoad: 1 }

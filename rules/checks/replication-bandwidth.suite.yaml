@@ -43,6 +43,21 @@ reports:
       - LinkLoad: { linkBitsPerSecond: 1Gbit/s, writeLimitBytesPerSecond: 91MB/s, plannedMargin: 3 }
     state: passed
     says: 'Holds while peak writes stay below 91 MB/s'
+  - case: an ample link
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 10Gbit/s, writeLimitBytesPerSecond: 916MB/s, plannedMargin: 20 }
+    state: passed
+    says: 'far more than these VMs are likely to write'
+  - case: a fast link with many VMs
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 10Gbit/s, writeLimitBytesPerSecond: 916MB/s, plannedMargin: 19 }
+    state: passed
+    says: 'Holds while peak writes stay below 916 MB/s'
+  - case: a link that one VM can fill
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 1Gbit/s, writeLimitBytesPerSecond: 91MB/s, plannedMargin: 180 }
+    state: passed
+    says: 'Holds while peak writes stay below 91 MB/s'
   - case: a smaller margin
     facts:
       - LinkLoad: { linkBitsPerSecond: 1Gbit/s, plannedMargin: 2.9 }
@@ -66,7 +81,7 @@ reports:
     facts:
       - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 20Mbit/s, leastBitsPerSecond: 26Mbit/s, complete: yes, writeBitsPerSecond: 126Mbit/s, backlogBytes: 5GB, peakSeconds: 30m }
     state: passed
-    says: 'builds a backlog of 5 GB'
+    says: 'builds a backlog of 5 GiB'
   - case: a peak of unknown duration
     facts:
       - LinkLoad: { linkBitsPerSecond: 100Mbit/s, requiredBitsPerSecond: 170Mbit/s, sustainedBitsPerSecond: 20Mbit/s, leastBitsPerSecond: 26Mbit/s, complete: yes, writeBitsPerSecond: 126Mbit/s, backlogBytes: 8GB, peakSeconds: 45m, longestPeakSeconds: 45m }

@@ -36,7 +36,7 @@ reports:
       - PoolLayout: {}
       - PoolCapacity: { drivesStated: yes, totalMissing: yes, usableBytes: 4TB, plannedLoad: 1 }
     state: not checked
-    says: 'up to 4 TB'
+    says: 'up to 4 TiB'
   - case: usual disks do not fit
     facts:
       - DesignPolicy: {}

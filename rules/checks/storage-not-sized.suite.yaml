@@ -18,7 +18,7 @@ reports:
     facts:
       - DesignLayout: { localRequiredBytes: 4TB, localRawBytes: 4TB }
     state: not checked
-    says: 'at least 4 TB'
+    says: 'at least 4 TiB'
 silent:
   - case: no design
     facts:

@@ -2,9 +2,9 @@ rule: DST-020
 reports:
   - case: a host lacks storage
     facts:
-      - ReplicaHostShortage: { shortHosts: DR01, replicaSize: 14 TB, shortageSize: 2 TB, shareBytes: 12TB, shortageBytes: 2TB }
+      - ReplicaHostShortage: { shortHosts: DR01, replicaSize: 14 TiB, shortageSize: 2 TiB, shareBytes: 12TB, shortageBytes: 2TB }
     state: passed
-    says: 'DR01 can store 14 TB'
+    says: 'DR01 can store 14 TiB'
 silent:
   - case: an exact fit
     facts:

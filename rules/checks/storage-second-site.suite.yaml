@@ -45,7 +45,7 @@ reports:
       - DesignPolicy: {}
       - SecondSiteStorage: { leastBytes: 20TB, availableBytes: 20TB, plannedLoad: 1 }
     state: not checked
-    says: 'up to 20 TB'
+    says: 'up to 20 TiB'
   - case: usual disks do not fit
     facts:
       - DesignPolicy: {}

@@ -4,7 +4,7 @@ reports:
     facts:
       - VolumeGrowth: { outgrownVolumes: 1, lackingBytes: 200GB }
     state: passed
-    says: 'will lack 200 GB'
+    says: 'will lack 200 GiB'
 silent:
   - case: nothing is lacking
     facts:

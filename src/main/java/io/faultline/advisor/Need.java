@@ -43,4 +43,9 @@ public enum Need {
     public static List<String> keys() {
         return Arrays.stream(values()).map(Need::key).toList();
     }
+
+    /// Returns whether a group of VMs can be left out of it. All VMs share the storage of a design.
+    public boolean allowsExemption() {
+        return this != NO_EXTERNAL_SAN;
+    }
 }

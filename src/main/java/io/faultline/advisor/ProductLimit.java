@@ -94,6 +94,8 @@ public final class ProductLimit<T> {
     public static final ProductLimit<Integer> MANUAL_RECOVERY_VMS = count("manualRecoveryVms", 1, 1_000_000);
 
     public static final ProductLimit<Integer> PLANNING_FACTOR = count("planningFactor", 1, 1_000);
+    public static final ProductLimit<Integer> AMPLE_WRITE_FACTOR = count("ampleWriteFactor", 1, 1_000_000);
+    public static final ProductLimit<Long> AMPLE_WRITE_RATE = rate("ampleWriteRate");
     public static final ProductLimit<Duration> SHORTEST_WRITE_PEAK = time("shortestWritePeak");
     public static final ProductLimit<Long> VM_PEAK_WRITES = rate("vmPeakWrites");
     public static final ProductLimit<Long> VM_AVERAGE_WRITES = rate("vmAverageWrites");

@@ -142,7 +142,7 @@ public final class ScenarioField<T> {
             field("guestClusters", Group.VMS, "Some VMs form a guest cluster", FieldType.YES_NO);
 
     public static final ScenarioField<Boolean> SECOND_SITE =
-            field("secondSite", Group.SECOND_SITE, "Second site with hosts", FieldType.YES_NO);
+            field("secondSite", Group.SECOND_SITE, "Second site available", FieldType.YES_NO);
     public static final ScenarioField<Integer> SECOND_SITE_HOSTS = field(
             "secondSiteHosts",
             Group.SECOND_SITE,

@@ -20,7 +20,7 @@ class ImportCommandTest {
         Path file = Files.writeString(folder.resolve("a.csv"), "VM,RAM GB,Disk GB\nA,4,2000\nB,lots,51");
 
         assertThat(Ran.by("import", file.toString()).err())
-                .contains("2 TB (2,051 GB) of storage", "Note: " + file + ": Read", "Warning: " + file + ", row 3");
+                .contains("2 TiB (2,051 GiB) of storage", "Note: " + file + ": Read", "Warning: " + file + ", row 3");
     }
 
     @Test
@@ -133,7 +133,7 @@ class ImportCommandTest {
 
         assertThat(Ran.by("import", vms).err())
                 .contains("Read VM table: 2 VMs.", "3 hosts (assumed) with 192 GB of memory (assumed)")
-                .contains("8 GB of memory and 20 GB of storage (partly assumed); 6 vCPUs.");
+                .contains("8 GB of memory and 20 GiB of storage (partly assumed); 6 vCPUs.");
         assertThat(Ran.by("advise", needs.toString(), "--inventory", vms, "--format", "text")
                         .out())
                 .contains("64 GB of memory each (assumed)")

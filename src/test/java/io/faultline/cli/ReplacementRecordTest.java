@@ -51,7 +51,7 @@ class ReplacementRecordTest {
     @Test
     void poweredOffVmsAreNotReplicated() throws IOException {
         assertThat(record(2, "", ""))
-                .contains("room for the required 200 GB", "initial replication of 200 GB", "They are not replicated")
+                .contains("room for the required 200 GiB", "initial replication of 200 GiB", "They are not replicated")
                 .doesNotContain("hyper-threading");
     }
 

@@ -48,10 +48,10 @@ class UncertainFiguresTest {
     void totalsCoverMemoryInUseAndStoppedVms() throws IOException {
         String file = file("a.csv", VSPHERE);
         assertThat(Ran.by("import", file).err())
-                .contains("2 VMs with 36 GB of memory (assumed)", "including VMs that are off: 350 GB")
+                .contains("2 VMs with 36 GB of memory (assumed)", "including VMs that are off: 350 GiB")
                 .doesNotContain("Warning: " + file);
         assertThat(Ran.by("import", file, "--include-powered-off").err())
-                .contains("350 GB of storage")
+                .contains("350 GiB of storage")
                 .doesNotContain("including VMs");
     }
 

@@ -21,7 +21,9 @@ public record DesignThresholds(
         @Figure("Largest disk for Site Recovery, in GB") long azureDiskGigabytes,
         @Figure("Fewest cache drives") long s2dCacheDrives,
         @Figure("vCPUs per core for Exchange Server") long exchangeVcpusPerCore,
-        @Figure("VMs per Standard edition license") long standardEditionVms)
+        @Figure("VMs per Standard edition license") long standardEditionVms,
+        @Figure("Margin from which writes need no condition") long ampleWriteFactor,
+        @Figure("Write rate from which a link can be ample") long ampleWriteBytesPerSecond)
         implements DesignFact {
 
     public static DesignThresholds of(ProductLimits limits) {
@@ -36,6 +38,8 @@ public record DesignThresholds(
                 limits.get(ProductLimit.AZURE_DISK_SIZE) >> 30,
                 limits.get(ProductLimit.S2D_MINIMUM_CACHE_DRIVES),
                 limits.get(ProductLimit.EXCHANGE_VCPUS_PER_CORE),
-                limits.get(ProductLimit.STANDARD_EDITION_VMS));
+                limits.get(ProductLimit.STANDARD_EDITION_VMS),
+                limits.get(ProductLimit.AMPLE_WRITE_FACTOR),
+                limits.get(ProductLimit.AMPLE_WRITE_RATE));
     }
 }

@@ -39,15 +39,14 @@ final class WorkloadText {
                 patterns(node.optional("match")));
     }
 
-    /// Warns of each group that says no to a requirement for all VMs. It still applies, because a group can only add
-    /// requirements; a cleared checkbox of a group is stored as no.
+    /// Warns of each group that says no to a requirement from which no group can be exempt.
     static Stream<Problem> warnings(YamlNode root) {
         Map<Need, Demand> forAll =
                 root.optional("needs").map(ScenarioReader::demands).orElse(Map.of());
         return root.optional("workloads").stream()
                 .flatMap(all -> all.list().stream())
                 .flatMap(group -> forAll.values().stream()
-                        .filter(demand -> demand.wanted() == Told.YES)
+                        .filter(demand -> demand.wanted() == Told.YES && !demand.need().allowsExemption())
                         .flatMap(demand -> ignoredNo(group, demand.need().key()).stream()));
     }
 
@@ -62,11 +61,9 @@ final class WorkloadText {
                                         answer.line(),
                                         answer.text(),
                                         answer.path() + " '" + answer.text()
-                                                + "' has no effect: the top-level needs apply to every group, so the design includes "
-                                                + name + ".")
+                                                + "' has no effect, because all groups share the storage of a design.")
                                 .maybe(
-                                        "To leave " + name + " out, move " + key
-                                                + " from the top-level needs to each group that needs it. Put the remaining VMs in a group too, with vms and memory, or with match."));
+                                        "Assess " + name + " in a scenario of its own."));
     }
 
     /// Reads one name or pattern, or a list of them.

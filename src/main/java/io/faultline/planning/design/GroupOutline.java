@@ -35,6 +35,7 @@ public record GroupOutline(int index, Workload workload, List<Demand> demands) {
         List<GroupOutline> groups = new ArrayList<>();
         for (Workload workload : workloads) {
             List<Demand> demands = workload.demands().values().stream()
+                    .filter(own -> !workload.isExemptFrom(own.need()))
                     .map(own -> scenario.demand(own.need()).stricter(own))
                     .filter(demand -> demand.wanted() == Told.YES)
                     .toList();

@@ -9,6 +9,7 @@ import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
 import java.util.Collection;
@@ -151,5 +152,15 @@ public record StorageDemand(InfrastructureDesign design) {
     /// Returns the capacity of which `percent` stays free when it holds `bytes`.
     static long withHeadroom(long bytes, int percent) {
         return Math.min(MOST_BYTES, Math.ceilDiv(Math.min(MOST_BYTES, bytes) * 100, 100 - percent));
+    }
+
+    /// Returns the storage that the second site has for replicated volumes. A stretch cluster needs shared storage,
+    /// which is not expected there if the primary site has none.
+    public long ownedSecondSiteBytes() {
+        return design.values().isProposed(ScenarioField.SECOND_SITE)
+                        || (design.topology().stretched() && hasNewArray())
+                ? 0
+                : InputBounds.of(design.values().given(), ScenarioField.SECOND_SITE_STORAGE)
+                        .least();
     }
 }

@@ -37,7 +37,7 @@ public record BillOfMaterials(
         var priced = new BillOfMaterials(design, prices, items, reservation, notes, MONTH, List.of());
         // Any quantity of a free item costs nothing.
         List<BillLine> missing = items.stream()
-                .filter(line -> line.kind().isMain() && priced.amount(line).isEmpty())
+                .filter(line -> line.isMain() && priced.amount(line).isEmpty())
                 .filter(line ->
                         priced.unitPrice(line).map(price -> price.signum() > 0).orElse(true))
                 .toList();

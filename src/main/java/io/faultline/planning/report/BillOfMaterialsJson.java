@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -49,6 +50,9 @@ public final class BillOfMaterialsJson {
                     .put("disputed", item.disputed());
             if (item.recurring()) {
                 node.put("recurring", true);
+            }
+            if (item.flags().contains(Flag.MINOR)) {
+                node.put("minor", true);
             }
             if (item.quantity() > 0) {
                 node.put("quantity", item.quantity());
@@ -117,8 +121,8 @@ public final class BillOfMaterialsJson {
                         .replace(BillOfMaterialsText.FALLBACK_NOTE, "")
                         .strip(),
                 "",
-                Stream.of(Flag.DISPUTED, Flag.RECURRING)
-                        .filter(flag -> node.path(flag == Flag.DISPUTED ? "disputed" : "recurring")
+                Stream.of(Flag.DISPUTED, Flag.RECURRING, Flag.MINOR)
+                        .filter(flag -> node.path(flag.name().toLowerCase(Locale.ROOT))
                                 .asBoolean(false))
                         .collect(Collectors.toUnmodifiableSet()),
                 node.path("itemKey").asString(""));

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// @param cite returns a sentence with its rule, and records its source
 record OptionSections(SectionWriter out, Advice advice, Function<Sentence, String> cite) {
     void write(DecisionReasons reasons) {
-        List<DesignResult> designs = out.isFull() ? reasons.summary().designs() : reasons.considered();
+        List<DesignResult> designs = reasons.considered();
         DesignResult chosen = reasons.chosen();
         out.section("Options");
         out.table(

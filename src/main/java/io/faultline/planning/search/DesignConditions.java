@@ -7,6 +7,7 @@ import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.BackupTransfer;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.fabric.Witness;
+import io.faultline.planning.assessment.check.NewSiteHosts;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.bill.Bill;
@@ -63,6 +64,7 @@ final class DesignConditions {
                                         advice.rule(),
                                         advice.fields())),
                         unsizedHosts(design, changes),
+                        emptySecondSite(design),
                         conversion(design),
                         bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
                 .flatMap(Function.identity())
@@ -172,6 +174,18 @@ final class DesignConditions {
                         text + " To size new hosts, select Replace under Hardware (target: replace).",
                         "",
                         List.of()))
+                : Stream.empty();
+    }
+
+    private static Stream<DesignCondition> emptySecondSite(InfrastructureDesign design) {
+        String text = "The second site is assumed to have no hosts, so the bill has new ones.";
+        return design.values().isProposed(ScenarioField.SECOND_SITE_CAPACITY) && NewSiteHosts.isSiteEmpty(design)
+                ? Stream.of(new DesignCondition(
+                        Kind.EQUIPMENT,
+                        text,
+                        text + " If it has hosts, state their number and memory.",
+                        "",
+                        List.of(ScenarioField.SECOND_SITE_HOSTS, ScenarioField.SECOND_SITE_HOST_MEMORY)))
                 : Stream.empty();
     }
 

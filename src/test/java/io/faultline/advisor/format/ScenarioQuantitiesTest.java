@@ -65,8 +65,8 @@ class ScenarioQuantitiesTest {
         "yes, 960GB, 960000000000, 960 GB",
         "yes, 4TiB, 4398046511104, 4.4 TB",
         "yes, 4000787030017B, 4000787030017, 4 TB",
-        "no, 4TB, 4398046511104, 4 TB",
-        "unknown, 4TB, 4398046511104, 4 TB"
+        "no, 4TB, 4398046511104, 4 TiB",
+        "unknown, 4TB, 4398046511104, 4 TiB"
     })
     void onlyDriveSizesFollowTheDecimalKey(String decimal, String size, long bytes, String shown) {
         Scenario scenario = having("capacityDriveSize: " + size + ", cacheDriveSize: " + size

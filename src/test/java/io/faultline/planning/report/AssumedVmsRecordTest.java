@@ -40,8 +40,8 @@ class AssumedVmsRecordTest {
     @Test
     void theDiagramAndTheChecksAgreeWithTheBill() {
         assertThat(write(PLANTS))
-                .contains("34 VMs<br/>Recovered", "controller) | Second site", "media to seed 22 TB")
-                .contains("in each of DR01 and DR02", "room for the required 25.37 TB", "Disk Witness", "version 2022")
+                .contains("34 VMs<br/>Recovered", "controller) | Second site", "media to seed 22 TiB")
+                .contains("in each of DR01 and DR02", "room for the required 25.4 TiB", "Disk Witness", "version 2022")
                 .doesNotContain("second site: specify it", "Physical Disk", "The hosts differ", "pass-through HBA");
     }
 

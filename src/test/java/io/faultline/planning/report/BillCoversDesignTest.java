@@ -104,12 +104,12 @@ class BillCoversDesignTest {
                 required += stored.size() * 400.0 * 1_024 * 3_600 * customer.recoveryPoints();
                 String host = stored.getFirst().owner().name();
                 if (customer.ownedHosts() > 0 && host.startsWith("HV")) {
-                    Matcher note = Pattern.compile("([\\d.]+) ([GT])B on [^;]*" + host)
+                    Matcher note = Pattern.compile("([\\d.]+) ([GT])iB on [^;]*" + host)
                             .matcher(bill.notes().getFirst());
                     assertThat(note.find()).isTrue();
                     assertThat(Double.parseDouble(note.group(1))
                                     * (note.group(2).equals("T") ? 0x1p40 : 0x1p30))
-                            .isBetween(0.999 * required, 1.1 * required);
+                            .isBetween(required - (note.group(2).equals("T") ? 0.051 * 0x1p40 : 0x1p30), 1.1 * required);
                 } else {
                     assertThat(volume.sizeBytes()).isEqualTo(Math.round(figure(bill, "Storage capacity", host)) * TB);
                 }

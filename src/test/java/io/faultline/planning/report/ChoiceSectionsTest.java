@@ -99,7 +99,7 @@ class ChoiceSectionsTest {
         Report upgrade = DecisionReportTest.report(
                 needs + "have: {hosts: 3, sharedStorage: yes, hostMemory: 256GB, vmMemory: 600GB, vcpus: 60}");
 
-        assertThat(ReportMarkdown.write(newBuild)).contains("Existing hosts, if any");
+        assertThat(ReportMarkdown.write(newBuild)).doesNotContain("Existing hosts, if any");
         assertThat(ReportMarkdown.write(newBuild.asPrinted())).doesNotContain("Existing hosts, if any");
         assertThat(option(upgrade, "No purchases")).contains("Rejected", " is not met. ");
     }

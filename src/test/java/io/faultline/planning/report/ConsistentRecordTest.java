@@ -93,8 +93,8 @@ class ConsistentRecordTest {
     @Test
     void theRecordStatesOnlyWhatIsBought() {
         assertThat(ReportMarkdown.write(TWO_SITES))
-                .contains("TB (decimal)", "room for the required 24 TB", "free switch ports", "full network speed")
-                .doesNotContain("The second site has 30 TB", "separate location", "switchless");
+                .contains("TB (decimal)", "room for the required 24 TiB", "free switch ports", "full network speed")
+                .doesNotContain("The second site has 30 TiB", "separate location", "switchless");
         assertThat(TWO_SITES.summary().getLast().toString()).contains(TWO_SITES.title());
     }
 
@@ -104,7 +104,7 @@ class ConsistentRecordTest {
 
         assertThat(TWO_SITES.summary().toString()).doesNotContain("After growth");
         assertThat(report(constant).summary().toString())
-                .contains("it needs 200 Mbit/s", "reserve it for replication", "media to seed 20 TB");
+                .contains("it needs 200 Mbit/s", "reserve it for replication", "media to seed 20 TiB");
         assertThat(report(constant.replace("200Mbit", "180Mbit")).summary().toString())
                 .contains("is upgraded as the VMs grow");
         assertThat(report(SITES.replace("200Mbit", "900Mbit")).summary().toString())
@@ -133,7 +133,7 @@ class ConsistentRecordTest {
     have: {vmCount: 7, vcpus: 22, vmMemory: 88GB, largestVm: 32GB, vmStorage: 3TB, domain: yes}
     """)))
                 .contains("switchless", "decimal TB")
-                .doesNotContain("No purchases", "Second site with hosts");
+                .doesNotContain("No purchases", "Second site available");
     }
 
     @Test

@@ -36,9 +36,9 @@ class EquipmentConditionsTest {
         assertThat(limits(design)).containsExactly("DST-020");
         assertThat(design.conditions())
                 .extracting(DesignCondition::detail)
-                .anyMatch(text -> text.contains("3.9 TB more than"));
+                .anyMatch(text -> text.contains("3.8 TiB more than"));
         assertThat(AdviceSummary.write(assessment).replaceAll("\\s+", " "))
-                .contains("Site failure: Met if", "DR01 can store 15.9 TB", "3.9 TB more than");
+                .contains("Site failure: Met if", "DR01 can store 15.8 TiB", "3.8 TiB more than");
     }
 
     @Test

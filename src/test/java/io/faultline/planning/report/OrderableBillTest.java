@@ -91,7 +91,7 @@ class OrderableBillTest {
 
         assertThat(quantities(bill, "Storage capacity")).containsExactly(2L);
         assertThat(quantities(bill, "Network switch")).isEmpty();
-        assertThat(String.join(" ", bill.notes())).contains("1 TB on HV01", "5 VMs: at least 24 Standard");
+        assertThat(String.join(" ", bill.notes())).contains("1 TiB on HV01", "5 VMs: at least 24 Standard");
     }
 
     @Test

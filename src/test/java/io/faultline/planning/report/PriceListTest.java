@@ -50,6 +50,24 @@ class PriceListTest {
     }
 
     @Test
+    void aSecondDomainControllerNeedsNoPriceButOtherSecondInstancesDo() {
+        DesignResult design = assess(TestReports.scenario("""
+                        needs: { siteDisaster: { rpo: 1h, rto: 8h } }
+                        have: { hosts: 2, hostMemory: 256GB, vmCount: 12, vmMemory: 96GB, vmStorage: 2TB,
+                          writes: 2MB/s, secondSite: yes, secondSiteHosts: 1, secondSiteHostMemory: 256GB,
+                          betweenSites: 100Mbit/s, roundTrip: 30ms, domain: yes, azure: no, sharedStorage: no }
+                        workloads: [{ name: DC, kind: domainController, vms: 2, memory: 16GB }]
+                        """)).recommended();
+        BillOfMaterials frozen = BillOfMaterialsJson.read(BillOfMaterialsJson.write(BillOfMaterials.of(design)));
+        PurchaseKind kind = PurchaseKind.APPLICATION_INSTANCE;
+
+        assertThat(frozen.items()).anyMatch(line -> line.kind() == kind);
+        assertThat(frozen.missing()).noneMatch(line -> line.kind() == kind);
+        assertThat(BillLine.of(kind, BillLine.Site.SECOND, 1, BillLine.Sizes.NONE, "SQL Server", ""))
+                .matches(BillLine::isMain);
+    }
+
+    @Test
     void anUnpricedMainItemWithholdsEveryTotalButAnAccessoryDoesNot() {
         for (BillLine line : AZURE.bill().lines()) {
             UnitPrices prices = PriceKey.of(line)
@@ -60,9 +78,9 @@ class PriceListTest {
 
             assertThat(List.of(bill.oneTime(), bill.recurring(), frozen.oneTime()))
                     .as(line.title())
-                    .allMatch(part -> part.total().isEmpty() == line.kind().isMain());
+                    .allMatch(part -> part.total().isEmpty() == line.isMain());
             assertThat(PriceTotal.describe(AZURE, prices))
-                    .contains(line.kind().isMain() ? "No total. Not priced: " + line.title() + "." : "without ");
+                    .contains(line.isMain() ? "No total. Not priced: " + line.title() + "." : "without ");
         }
     }
 

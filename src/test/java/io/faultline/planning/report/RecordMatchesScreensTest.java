@@ -126,8 +126,8 @@ class RecordMatchesScreensTest {
         String stated = unstated.replace("have: {", "have: {secondSite: no, ");
 
         assertThat(ReportMarkdown.write(DecisionReportTest.report(stated)))
-                .containsIgnoringCase("Second site with hosts | no | Given");
-        assertThat(ReportMarkdown.write(DecisionReportTest.report(unstated))).doesNotContain("Second site with hosts");
+                .containsIgnoringCase("Second site available | no | Given");
+        assertThat(ReportMarkdown.write(DecisionReportTest.report(unstated))).doesNotContain("Second site available");
     }
 
     private static Assessment assess(String yaml) {

@@ -50,7 +50,7 @@ class RecoveryClusterReportTest {
         assertThat(ASSUMED.summary().toString())
                 .contains(
                         "replace 3 ESXi hosts",
-                        "At the second site, rebuild 2 ESXi hosts and convert 2 VMs with 200 GB");
+                        "At the second site, rebuild 2 ESXi hosts and convert 2 VMs with 200 GiB");
         assertThat(ReportMarkdown.write(ASSUMED))
                 .contains("Second site: Rebuild 2 ESXi hosts", "Second site: Convert 2 VMs");
         assertThat(ReportMarkdown.write(TestReports.WORKSHOP)).doesNotContain("At the second site");

@@ -1,4 +1,7 @@
 package io.faultline.planning.search;
+import io.faultline.advisor.Need;
+import io.faultline.planning.workshop.link.Packed;
+import io.faultline.planning.workshop.link.ScenarioLink;
 
 import static io.faultline.planning.search.Assessments.ASSESSOR;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,16 +38,37 @@ class CustomerSummaryTest {
     }
 
     @Test
-    void aGroupCannotCancelARequirementForAllVms() {
+    void aGroupThatSaysNoIsLeftOutOfARequirementForAllVms() {
         String group = "workloads:\n  - {name: Test, vms: 15, memory: 200GB, needs: {siteDisaster: no}}\n";
         String text = scenario(SITE, SECOND_SITE, group);
+
+        assertThat(ScenarioReader.warnings("test.yaml", text)).isEmpty();
+        assertThat(summary(text)).contains("no requirement asks for it: Test.").doesNotContain("768 GB");
+        assertThat(summary(text.replace("siteDisaster: no", "siteDisaster: unknown")))
+                .contains("second site to 768 GB")
+                .doesNotContain("Not protected against");
+    }
+
+    @Test
+    void aGroupCannotHaveOtherStorageThanTheRest() {
+        String text = scenario("noExternalSan: yes", "", "workloads:\n  - {name: Test, needs: {noExternalSan: no}}\n");
 
         assertThat(ScenarioReader.warnings("test.yaml", text))
                 .singleElement()
                 .asString()
-                .contains("has no effect", "To leave Test out, move siteDisaster");
+                .contains("has no effect", "Assess Test in a scenario of its own");
         assertThat(ScenarioReader.warnings("test.yaml", text).getFirst().line()).isEqualTo(7);
-        assertThat(summary(text)).contains("second site to 768 GB").doesNotContain("Not protected against");
+    }
+
+    @Test
+    void aClearedCheckboxInAnEarlierLinkLeavesNoGroupOut() {
+        String text = scenario(SITE, SECOND_SITE, "workloads:\n  - {name: Test, needs: {siteDisaster: no}}\n");
+        Scenario exempting = Scenario.of("test.yaml", text);
+
+        assertThat(ScenarioLink.read(Packed.of(text)).workloads())
+                .singleElement()
+                .matches(group -> !group.isExemptFrom(Need.SITE_DISASTER));
+        assertThat(ScenarioLink.read(ScenarioLink.of(exempting))).isEqualTo(exempting);
     }
 
     @Test
@@ -146,7 +170,11 @@ class CustomerSummaryTest {
     @Test
     void aRefreshToAnotherVendorNamesTheHostsThatItBuys() {
         assertThat(flatSummary(scenario("noExternalSan: no", "newHosts: EPYC 9354", "")))
-                .contains("Also buy: 4 hosts", "The new hosts copy the number");
+                .contains("Order 2 hosts", "40 VMs can be shut down for the move from Intel to AMD")
+                .doesNotContain("new hosts copy")
+                .isEqualTo(flatSummary(scenario("noExternalSan: no", "newHosts: EPYC 9354", "target: replace")));
+        assertThat(flatSummary(scenario("noExternalSan: no", "newHosts: Xeon Gold 6430", "")))
+                .doesNotContain("Order 2 hosts");
         assertThat(flatSummary(scenario("noExternalSan: no", "azure: no", "")))
                 .doesNotContain("Also buy", "new hosts copy");
         assertThat(flatSummary(scenario("noExternalSan: no", "azure: no", "target: replace")))

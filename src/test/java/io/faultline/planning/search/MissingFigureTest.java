@@ -50,8 +50,8 @@ class MissingFigureTest {
             site | writes               | averageWrites: 92MB/s                       | NOT_MET | Average writes
             site | betweenSites         | writes: 3MB/s                               | MET_IF  | at least 33 Mbit/s
             site | betweenSites         | writes: 4MB/s                               | UNKNOWN | How fast
-            site | vmStorage            | secondSiteStorage: 20TB, largestDisk: 10TB  | MET     | up to 20 TB fits
-            site | vmStorage            | secondSiteStorage: 20TB, largestDisk: 20TB  | UNKNOWN | holds up to 20 TB
+            site | vmStorage            | secondSiteStorage: 20TB, largestDisk: 10TB  | MET     | up to 20 TiB fits
+            site | vmStorage            | secondSiteStorage: 20TB, largestDisk: 20TB  | UNKNOWN | holds up to 20 TiB
             site | vmStorage            | secondSiteStorage: 20TB, largestDisk: 21TB  | NOT_MET | largest disk alone
             """)
     void theKnownSideGivesALimit(String failure, String key, String have, VerdictState state, String text) {
@@ -129,7 +129,7 @@ class MissingFigureTest {
                 "oneCluster: yes, capacityDrives: 4, capacityDriveSize: 1TB, vmStorage: 100TB, secondVolume: yes, buy: nothing";
 
         assertThat(questions(assess("storageMoveWithoutDowntime: yes", have).recommended()))
-                .contains("How many hosts are in the pool? It must hold 100 TB.");
+                .contains("How many hosts are in the pool? It must hold 100 TiB.");
     }
 
     @Test

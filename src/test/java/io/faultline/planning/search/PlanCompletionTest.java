@@ -43,15 +43,18 @@ class PlanCompletionTest {
     }
 
     @Test
-    void anEmptySecondSiteIsSizedOnceTheUserSaysSo() {
+    void anEmptySecondSiteIsSizedAndOneWithStorageIsAskedAbout() {
         String needs = NEEDS + ", siteDisaster: {rpo: 4h, rto: 8h}";
         String have = CLUSTER + "600GB, secondSite: yes, azure: no, writes: 1MB/s, betweenSites: 1Gbit/s";
-        assertThat(Assessments.assess(needs, have).recommended().questions())
+        assertThat(Assessments.assess(needs, have + ", secondSiteStorage: 20TB").recommended().questions())
                 .map(Check::text)
                 .anyMatch(question -> question.contains("If it has none"));
         assertThat(Assessments.assess(needs, have + ", secondSiteCapacity: no")
                         .recommended()
                         .changes())
+                .map(Change::text)
+                .contains("Provide 2 hosts of 384 GB at the second site");
+        assertThat(Assessments.assess(needs, have).recommended().changes())
                 .map(Change::text)
                 .contains("Provide 2 hosts of 384 GB at the second site");
     }

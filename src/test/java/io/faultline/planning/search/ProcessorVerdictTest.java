@@ -137,7 +137,7 @@ class ProcessorVerdictTest {
         assertThat(changes(design)).noneMatch(text -> text.contains("Skylake"));
         assertThat(design.conditions())
                 .filteredOn(condition -> condition.rule().equals("DCP-001"))
-                .hasSize(target.isEmpty() ? 1 : 0);
+                .isEmpty();
     }
 
     @Test

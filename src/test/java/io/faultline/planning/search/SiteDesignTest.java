@@ -238,7 +238,7 @@ class SiteDesignTest {
         // 10 TB at the 10,000,000 B/s that the writes leave take 305.4 h.
         assertThat(design.sizing())
                 .extracting(Check::text)
-                .anyMatch(text -> text.contains("10 TB takes up to 13 days"));
+                .anyMatch(text -> text.contains("10 TiB takes up to 13 days"));
     }
 
     @Test

@@ -107,7 +107,7 @@ class TargetSizingTest {
     @CsvSource(delimiter = '|', textBlock = """
         hosts: 4, hostMemory: 512GB, hostCores: 32                | 1,512 GB of memory remains
         hosts: 4, hostMemory: 768GB, hostCores: 16                | 48 cores remain
-        hosts: 4, capacityDrives: 4, capacityDriveSize: 3.84TB    | 40 TB
+        hosts: 4, capacityDrives: 4, capacityDriveSize: 3.84TB    | 40 TiB
         hosts: 4, storage: s2d, storageNetwork: 1Gbit/s           | 10 Gbit/s
         hosts: 4, strategy: extend                                | 1,512 GB of memory remains
         """)

@@ -31,11 +31,15 @@ import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.TargetHardware.Strategy;
+import io.faultline.fabric.CpuVendor;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Tells whether the designs for a scenario are built on new hosts, and which of its values describe the old ones.
@@ -70,7 +74,7 @@ public final class HostReplacement {
 
     public static boolean replacesHosts(Scenario scenario) {
         TargetHardware target = scenario.target();
-        return target.is(Strategy.REPLACE) || (target.strategy().isEmpty() && isOnlyWorkload(scenario));
+        return target.is(Strategy.REPLACE) || (target.strategy().isEmpty() && (isOnlyWorkload(scenario) || changesVendor(scenario)));
     }
 
     public static boolean describesHosts(ScenarioField<?> field) {
@@ -81,6 +85,21 @@ public final class HostReplacement {
 
     public static boolean hasStorageDemand(Holdings have) {
         return have.has(VM_STORAGE) || have.has(USABLE_CAPACITY);
+    }
+
+    /// Hosts of another processor vendor cannot join the present ones, so they are sized like any replacement.
+    private static boolean changesVendor(Scenario scenario) {
+        Optional<CpuVendor> planned =
+                scenario.have().get(NEW_HOSTS).map(name -> name.processor().maker());
+        if (planned.isEmpty()) {
+            return false;
+        }
+        Holdings have = scenario.together().have();
+        List<ProcessorName> present = have.get(PROCESSORS).orElse(List.of());
+        return !present.isEmpty()
+                && present.stream().noneMatch(name -> name.processor().maker() == planned.get())
+                && have.has(VM_MEMORY)
+                && have.get(BUY).map(allowed -> allowed.contains(Piece.HOSTS)).orElse(true);
     }
 
     private static boolean isOnlyWorkload(Scenario scenario) {

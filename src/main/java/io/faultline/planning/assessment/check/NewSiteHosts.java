@@ -14,18 +14,41 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.HostMemoryReserve;
+import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.InputBounds;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.units.Plural;
+import java.util.stream.Stream;
 
 /// The hosts that a design provides for a second site that has none. One change states their number and size.
 public record NewSiteHosts(CheckContext context) {
 
     private static final long USUAL_LARGEST_HOST = 512L << 30;
+
+    /// Returns whether a scenario describes its hosts and VMs, and a second site without any sign of hardware there.
+    public static boolean isSiteEmpty(InfrastructureDesign design) {
+        Holdings given = design.values().given();
+        return given.secondSite() == Told.YES
+                && given.has(ScenarioField.HOSTS)
+                && given.has(HOST_MEMORY)
+                && !design.hasActualVms()
+                && given.stretched() != Told.YES
+                && given.told(ScenarioField.COPIED_DISKS) != Told.YES
+                && given.told(ScenarioField.REPLICAS_SEEDED) != Told.YES
+                && Stream.of(
+                                SECOND_SITE_HOSTS,
+                                SECOND_SITE_HOST_MEMORY,
+                                SECOND_SITE_HOST_CORES,
+                                SECOND_SITE_CAPACITY,
+                                ScenarioField.SECOND_SITE_STORAGE,
+                                ScenarioField.SECOND_SITE_WINDOWS)
+                        .noneMatch(given::has);
+    }
 
     /// Returns whether such a change has been made, so that a remedy must restate it instead of adding to it.
     public boolean areProvided() {

@@ -25,6 +25,7 @@ import io.faultline.advisor.facts.DesignWindows;
 import io.faultline.advisor.facts.WindowsSupport;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.assessment.check.CheckContext;
+import io.faultline.planning.assessment.check.NewSiteHosts;
 import io.faultline.planning.design.ExistingPool;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmPlacement;
@@ -59,7 +60,8 @@ public final class PlatformFigures {
                 stated.secondSite(),
                 context.isSecondSiteProposed(),
                 stated.stretched(),
-                context.values.time(ROUND_TRIP, TimeUnit.MICROSECONDS)));
+                context.values.time(ROUND_TRIP, TimeUnit.MICROSECONDS),
+                NewSiteHosts.isSiteEmpty(context.design)));
         figures.add(windows(stated));
         if (context.design.scenario().target().is(Strategy.REPLACE)
                 && context.values.isProposed(HOSTS)

@@ -46,7 +46,7 @@ final class PurchaseNotes {
         result.addSeedingMedia(facts);
 
         result.addVolumes(lines);
-        result.addStatedSecondSiteStorage(lines);
+        result.addStatedSecondSiteStorage();
         sites.forEach(site -> new LocalStorageNote(new StoragePurchases(site, storage))
                 .create()
                 .ifPresent(result.notes::add));
@@ -97,7 +97,7 @@ final class PurchaseNotes {
                     "Confirm " + Units.storage(total) + " of shared storage at "
                             + (atBothSites ? "each site." : "the primary site."),
                     "Check that the existing shared storage provides " + Units.storage(total)
-                            + (atBothSites ? " at each site" : "")
+                            + (atBothSites ? " at each site" : design.topology().stretched() ? " at the primary site" : "")
                             + " for the volumes, including their free space.");
         }
     }
@@ -114,19 +114,24 @@ final class PurchaseNotes {
                 && !design.technologies().contains(Technology.STORAGE_REPLICA);
     }
 
-    /// The scenario does not say whether the storage of the second site is shared, so the bill assumes that it is not.
-    private void addStatedSecondSiteStorage(List<BillLine> lines) {
-        boolean bought = design.topology().stretched()
-                && lines.stream().anyMatch(line -> line.kind() == PurchaseKind.SHARED_STORAGE && !line.primarySite());
+    /// The scenario does not say whether the storage of the second site is shared, as a stretch cluster needs it.
+    private void addStatedSecondSiteStorage() {
+        if (!design.topology().stretched()
+                || design.storage().kind() == StorageLayout.Kind.POOL
+                || design.values().given().stretched() == Told.YES) {
+            return;
+        }
+        boolean counted = new StorageDemand(design).ownedSecondSiteBytes() > 0;
         design.values()
                 .given()
                 .display(ScenarioField.SECOND_SITE_STORAGE)
-                .filter(_ -> bought)
-                .ifPresent(
-                        size -> add(
-                                "Check whether the second site's storage is shared.",
-                                "If the " + size
-                                        + " at the second site are shared storage with room for log volumes, buy only what is missing."));
+                .ifPresent(size -> add(
+                        "Check whether the second site's storage is shared.",
+                        counted
+                                ? "The bill counts on the " + size + " at the second site. Check that they are shared"
+                                        + " storage with room for log volumes."
+                                : "If the " + size + " at the second site are shared storage with room for log"
+                                        + " volumes, buy only what is missing."));
     }
 
     private void addLicenses(SiteHosts site) {

@@ -17,6 +17,7 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.Workload;
 import io.faultline.fabric.Witness;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.assessment.check.ReplicationLink;
@@ -131,13 +132,17 @@ public final class Purchases {
                         && (newSite || !(hasVolumes || values.given().has(SECOND_SITE_STORAGE)));
 
         if (needsVolumes) {
-            addCapacity(
-                    pooled ? PurchaseKind.STORAGE : PurchaseKind.SHARED_STORAGE,
-                    false,
-                    Math.max(
-                            demand.secondSiteBytes(),
-                            values.isProposed(SECOND_SITE_STORAGE) ? values.get(SECOND_SITE_STORAGE) : 0),
-                    "Replicated volumes, usable capacity without logs");
+            long owned = demand.ownedSecondSiteBytes();
+            long required = Math.max(
+                    demand.secondSiteBytes(),
+                    values.isProposed(SECOND_SITE_STORAGE) ? values.get(SECOND_SITE_STORAGE) : 0);
+            if (owned == 0 || required > owned) {
+                addCapacity(
+                        pooled ? PurchaseKind.STORAGE : PurchaseKind.SHARED_STORAGE,
+                        false,
+                        required - owned,
+                        "Replicated volumes, usable capacity without logs");
+            }
         } else if (values.isProposed(SECOND_SITE_STORAGE)) {
             long added = values.get(SECOND_SITE_STORAGE)
                     - InputBounds.of(values.given(), SECOND_SITE_STORAGE).least();
@@ -186,11 +191,7 @@ public final class Purchases {
                     || (change.values().has(STRETCHED) && !change.piece().isFree())) {
                 add(PurchaseKind.PROJECT, true, 1, change.text());
             } else if (!change.replicatedWorkloads().isEmpty()) {
-                add(
-                        PurchaseKind.APPLICATION_INSTANCE,
-                        change.subject().site() != ChangeSite.SECOND,
-                        change.replicatedWorkloads().size(),
-                        change.text());
+                addSecondInstances(change);
             } else if (change.values().has(WITNESS)) {
                 String specification = change.values()
                         .get(ScenarioField.WITNESS_KIND)
@@ -203,6 +204,19 @@ public final class Purchases {
                 list.add(BillLine.of(PurchaseKind.WITNESS, site, 1, Sizes.NONE, specification, ""));
             }
         }
+    }
+
+    private void addSecondInstances(Change change) {
+        BillLine line = BillLine.of(
+                PurchaseKind.APPLICATION_INSTANCE,
+                Site.of(change.subject().site() != ChangeSite.SECOND),
+                change.replicatedWorkloads().size(),
+                Sizes.NONE,
+                change.text(),
+                "");
+        boolean onlyControllers = change.replicatedWorkloads().stream()
+                .allMatch(group -> design.groups().get(group).kind() == Workload.Kind.DOMAIN_CONTROLLER);
+        list.add(onlyControllers ? line.with(BillLine.Flag.MINOR) : line);
     }
 
     private void add(PurchaseKind kind, boolean primarySite, long quantity, String specification) {

@@ -57,7 +57,7 @@ public record PriceTotal(String amount, String recurring, String caveats) {
         Optional<String> licenses =
                 bill.toConfirm().map(sum -> BillOfMaterialsText.shortMoney(bill, sum) + " for licenses to confirm");
         Stream<String> unpriced = bill.omitted().stream()
-                .filter(line -> !line.kind().isMain())
+                .filter(line -> !line.isMain())
                 .map(PriceTotal::noun)
                 .distinct();
         List<String> omitted = Stream.concat(unpriced, licenses.stream()).toList();

@@ -50,6 +50,8 @@ public record BillLine(
         DISPUTED,
         /// It is charged monthly.
         RECURRING,
+        /// It costs little although its kind is a main item, such as a second domain controller.
+        MINOR,
         /// No required change names it.
         IMPLIED
     }
@@ -103,6 +105,11 @@ public record BillLine(
 
     public boolean isQuantified() {
         return quantity > 0;
+    }
+
+    /// Returns whether a total means nothing without it.
+    public boolean isMain() {
+        return kind.isMain() && !flags.contains(Flag.MINOR);
     }
 
     public boolean disputed() {

@@ -130,6 +130,9 @@ public final class StorageChainBuilder {
         }
         add(Kind.DATA, "Replicated volumes, with growth and headroom", size);
         addSiteTotal(size);
+        if (demand.ownedSecondSiteBytes() > 0) {
+            add(Kind.EXISTING, "Existing storage", demand.ownedSecondSiteBytes());
+        }
         addOrder();
         return chain(new CapacitySum(Resource.STORAGE, size, 0, 0, "", 0, 0, 0), "Log volumes need further space.");
     }

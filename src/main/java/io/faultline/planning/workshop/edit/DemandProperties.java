@@ -14,15 +14,19 @@ import java.util.Optional;
 public final class DemandProperties {
 
     private final ScenarioProperty<Demand> demand;
+
+    /// What clearing the checkbox stores. A group's no would exempt it from a requirement for all VMs.
+    private final Told cleared;
     /// A scenario cannot hold the targets of a requirement that is cleared. Selecting it again restores them.
     private Demand lastSelected;
 
     /// Selects a requirement for all VMs.
     public DemandProperties(Need need) {
-        this(new ScenarioProperty<>("", Scenario::demands, Scenario::withDemands), need);
+        this(new ScenarioProperty<>("", Scenario::demands, Scenario::withDemands), need, Told.NO);
     }
 
-    DemandProperties(ScenarioProperty<Map<Need, Demand>> demands, Need need) {
+    DemandProperties(ScenarioProperty<Map<Need, Demand>> demands, Need need, Told cleared) {
+        this.cleared = cleared;
         lastSelected = Demand.of(need, Told.YES);
         demand = demands.part(need.key(), all -> Objects.requireNonNull(all.get(need)), (all, value) -> {
             Map<Need, Demand> edited = new EnumMap<>(all);
@@ -46,7 +50,15 @@ public final class DemandProperties {
 
     /// Returns the requirement as a checkbox shows it: cleared for both no and unknown.
     public ScenarioProperty<Boolean> selected() {
-        return wanted().part("", wanted -> wanted == Told.YES, (_, selected) -> Told.of(selected));
+        return wanted().part("", wanted -> wanted == Told.YES, (_, selected) -> selected ? Told.YES : cleared);
+    }
+
+    /// Returns whether a group is left out of the requirement for all VMs.
+    public ScenarioProperty<Boolean> exempt() {
+        return demand.part(
+                "exempt",
+                value -> value.wanted() == Told.NO,
+                (_, exempt) -> Demand.of(need(), exempt ? Told.NO : Told.UNKNOWN));
     }
 
     /// Returns the RPO. Entering one selects the requirement.

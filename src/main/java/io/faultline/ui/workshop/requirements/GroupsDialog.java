@@ -29,6 +29,8 @@ import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Lists the groups of VMs that have their own requirements, and edits one at a time.
 public final class GroupsDialog {
@@ -60,7 +62,7 @@ public final class GroupsDialog {
         new FlowDialog(
                         "Targets per group",
                         Controls.hint(
-                                "A group, such as your databases, can have stricter targets than all VMs, but not weaker ones."),
+                                "A group, such as your databases, can have stricter targets than all VMs, or be left out of a requirement."),
                         list,
                         otherVms,
                         actions)
@@ -76,7 +78,12 @@ public final class GroupsDialog {
         for (int index = 0; index < groups.size(); index++) {
             GroupRow row = index < rows.size() ? rows.get(index) : addRow(index);
             Workload group = groups.get(index);
-            String needs = Wording.needs(group.demands());
+            String needs = Stream.concat(
+                            Stream.of(Wording.needs(group.demands())).filter(own -> !own.isEmpty()),
+                            state.inputs().given().wanted().stream()
+                                    .filter(group::isExemptFrom)
+                                    .map(need -> "Left out of: " + ScenarioTerms.title(need)))
+                    .collect(Collectors.joining("; "));
             row.name().setText(group.name() + size(group));
             row.summary().setText(needs.isEmpty() ? "Same requirements as all VMs" : needs);
             row.edit().setAriaLabel(row.edit().getText() + " " + group.name());
@@ -162,10 +169,17 @@ public final class GroupsDialog {
         for (Need need : Need.values()) {
             needs.add(new RequirementRow(state, group.demand(need), true));
         }
+        for (Need need : state.inputs().given().wanted()) {
+            if (need.allowsExemption()) {
+                needs.add(new SettingRow(binder.checkbox(
+                        "Leave this group out of: " + ScenarioTerms.title(need),
+                        group.demand(need).exempt())));
+            }
+        }
         new FlowDialog(
                         "Group",
                         fields,
-                        Controls.hint("The requirements for all VMs also apply. Enter only what is stricter."),
+                        Controls.hint("The requirements for all VMs also apply, unless you leave the group out. Enter only what is stricter."),
                         needs)
                 .wide()
                 .open();

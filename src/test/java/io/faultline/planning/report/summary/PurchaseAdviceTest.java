@@ -47,7 +47,7 @@ class PurchaseAdviceTest {
                         "Configure a cloud witness, so that a tie cannot stop the cluster.",
                         "Enable processor compatibility mode.")
                 .doesNotContain("Add a quorum witness.")
-                .anyMatch(text -> text.endsWith("TB of shared storage at the primary site."));
+                .anyMatch(text -> text.endsWith("TiB of shared storage at the primary site."));
         BillLine host = PurchaseList.of(design.design(), design.changes()).getFirst();
         assertThat(host.specification()).startsWith("2 sockets × 8 cores").doesNotContain("E5-2680", "Sandy");
         assertThat(host.pricedAs())
@@ -75,7 +75,7 @@ class PurchaseAdviceTest {
                 .extracting(DesignCondition::text)
                 .contains(
                         "Licenses for 10 secondary hosts are not included.",
-                        "Confirm 16.9 TB of second-site storage for the running VMs.");
+                        "Confirm 16.9 TiB of second-site storage for the running VMs.");
         assertThat(ArchitectureText.alternatives(designs.stream().toList()))
                 .anyMatch(other -> other.text().contains("68 nodes in all, and one cluster supports 64"));
         Advice advice = designs.getFirst().advice();

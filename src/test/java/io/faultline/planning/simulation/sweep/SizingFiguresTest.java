@@ -35,10 +35,10 @@ class SizingFiguresTest {
                         // 3 × (256 − 8) GB for 100 × 8 GB
                         tuple("N+1 headroom", "56 GB short", true),
                         // three copies of 100 × 100 GB
-                        tuple("S2D raw capacity needed", "29.3 TB", false),
-                        // 29.3 TB and 8 TB of reserve in 4 servers
-                        tuple("S2D drives needed", "5 × 2 TB per server", true),
-                        tuple("S2D usable capacity", "8 TB", true),
+                        tuple("S2D raw capacity needed", "29.3 TiB", false),
+                        // 29.3 TiB and 8 TiB of reserve in 4 servers
+                        tuple("S2D drives needed", "5 × 2 TiB per server", true),
+                        tuple("S2D usable capacity", "8 TiB", true),
                         tuple("Replication bandwidth", "110 Mbit/s", true),
                         // 200 vCPUs on 3 × 64 cores
                         tuple("N+1 processors", "1.0 vCPUs per core", false),
@@ -52,12 +52,12 @@ class SizingFiguresTest {
                 + "have: { windows: 2025, capacityDrives: 4, capacityDriveSize: 1TB, resiliency: threeWayMirror,"
                 + " growthYears: 1, growthPercent: " + growth + " }";
 
-        assertThat(figure(50, scenario, "S2D drives needed").value()).contains(drives + " × 1 TB per server");
+        assertThat(figure(50, scenario, "S2D drives needed").value()).contains(drives + " × 1 TiB per server");
         assertThat(new Assessor(Advisor.shipped())
                         .assess(environment(cluster(4, 50), scenario).scenario())
                         .recommended()
                         .changes())
-                .anyMatch(change -> change.text().contains(drives + " capacity drives of 1 TB"));
+                .anyMatch(change -> change.text().contains(drives + " capacity drives of 1 TiB"));
     }
 
     @Test

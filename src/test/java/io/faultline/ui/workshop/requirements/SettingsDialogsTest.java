@@ -6,6 +6,7 @@ import static io.faultline.ui.workshop.flow.FlowStep.REQUIREMENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.Tiers;
@@ -106,6 +107,21 @@ class SettingsDialogsTest extends RequirementsFixture {
         assertThat(given(browser).exemptions())
                 .extracting(RuleExemption::reason)
                 .containsExactly("Accepted", "");
+    }
+
+    @Test
+    void onlyAnExplicitChoiceLeavesAGroupOutOfARequirement() {
+        String needs = "needs: { siteDisaster: yes }\n";
+        SimulatedBrowser browser = open(needs).press("Set targets per group").press("Add group");
+        check(browser, "group-siteDisaster-wanted", true);
+        check(browser, "group-siteDisaster-wanted", false);
+        assertThat(given(browser).workloads().getFirst().isExemptFrom(Need.SITE_DISASTER))
+                .isFalse();
+
+        check(browser, "group-siteDisaster-exempt", true);
+        assertThat(given(browser))
+                .isEqualTo(scenario(needs + "workloads: [{ name: Group 1, needs: { siteDisaster: no } }]"));
+        assertThat(browser.text()).contains("Left out of: Site failure");
     }
 
     @Test

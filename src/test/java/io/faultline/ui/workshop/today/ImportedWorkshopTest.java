@@ -59,7 +59,14 @@ class ImportedWorkshopTest extends TodayFixture {
                 .fill("Rationale", "It fits.")
                 .press("Record");
         assertThat(awaitText(owner, "Decision record, version 1").text())
-                .contains("Current state (calculated)", "None of these", "Too expensive", "5 MB/s", "Assessment date:");
+                .contains(
+                        "Current state (calculated)",
+                        "Ann objects to all designs",
+                        "Too expensive",
+                        "5 MB/s",
+                        "Second site: DR",
+                        "at most 4 vCPUs per core",
+                        "Assessment date:");
         assertThat(new String(FileTransfers.download(owner, "Save as Markdown"), StandardCharsets.UTF_8))
                 .contains("secondSiteHosts: 1", "vcpusPerCore: 4", "assessmentDate:");
 

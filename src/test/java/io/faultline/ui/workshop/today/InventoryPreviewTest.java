@@ -35,8 +35,8 @@ class InventoryPreviewTest {
         var environment = TestInventories.environment(inventory, "needs: {unplannedHostFailure: yes}");
 
         assertThat(new InventoryPreview(inventory, environment).getElement().getTextRecursively())
-                .contains("VM disks, including VMs that are off200 GB");
-        assertThat(preview("")).contains("VM disks400 GB");
+                .contains("VM disks, including VMs that are off200 GiB");
+        assertThat(preview("")).contains("VM disks400 GiB");
     }
 
     private static String preview(String scope) {
