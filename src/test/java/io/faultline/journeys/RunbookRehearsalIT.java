@@ -28,7 +28,7 @@ class RunbookRehearsalIT extends Journey {
     void aProcedureIsReadPrintedAndRehearsed() throws IOException {
         open("/advisor?step=decision&s=" + ScenarioLink.of(AnswerFixture.scenario("""
                 name: Two sites
-                needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m } }
+                needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
                 have: { windows: 2025, hosts: 2, hostMemory: 64GB, vmCount: 3, vmMemory: 20GB, vmStorage: 30GB,
                   writes: 1MB/s, sharedStorage: yes, secondSite: yes, betweenSites: 1Gbit/s, azure: no }""")));
         Locator card = page.locator(".runbook-card");
@@ -98,7 +98,9 @@ class RunbookRehearsalIT extends Journey {
         }
         JoinIT.button(page, "Finish").press("Enter");
         assertThat(status).containsText("Rehearsal: Passed", SIMULATED);
-        assertThat(status).containsText("3 of 3 running at the second site after ");
+        assertThat(status).containsText(Pattern.compile("3 of 3 running at the second site after .+; target 4.h"));
+        assertThat(status).containsText("Data lost");
+        assertThat(page.getByText("VMs down").and(page.locator(":visible"))).hasCount(0);
         assertThat(page.locator("body")).containsText("3 VMs with 3 replicas");
 
         check("runbook-rehearsal-passed");
