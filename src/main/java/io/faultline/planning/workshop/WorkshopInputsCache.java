@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// the data that another server has deleted out of memory.
 final class WorkshopInputsCache implements ChangeFeed.Listener {
 
-    private static final int CAPACITY = 12;
+    static final int CAPACITY = 12;
 
     private final WorkshopRepository workshops;
     private final AnswerRepository answers;
