@@ -5,6 +5,12 @@ reports:
       - DesignSites: {}
       - MemoryCapacity: { situation: primarySiteDown, hostsSized: yes, vmsSized: yes, requiredBytes: 504GB, availableBytes: 504GB, statedSufficient: unknown, incompleteInventory: yes }
     state: passed
+  - case: a site without stated hardware
+    facts:
+      - DesignSites: { emptySecondSite: yes }
+      - MemoryCapacity: { situation: primarySiteDown, vmsSized: yes, requiredBytes: 504GB, statedSufficient: unknown }
+    state: question
+    says: 'Does the second site have hosts?'
   - case: 1 GB too much
     facts:
       - DesignSites: {}

@@ -43,9 +43,14 @@ reports:
       - LinkLoad: { linkBitsPerSecond: 1Gbit/s, writeLimitBytesPerSecond: 91MB/s, plannedMargin: 3 }
     state: passed
     says: 'Holds while peak writes stay below 91 MB/s'
+  - case: an ample link for a known average
+    facts:
+      - LinkLoad: { linkBitsPerSecond: 10Gbit/s, highestPeakBytesPerSecond: 500MB/s, steadyBytesPerSecond: 1MB/s, plannedMargin: 20 }
+    state: passed
+    says: 'likely to write. The RPO shown is for steady writes of 1 MB/s'
   - case: an ample link
     facts:
-      - LinkLoad: { linkBitsPerSecond: 10Gbit/s, writeLimitBytesPerSecond: 916MB/s, plannedMargin: 20 }
+      - LinkLoad: { linkBitsPerSecond: 10Gbit/s, writeLimitBytesPerSecond: 500MB/s, plannedMargin: 20 }
     state: passed
     says: 'far more than these VMs are likely to write'
   - case: a fast link with many VMs
