@@ -56,8 +56,12 @@ class InventoryTargetTest {
                                 + " }\nhave: { windows: 2025, sharedStorage: yes, newHosts: { maker: amd } }")
                 .scenario();
 
-        assertThat(ASSESSOR.assess(scenario).recommended().changes())
-                .filteredOn(change -> change.piece() == Piece.PROCESSORS)
+        DesignResult design = ASSESSOR.assess(scenario).recommended();
+
+        assertThat(design.changes()).noneMatch(change -> change.piece() == Piece.PROCESSORS);
+        assertThat(design.design().scenario().target().is(Strategy.REPLACE)).isEqualTo(!source.isVmware());
+        assertThat(design.conditions())
+                .filteredOn(condition -> condition.text().contains("shut down for the move from Intel to AMD"))
                 .hasSize(source.isVmware() ? 0 : 1);
     }
 }

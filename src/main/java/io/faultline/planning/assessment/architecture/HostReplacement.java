@@ -91,7 +91,8 @@ public final class HostReplacement {
     private static boolean changesVendor(Scenario scenario) {
         Optional<CpuVendor> planned =
                 scenario.have().get(NEW_HOSTS).map(name -> name.processor().maker());
-        if (planned.isEmpty()) {
+        // VMs are converted from ESXi hosts, so their processors restrict nothing.
+        if (planned.isEmpty() || scenario.actual().layout().esxi()) {
             return false;
         }
         Holdings have = scenario.together().have();
