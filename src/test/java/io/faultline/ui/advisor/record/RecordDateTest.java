@@ -1,4 +1,6 @@
 package io.faultline.ui.advisor.record;
+import io.faultline.ui.workshop.flow.FileTransfers;
+import java.nio.charset.StandardCharsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,11 +39,17 @@ class RecordDateTest extends BrowserlessFlow {
         SimulatedBrowser browser =
                 newBrowser().open("/advisor/record?s=" + ScenarioLink.of(scenario) + "&n=" + decision.text());
         browser.await(() ->
-                assertThat(browser.text()).contains("assessmentDate: 2020-01-31", "FC-040 expired on 2020-06-30"));
+                assertThat(browser.text()).contains("Recorded on 31 January 2020", "FC-040 expired on 2020-06-30"));
+        assertThat(markdown(browser)).contains("assessmentDate: 2020-01-31");
 
         browser.press("Update the record")
                 .await(() -> assertThat(browser.text())
                         .contains("Within budget")
-                        .doesNotContain("assessmentDate: 2020-01-31"));
+                        .doesNotContain("Recorded on 31 January 2020"));
+        assertThat(markdown(browser)).contains("Within budget").doesNotContain("assessmentDate: 2020-01-31");
+    }
+
+    private static String markdown(SimulatedBrowser browser) {
+        return new String(FileTransfers.download(browser, "Save as Markdown"), StandardCharsets.UTF_8);
     }
 }
