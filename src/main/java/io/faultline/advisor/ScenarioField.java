@@ -230,8 +230,8 @@ public final class ScenarioField<T> {
             field("capacityMedia", Group.POOL, "Capacity drive type", FieldType.MEDIA);
     public static final ScenarioField<Integer> CACHE_DRIVES =
             field("cacheDrives", Group.POOL, "Cache drives per host", FieldType.count(0, 100), "0, 2, 4, 6");
-    public static final ScenarioField<Long> CACHE_DRIVE_SIZE =
-            field("cacheDriveSize", Group.POOL, "Cache drive size", FieldType.storage(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
+    public static final ScenarioField<Long> CACHE_DRIVE_SIZE = field(
+            "cacheDriveSize", Group.POOL, "Cache drive size", FieldType.storage(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
     public static final ScenarioField<Resiliency> RESILIENCY =
             field("resiliency", Group.POOL, "Volume resiliency", FieldType.oneOf(Resiliency.class));
     public static final ScenarioField<Integer> MIRROR_PERCENT =

@@ -35,7 +35,8 @@ public final class Sizes {
     public static String storage(long bytes, long... compared) {
         String text = Units.storage(bytes);
         boolean ambiguous = LongStream.of(compared)
-                .anyMatch(other -> Math.abs(other - bytes) >= GB && Units.storage(other).equals(text));
+                .anyMatch(other ->
+                        Math.abs(other - bytes) >= GB && Units.storage(other).equals(text));
         return ambiguous ? Units.withBinaryPrefix(precise(bytes)) : text;
     }
 }

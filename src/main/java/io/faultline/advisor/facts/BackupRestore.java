@@ -6,7 +6,9 @@ import io.faultline.advisor.figure.Figure;
 ///
 /// Present with backup.
 public record BackupRestore(
-        @Figure(value = "Data to restore", optional = true, storage = true) long dataBytes,
+        @Figure(value = "Data to restore", optional = true, storage = true)
+        long dataBytes,
+
         @Figure(value = "Restore time", optional = true) long restoreSeconds,
         @Figure(value = "Rate required", optional = true) long requiredBytesPerSecond,
 

@@ -22,7 +22,10 @@ public record DesignLimits(
         @Figure("Link headroom") long linkHeadroomPercent,
         @Figure("Latency limit of synchronous replication") long synchronousMicros,
         @Figure("Latency limit of a campus cluster") long campusMicros,
-        @Figure(value = "Volume limit of Standard edition", storage = true) long standardVolumeBytes,
+
+        @Figure(value = "Volume limit of Standard edition", storage = true)
+        long standardVolumeBytes,
+
         @Figure("Minimum for live migration") long migrationBitsPerSecond,
         @Figure("Bandwidth factor for redirected I/O") long redirectedIoFactor,
         @Figure("CPU load limit") long cpuLoadPercent,

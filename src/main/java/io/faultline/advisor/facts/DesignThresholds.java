@@ -22,7 +22,10 @@ public record DesignThresholds(
         @Figure("Fewest cache drives") long s2dCacheDrives,
         @Figure("vCPUs per core for Exchange Server") long exchangeVcpusPerCore,
         @Figure("VMs per Standard edition license") long standardEditionVms,
-        @Figure("Margin from which writes need no condition") long ampleWriteFactor,
+
+        @Figure("Margin from which writes need no condition")
+        long ampleWriteFactor,
+
         @Figure("Write rate from which a link can be ample") long ampleWriteBytesPerSecond)
         implements DesignFact {
 

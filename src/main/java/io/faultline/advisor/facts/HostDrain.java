@@ -6,7 +6,9 @@ import io.faultline.advisor.figure.Figure;
 ///
 /// Present with live migration for host maintenance.
 public record HostDrain(
-        @Figure(value = "Data to copy", optional = true, storage = true) long copiedBytes,
+        @Figure(value = "Data to copy", optional = true, storage = true)
+        long copiedBytes,
+
         @Figure("All figures specified") boolean complete,
         @Figure(value = "Drain time", optional = true) long drainSeconds,
         @Figure("Time permitted") long windowSeconds,

@@ -7,7 +7,10 @@ import io.faultline.advisor.figure.Figure;
 /// Present for each link that VM or new volume replication crosses.
 public record InitialReplication(
         @Figure("Link") String name,
-        @Figure(value = "Data to copy", optional = true, storage = true) long dataBytes,
+
+        @Figure(value = "Data to copy", optional = true, storage = true)
+        long dataBytes,
+
         @Figure(value = "Copy time", optional = true) long copySeconds,
         @Figure("All figures specified") boolean complete,
         @Figure("Time permitted") long windowSeconds,

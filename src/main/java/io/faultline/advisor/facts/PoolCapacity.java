@@ -14,7 +14,10 @@ public record PoolCapacity(
         @Figure("Capacity free") double freePercent,
         @Figure("Drives specified") boolean drivesStated,
         @Figure("Inventory lacks sizes") boolean incompleteInventory,
-        @Figure(value = "Usable with decimal drive sizes", storage = true) long decimalBytes,
+
+        @Figure(value = "Usable with decimal drive sizes", storage = true)
+        long decimalBytes,
+
         @Figure("Free with decimal drive sizes") double decimalFreePercent,
         @Figure("Volumes") int volumes,
         @Figure(value = "Largest volume", storage = true) long largestVolumeBytes,

@@ -43,12 +43,23 @@ public sealed interface PrerequisiteFact extends DesignFact {
     ///
     /// Present if the pool can be built and its drives are specified.
     record PoolRawCapacity(
-            @Figure(value = "Raw capacity per server", storage = true) long serverBytes,
-            @Figure(value = "Limit per server", storage = true) long maximumServerBytes,
-            @Figure(value = "Limit per server after an upgrade", storage = true) long upgradedServerBytes,
-            @Figure(value = "Raw capacity of the pool", storage = true) long poolBytes,
-            @Figure(value = "Limit per pool", storage = true) long maximumPoolBytes,
-            @Figure(value = "Limit per pool after an upgrade", storage = true) long upgradedPoolBytes)
+            @Figure(value = "Raw capacity per server", storage = true)
+            long serverBytes,
+
+            @Figure(value = "Limit per server", storage = true)
+            long maximumServerBytes,
+
+            @Figure(value = "Limit per server after an upgrade", storage = true)
+            long upgradedServerBytes,
+
+            @Figure(value = "Raw capacity of the pool", storage = true)
+            long poolBytes,
+
+            @Figure(value = "Limit per pool", storage = true)
+            long maximumPoolBytes,
+
+            @Figure(value = "Limit per pool after an upgrade", storage = true)
+            long upgradedPoolBytes)
             implements PrerequisiteFact {}
 
     /// The VMs that Azure Site Recovery protects.
@@ -74,8 +85,12 @@ public sealed interface PrerequisiteFact extends DesignFact {
     record ReplicaHostShortage(
             @Figure("Hosts that lack storage") String shortHosts,
 
-            @Figure(value = "Equal share of the storage", storage = true) long shareBytes,
-            @Figure(value = "Storage that the fullest host lacks", storage = true) long shortageBytes,
+            @Figure(value = "Equal share of the storage", storage = true)
+            long shareBytes,
+
+            @Figure(value = "Storage that the fullest host lacks", storage = true)
+            long shortageBytes,
+
             @Figure("Its replicas, rounded up") String replicaSize,
 
             @Figure(value = "Its shortage, rounded up", traced = false)
@@ -86,9 +101,14 @@ public sealed interface PrerequisiteFact extends DesignFact {
     ///
     /// Present if the drives and the disk sizes are specified.
     record StandaloneDrives(
-            @Figure(value = "Storage required per host", storage = true) long hostBytes,
-            @Figure(value = "Drives before RAID", storage = true) long rawBytes,
-            @Figure(value = "Usable when mirrored", storage = true) long mirroredBytes)
+            @Figure(value = "Storage required per host", storage = true)
+            long hostBytes,
+
+            @Figure(value = "Drives before RAID", storage = true)
+            long rawBytes,
+
+            @Figure(value = "Usable when mirrored", storage = true)
+            long mirroredBytes)
             implements PrerequisiteFact {}
 
     /// The volumes of an inventory that their VMs outgrow.
@@ -96,7 +116,9 @@ public sealed interface PrerequisiteFact extends DesignFact {
     /// Present if a design with growth keeps such volumes.
     record VolumeGrowth(
             @Figure("Volumes that become too small") long outgrownVolumes,
-            @Figure(value = "Space that they lack", storage = true) long lackingBytes)
+
+            @Figure(value = "Space that they lack", storage = true)
+            long lackingBytes)
             implements PrerequisiteFact {}
 
     /// An owned link that carries today's writes, and the demand on it after growth.

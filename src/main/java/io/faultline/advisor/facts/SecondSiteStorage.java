@@ -9,7 +9,9 @@ public record SecondSiteStorage(
         @Figure(value = "Storage at the second site", optional = true, storage = true)
         long availableBytes,
 
-        @Figure(value = "Storage required", optional = true, storage = true) long requiredBytes,
+        @Figure(value = "Storage required", optional = true, storage = true)
+        long requiredBytes,
+
         @Figure("Storage free") double freePercent,
 
         @Figure(value = "Storage required, by share of VMs", optional = true, storage = true)

@@ -46,7 +46,8 @@ final class WorkloadText {
         return root.optional("workloads").stream()
                 .flatMap(all -> all.list().stream())
                 .flatMap(group -> forAll.values().stream()
-                        .filter(demand -> demand.wanted() == Told.YES && !demand.need().allowsExemption())
+                        .filter(demand ->
+                                demand.wanted() == Told.YES && !demand.need().allowsExemption())
                         .flatMap(demand -> ignoredNo(group, demand.need().key()).stream()));
     }
 
@@ -55,15 +56,13 @@ final class WorkloadText {
         return group.optional("needs")
                 .flatMap(needs -> needs.optional(key))
                 .filter(answer -> !answer.isMap() && ScenarioReader.told(Optional.of(answer)) == Told.NO)
-                .map(
-                        answer -> Problem.at(
-                                        group.file(),
-                                        answer.line(),
-                                        answer.text(),
-                                        answer.path() + " '" + answer.text()
-                                                + "' has no effect, because all groups share the storage of a design.")
-                                .maybe(
-                                        "Assess " + name + " in a scenario of its own."));
+                .map(answer -> Problem.at(
+                                group.file(),
+                                answer.line(),
+                                answer.text(),
+                                answer.path() + " '" + answer.text()
+                                        + "' has no effect, because all groups share the storage of a design.")
+                        .maybe("Assess " + name + " in a scenario of its own."));
     }
 
     /// Reads one name or pattern, or a list of them.

@@ -189,8 +189,8 @@ final class StorageBuilder {
         if (total < used) {
             conflicts.put(
                     USABLE_CAPACITY,
-                    "The required usable capacity (" + Units.storage(total) + ") is less than the total size of VM disks ("
-                            + Units.storage(used) + ").");
+                    "The required usable capacity (" + Units.storage(total)
+                            + ") is less than the total size of VM disks (" + Units.storage(used) + ").");
             total = used;
         }
         VolumeLimits most = VolumeLimits.of(values.resolve(WINDOWS, WindowsVersion.WS2025));

@@ -122,8 +122,8 @@ public final class BillOfMaterialsJson {
                         .strip(),
                 "",
                 Stream.of(Flag.DISPUTED, Flag.RECURRING, Flag.MINOR)
-                        .filter(flag -> node.path(flag.name().toLowerCase(Locale.ROOT))
-                                .asBoolean(false))
+                        .filter(flag ->
+                                node.path(flag.name().toLowerCase(Locale.ROOT)).asBoolean(false))
                         .collect(Collectors.toUnmodifiableSet()),
                 node.path("itemKey").asString(""));
     }

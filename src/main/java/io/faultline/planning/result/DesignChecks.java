@@ -23,7 +23,9 @@ record DesignChecks(DesignResult assessed) {
                         assessed.changes().stream().flatMap(change -> change.causes().stream()))
                 : Stream.empty();
         return Check.select(
-                        Stream.concat(assessed.requirements().stream().flatMap(RequirementVerdict::checksBesideCoverage), untyped),
+                        Stream.concat(
+                                assessed.requirements().stream().flatMap(RequirementVerdict::checksBesideCoverage),
+                                untyped),
                         outcome)
                 .stream()
                 .sorted(Comparator.comparing(Check::topic))

@@ -48,10 +48,11 @@ public record DesignRisks(DesignResult assessed) {
         if (dependsOnOneArray()) {
             boolean replicated = uncovered
                     .impact(Kind.STORAGE)
-                    .map(impact ->
-                            impact.stopped().stream().anyMatch(vm -> vm.returns() && vm.location() != Location.RESTORED))
-                    .orElseGet(() -> new DesignDrawbacks(assessed).withoutReplica().size()
-                            < design.groups().size());
+                    .map(impact -> impact.stopped().stream()
+                            .anyMatch(vm -> vm.returns() && vm.location() != Location.RESTORED))
+                    .orElseGet(
+                            () -> new DesignDrawbacks(assessed).withoutReplica().size()
+                                    < design.groups().size());
             risks.add(new Risk(
                     (design.storage().kind() == StorageLayout.Kind.SAN ? "Single SAN" : "Single file server")
                             + (design.assumesArray() ? " (assumed)" : ""),
@@ -82,7 +83,8 @@ public record DesignRisks(DesignResult assessed) {
                     (partial || unused ? "a site failure" : "its failure") + " stops " + vms(atOneSite.get())
                             + ", with no recovery planned."));
         }
-        if (!without(Need.UNPLANNED_HOST_FAILURE).isEmpty() && !design.topology().clustered()) {
+        if (!without(Need.UNPLANNED_HOST_FAILURE).isEmpty()
+                && !design.topology().clustered()) {
             risks.add(new Risk(
                     "No failover cluster",
                     uncovered
@@ -126,8 +128,7 @@ public record DesignRisks(DesignResult assessed) {
                 && switch (result.failure().kind()) {
                     case HOST -> false;
                     case STORAGE, WITNESS, WAN_LINK -> dependsOnOneArray();
-                    case SITE ->
-                        result.missedTargets() == 0 && lostWithSite().isPresent();
+                    case SITE -> result.missedTargets() == 0 && lostWithSite().isPresent();
                 };
     }
 
@@ -141,7 +142,8 @@ public record DesignRisks(DesignResult assessed) {
 
     /// Returns who stays down after a site failure, if the design leaves some group without a recovery.
     private Optional<Exposure> lostWithSite() {
-        return without(Need.SITE_DISASTER).isEmpty() || assessed.design().topology().stretched()
+        return without(Need.SITE_DISASTER).isEmpty()
+                        || assessed.design().topology().stretched()
                 ? Optional.empty()
                 : new UncoveredFailures(assessed).exposure(Kind.SITE);
     }

@@ -74,7 +74,8 @@ record UncoveredFailures(DesignResult assessed) {
         InfrastructureDesign design = assessed.design();
         Set<String> workloads = down.stream().map(StoppedVm::workload).collect(Collectors.toSet());
         long members = design.vms().stream()
-                .filter(vm -> vm.running() && workloads.contains(design.group(vm).name()))
+                .filter(vm ->
+                        vm.running() && workloads.contains(design.group(vm).name()))
                 .count();
         List<VmGroup> groups = design.groups().stream()
                 .filter(group -> workloads.contains(group.name()))

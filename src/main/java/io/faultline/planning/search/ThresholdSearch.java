@@ -147,7 +147,8 @@ public final class ThresholdSearch {
         // The VMs of an inventory grow with the total. No single figure stands for its largest VM or for its hosts.
         Stream.of(VM_MEMORY, LARGEST_VM, USABLE_CAPACITY)
                 .filter(field -> !field.equals(LARGEST_VM) || !design.hasActualVms())
-                .forEach(field -> addAmount(field, GB, true, field.equals(USABLE_CAPACITY) ? Phrases::storage : Phrases::size));
+                .forEach(field ->
+                        addAmount(field, GB, true, field.equals(USABLE_CAPACITY) ? Phrases::storage : Phrases::size));
         Stream.of(HOST_MEMORY, SECOND_SITE_HOST_MEMORY)
                 .filter(field -> !built.actual().hasHostsAt(field.equals(HOST_MEMORY)))
                 .forEach(field -> addAmount(field, GB, false, Phrases::size));

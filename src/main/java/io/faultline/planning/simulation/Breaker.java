@@ -116,7 +116,8 @@ public final class Breaker {
 
     /// Of a fabric that runs, as it is now; what is there can be mended, and nothing is bought.
     public static Breaker of(Snapshot<FabricState> fabric, Limits limits, Duration decision) {
-        return new Breaker(new FailureRunner(fabric, decision, Duration.ZERO), limits, List.of(), Optional.empty(), true);
+        return new Breaker(
+                new FailureRunner(fabric, decision, Duration.ZERO), limits, List.of(), Optional.empty(), true);
     }
 
     /// The design that is struck, where it is one.

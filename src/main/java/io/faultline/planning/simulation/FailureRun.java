@@ -44,8 +44,8 @@ public final class FailureRun {
         Duration after = runner.sinceStart(branch.environment().now());
         Trial trial = new Trial(branch.environment(), plan.watched());
         plan.cause().accept(trial);
-        Trial.Recovery recovery = trial
-        .new Recovery(runner.decision(), runner.longestRecovery(), plan.operators(), plan.unrecoverable());
+        Trial.Recovery recovery =
+                trial.new Recovery(runner.decision(), runner.longestRecovery(), plan.operators(), plan.unrecoverable());
         started = new Started(trial, recovery, after, branch.commands());
     }
 

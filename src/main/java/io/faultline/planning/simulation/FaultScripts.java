@@ -23,6 +23,7 @@ public final class FaultScripts {
 
     /// Returns the script that fails the volumes at the same time.
     public static String volumes(List<String> names) {
-        return "Invoke-Fault -Volume " + names.stream().map(ScriptArguments::quote).collect(Collectors.joining(","));
+        return "Invoke-Fault -Volume "
+                + names.stream().map(ScriptArguments::quote).collect(Collectors.joining(","));
     }
 }

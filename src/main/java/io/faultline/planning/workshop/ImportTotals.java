@@ -71,7 +71,10 @@ public final class ImportTotals {
                 .scenario()
                 .have()
                 .display(field)
-                .orElse(listed == 0 ? UNKNOWN : "At least " + field.type().formatter().apply(listed));
+                .orElse(
+                        listed == 0
+                                ? UNKNOWN
+                                : "At least " + field.type().formatter().apply(listed));
     }
 
     /// Returns the name, memory, cores, processor, VM count and VM memory of each host.

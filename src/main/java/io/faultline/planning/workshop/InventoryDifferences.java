@@ -90,7 +90,7 @@ public record InventoryDifferences(
                             .orElse("none"));
             values.put("vCPUs", text(source.processors()));
             Long disks = source.disks().provisionedBytes();
-        values.put("disks", disks == null ? UNKNOWN : Units.storage(disks));
+            values.put("disks", disks == null ? UNKNOWN : Units.storage(disks));
             values.put("volume", text(source.disks().volume()));
             values.put(
                     "peak write rate",

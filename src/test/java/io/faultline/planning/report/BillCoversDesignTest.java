@@ -109,7 +109,8 @@ class BillCoversDesignTest {
                     assertThat(note.find()).isTrue();
                     assertThat(Double.parseDouble(note.group(1))
                                     * (note.group(2).equals("T") ? 0x1p40 : 0x1p30))
-                            .isBetween(required - (note.group(2).equals("T") ? 0.051 * 0x1p40 : 0x1p30), 1.1 * required);
+                            .isBetween(
+                                    required - (note.group(2).equals("T") ? 0.051 * 0x1p40 : 0x1p30), 1.1 * required);
                 } else {
                     assertThat(volume.sizeBytes()).isEqualTo(Math.round(figure(bill, "Storage capacity", host)) * TB);
                 }

@@ -1,15 +1,15 @@
 package io.faultline.planning.search;
-import io.faultline.advisor.Need;
-import io.faultline.planning.workshop.link.Packed;
-import io.faultline.planning.workshop.link.ScenarioLink;
 
 import static io.faultline.planning.search.Assessments.ASSESSOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.planning.report.AdviceSummary;
+import io.faultline.planning.workshop.link.Packed;
+import io.faultline.planning.workshop.link.ScenarioLink;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

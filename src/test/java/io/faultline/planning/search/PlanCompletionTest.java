@@ -46,7 +46,9 @@ class PlanCompletionTest {
     void anEmptySecondSiteIsSizedAndOneWithStorageIsAskedAbout() {
         String needs = NEEDS + ", siteDisaster: {rpo: 4h, rto: 8h}";
         String have = CLUSTER + "600GB, secondSite: yes, azure: no, writes: 1MB/s, betweenSites: 1Gbit/s";
-        assertThat(Assessments.assess(needs, have + ", secondSiteStorage: 20TB").recommended().questions())
+        assertThat(Assessments.assess(needs, have + ", secondSiteStorage: 20TB")
+                        .recommended()
+                        .questions())
                 .map(Check::text)
                 .anyMatch(question -> question.contains("If it has none"));
         assertThat(Assessments.assess(needs, have + ", secondSiteCapacity: no")

@@ -74,7 +74,8 @@ public final class HostReplacement {
 
     public static boolean replacesHosts(Scenario scenario) {
         TargetHardware target = scenario.target();
-        return target.is(Strategy.REPLACE) || (target.strategy().isEmpty() && (isOnlyWorkload(scenario) || changesVendor(scenario)));
+        return target.is(Strategy.REPLACE)
+                || (target.strategy().isEmpty() && (isOnlyWorkload(scenario) || changesVendor(scenario)));
     }
 
     public static boolean describesHosts(ScenarioField<?> field) {

@@ -70,9 +70,10 @@ final class CurrentChecks {
                 failsOver ? facts.design.scenario().policy().spareHosts().orElse(0) : 0;
         List<DesignFact> withSpareHostsDown = SpareHostChecks.capacityFacts(spareHosts, design);
         Stream<DesignFact> others = design.stream()
-                .filter(fact -> withSpareHostsDown.contains(fact) || !(fact instanceof MemoryCapacity
-                        || fact instanceof CpuCapacity
-                        || fact instanceof ReplicaStatus));
+                .filter(fact -> withSpareHostsDown.contains(fact)
+                        || !(fact instanceof MemoryCapacity
+                                || fact instanceof CpuCapacity
+                                || fact instanceof ReplicaStatus));
         results = rules.check(
                 Stream.concat(others, subjects.keySet().stream()).distinct().toList(),
                 facts.design.scenario().off());

@@ -157,7 +157,8 @@ final class PoolFigures {
         return new SizingFigure(
                 Kind.POOL_RAW,
                 Optional.of(Units.storage(pool.footprint(required))),
-                Units.storage(required) + (required > vmBytes ? " of planned capacity with " : " of virtual disks with ")
+                Units.storage(required)
+                        + (required > vmBytes ? " of planned capacity with " : " of virtual disks with ")
                         + pool.resiliency() + " resiliency on "
                         + Plural.grouped(servers, "server") + ", without headroom or the reserve for repairs."
                         + (used.size() == actual.vms().size() && usedBytes < vmBytes
@@ -211,7 +212,8 @@ final class PoolFigures {
         return JudgedFacts.figure(
                 Kind.POOL_USABLE,
                 Units.storage(judged.capacity().usableBytes()),
-                Units.storage(pool.rawBytes()) + " raw, less " + Units.storage(pool.reserveBytes()) + " of reserve, with "
+                Units.storage(pool.rawBytes()) + " raw, less " + Units.storage(pool.reserveBytes())
+                        + " of reserve, with "
                         + pool.resiliency() + " resiliency."
                         + (have.has(VM_STORAGE)
                                 ? " " + Units.storage(judged.capacity().requiredBytes()) + " is required."

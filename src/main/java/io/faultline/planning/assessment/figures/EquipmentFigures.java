@@ -59,11 +59,7 @@ record EquipmentFigures(DesignFigures figures, CheckContext context, Infrastruct
                 long shortage = most - storage.shareBytes();
                 figures.add(
                         new ReplicaHostShortage(
-                                hosts,
-                                storage.shareBytes(),
-                                shortage,
-                                Units.storage(most),
-                                Units.storage(shortage)),
+                                hosts, storage.shareBytes(), shortage, Units.storage(most), Units.storage(shortage)),
                         Requirement::usesSecondSite);
             }
         });

@@ -36,9 +36,7 @@ record LocalStorageNote(StoragePurchases storage) {
         List<String> amounts = new ArrayList<>();
         hosts.stream()
                 .collect(Collectors.groupingBy(
-                        host -> Units.storage(host.requiredBytes()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
+                        host -> Units.storage(host.requiredBytes()), LinkedHashMap::new, Collectors.toList()))
                 .forEach((size, alike) -> amounts.add(size + " on " + names(alike)));
         String detail = "Check that local storage has room for " + String.join("; ", amounts) + ", plus free space."
                 + (primary ? "" : equalShares());
@@ -48,8 +46,8 @@ record LocalStorageNote(StoragePurchases storage) {
                     "Check how the second site's storage is divided among its hosts.",
                     detail));
         }
-        String total =
-                Units.storage(hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
+        String total = Units.storage(
+                hosts.stream().mapToLong(HostStorage::requiredBytes).sum());
         if (!primary && design.layout().stoppedDiskBytes() > 0) {
             return Optional.of(new PurchaseNote(
                     PurchaseNote.Kind.EQUIPMENT,

@@ -97,7 +97,9 @@ final class PurchaseNotes {
                     "Confirm " + Units.storage(total) + " of shared storage at "
                             + (atBothSites ? "each site." : "the primary site."),
                     "Check that the existing shared storage provides " + Units.storage(total)
-                            + (atBothSites ? " at each site" : design.topology().stretched() ? " at the primary site" : "")
+                            + (atBothSites
+                                    ? " at each site"
+                                    : design.topology().stretched() ? " at the primary site" : "")
                             + " for the volumes, including their free space.");
         }
     }

@@ -67,8 +67,7 @@ final class ImpactText {
             quorum().ifPresent(text -> sentences.add(Phrases.upperFirst(text) + "."));
         }
         SiteTie.of(design, impact)
-                .ifPresent(tie -> sentences.add(
-                        tie.explanation() + " In this run, " + quorum().orElseThrow() + "."));
+                .ifPresent(tie -> sentences.add(tie.explanation() + " In this run, " + quorum().orElseThrow() + "."));
         if (impact.needsOperator()) {
             sentences.add("An operator has to act. The downtime includes the time to decide.");
         }

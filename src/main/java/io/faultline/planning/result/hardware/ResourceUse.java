@@ -80,8 +80,7 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
         });
         select(facts, PoolCapacity.class)
                 .filter(pool -> pool.drivesStated() && pool.requiredBytes() > 0 && pool.usableBytes() > 0)
-                .forEach(pool ->
-                        uses.add(storage("Pool capacity", pool.requiredBytes(), pool.usableBytes(), limit)));
+                .forEach(pool -> uses.add(storage("Pool capacity", pool.requiredBytes(), pool.usableBytes(), limit)));
         select(facts, PoolTraffic.class)
                 .filter(traffic -> traffic.complete() && traffic.networkBitsPerSecond() > 0)
                 .forEach(traffic -> uses.add(new ResourceUse(

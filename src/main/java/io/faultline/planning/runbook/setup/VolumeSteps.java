@@ -148,7 +148,9 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
 
     private static String exactSize(long bytes) {
         double terabytes = (double) bytes / 0x1p40;
-        return terabytes > 1 && terabytes % 1 != 0 && terabytes % 0.25 == 0 ? terabytes + " TiB" : Phrases.storage(bytes);
+        return terabytes > 1 && terabytes % 1 != 0 && terabytes % 0.25 == 0
+                ? terabytes + " TiB"
+                : Phrases.storage(bytes);
     }
 
     /// Leaves out the volumes whose size only the simulation assumes.

@@ -148,8 +148,7 @@ public record HardwareOrder(HardwareTrial trial, Holdings hardware) {
         changed(SECOND_SITE_STORAGE)
                 .ifPresent(bytes -> changes.add(Change.of(
                         Piece.DRIVES,
-                        "Provide at least " + Units.storage(bytes)
-                                + " of usable storage at the second site",
+                        "Provide at least " + Units.storage(bytes) + " of usable storage at the second site",
                         SECOND_SITE_STORAGE,
                         bytes)));
         return changes;

@@ -147,7 +147,9 @@ public final class AnalysisSubject {
         if (kind == SingleFailure.Kind.STORAGE && array) {
             notes.add("All shared volumes are assumed to be on this one array.");
         }
-        if (kind == SingleFailure.Kind.SITE && (array || !hasStandInStorage()) && design.topology().stretched()) {
+        if (kind == SingleFailure.Kind.SITE
+                && (array || !hasStandInStorage())
+                && design.topology().stretched()) {
             notes.add(ImpactEvaluator.SURVIVING_STORAGE);
         }
         if (hasAssumedMemory(kind == SingleFailure.Kind.SITE)) {

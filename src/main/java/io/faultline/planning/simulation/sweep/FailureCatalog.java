@@ -61,8 +61,7 @@ final class FailureCatalog {
                         add(Kind.STORAGE, "Drive " + drive, new Incident.StrikeDrive(drive, DriveCondition.DEAD)));
         hosts.stream()
                 .map(host -> host.site().name())
-                .forEach(site -> commands.put(
-                        new SingleFailure(Kind.SITE, site), FaultScripts.site(site)));
+                .forEach(site -> commands.put(new SingleFailure(Kind.SITE, site), FaultScripts.site(site)));
         swept = List.copyOf(commands.keySet());
         if (ofKind(Kind.STORAGE).findAny().isEmpty()) {
             addStorage(volume -> !volume.isPooled());
@@ -92,8 +91,8 @@ final class FailureCatalog {
             }
         }
         SimulationCoverage.standInStorage(design).ifPresent(systems::remove);
-        systems.forEach((name, volumes) -> commands.put(
-                new SingleFailure(Kind.STORAGE, name), FaultScripts.volumes(volumes)));
+        systems.forEach(
+                (name, volumes) -> commands.put(new SingleFailure(Kind.STORAGE, name), FaultScripts.volumes(volumes)));
     }
 
     /// The links of the primary site, to the second site and to Azure, fail together.

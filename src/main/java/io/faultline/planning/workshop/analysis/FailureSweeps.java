@@ -11,7 +11,6 @@ import io.faultline.planning.result.current.PlacedVm;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.simulation.sweep.AnalysisSubject;
-import io.faultline.planning.simulation.sweep.FailureSweep;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.time.Instant;

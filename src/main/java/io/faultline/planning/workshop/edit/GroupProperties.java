@@ -94,7 +94,8 @@ public final class GroupProperties {
     }
 
     public DemandProperties demand(Need need) {
-        return new DemandProperties(property("", Workload::demands, (group, value) -> group.demands = value), need, Told.UNKNOWN);
+        return new DemandProperties(
+                property("", Workload::demands, (group, value) -> group.demands = value), need, Told.UNKNOWN);
     }
 
     private <T> ScenarioProperty<T> property(String key, Function<Workload, T> getter, BiConsumer<Builder, T> setter) {

@@ -153,7 +153,8 @@ public final class OptionsStep extends StepPane {
                 .ifPresent(index -> cards.get(index).focus());
         var lines = new OtherOptionsList(
                 state, compared, added, index -> cards.get(index).selectAndFocus(), others::closeDialog);
-        if (changed("others", compared, state.selectedIndex(), lines.getElement().getTextRecursively())) {
+        if (changed(
+                "others", compared, state.selectedIndex(), lines.getElement().getTextRecursively())) {
             others.show(lines, compared.nextReplaced().isPresent());
         }
     }

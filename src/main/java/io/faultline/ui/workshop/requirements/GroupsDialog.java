@@ -179,7 +179,8 @@ public final class GroupsDialog {
         new FlowDialog(
                         "Group",
                         fields,
-                        Controls.hint("The requirements for all VMs also apply, unless you leave the group out. Enter only what is stricter."),
+                        Controls.hint(
+                                "The requirements for all VMs also apply, unless you leave the group out. Enter only what is stricter."),
                         needs)
                 .wide()
                 .open();

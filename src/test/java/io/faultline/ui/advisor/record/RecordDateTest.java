@@ -1,6 +1,4 @@
 package io.faultline.ui.advisor.record;
-import io.faultline.ui.workshop.flow.FileTransfers;
-import java.nio.charset.StandardCharsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,8 @@ import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.BrowserlessFlow;
 import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.workshop.flow.FileTransfers;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;

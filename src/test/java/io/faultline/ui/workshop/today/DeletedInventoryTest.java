@@ -39,8 +39,10 @@ class DeletedInventoryTest extends FlowFixture {
     @ValueSource(booleans = {true, false})
     void itsRunbookAndAnalysisAreDropped(boolean runbookIsOpen) {
         SimulatedBrowser browser = workshop(TestInventories.cluster(2, 2), FlowStep.TODAY);
-        act(browser, state -> assertThat(state.change(context -> context.editScenario(_ -> NEEDS)))
-                .isEmpty());
+        act(
+                browser,
+                state -> assertThat(state.change(context -> context.editScenario(_ -> NEEDS)))
+                        .isEmpty());
         awaitText(goTo(browser, FlowStep.DECISION), " procedures");
         WorkshopServices services = state(browser).services();
         WorkshopDesigns designs = state(browser).designs().orElseThrow();
@@ -49,9 +51,11 @@ class DeletedInventoryTest extends FlowFixture {
         }
         assertThat(kept(services, designs)).containsExactly(true, true);
 
-        act(browser, state -> assertThat(state.change(
-                        context -> context.facilitation().deleteInventory(context.id())))
-                .isEmpty());
+        act(
+                browser,
+                state -> assertThat(
+                                state.change(context -> context.facilitation().deleteInventory(context.id())))
+                        .isEmpty());
         goTo(browser, FlowStep.TODAY);
         assertThat(kept(services, designs)).containsExactly(false, false);
     }
