@@ -3,7 +3,19 @@ package io.faultline.advisor;
 import java.time.Duration;
 
 /// One need with what is asked of it: how much may be lost (RPO) and how soon it must run again (RTO).
-public record Demand(Need need, Told wanted, Answer<Duration> rpo, Answer<Duration> rto) {
+///
+/// @param exempt whether a group of VMs is left out of the requirement for all VMs
+public record Demand(Need need, Told wanted, Answer<Duration> rpo, Answer<Duration> rto, boolean exempt) {
+
+    public Demand(Need need, Told wanted, Answer<Duration> rpo, Answer<Duration> rto) {
+        this(need, wanted, rpo, rto, false);
+    }
+
+    /// Returns the demand of a group that is left out of a requirement for all VMs.
+    public static Demand exemptFrom(Need need) {
+        return new Demand(need, Told.NO, Answer.unknown(), Answer.unknown(), true);
+    }
+
 
     public static Demand of(Need need, Told wanted) {
         return new Demand(need, wanted, Answer.unknown(), Answer.unknown());

@@ -67,9 +67,9 @@ public record Workload(
         return new Workload(name, kind, demands, writes, memory, vms, Told.YES, match);
     }
 
-    /// Returns whether its `no` leaves it out of a requirement for all VMs.
+    /// Returns whether it is left out of a requirement for all VMs.
     public boolean isExemptFrom(Need need) {
         Demand own = demands.get(need);
-        return need.allowsExemption() && own != null && own.wanted() == Told.NO;
+        return own != null && own.exempt();
     }
 }

@@ -48,7 +48,7 @@ public final class ScenarioReader {
 
     /// Returns warnings about the notation of a file that [#read] accepts: a write rate such as `80Mb/s` looks like
     /// bits but is read as bytes, as it always has been, and of `2x25G` one link counts. A group's `no` does not
-    /// cancel `noExternalSan`. See also [Scenario#warnings].
+    /// cancel a requirement for all VMs. See also [Scenario#warnings].
     public static List<Problem> warnings(String file, String text) {
         YamlNode root = Yaml.read(file, text);
         return Stream.of(
@@ -169,7 +169,7 @@ public final class ScenarioReader {
         return demands;
     }
 
-    private static Demand demand(Need need, YamlNode node) {
+        static Demand demand(Need need, YamlNode node) {
         if (!node.isMap()) {
             return Demand.of(need, told(Optional.of(node)));
         }

@@ -66,6 +66,9 @@ public final class ScenarioText {
     }
 
     private static String wanted(Demand demand) {
+        if (demand.exempt()) {
+            return WorkloadText.EXEMPT;
+        }
         List<String> targets = new ArrayList<>();
         if (demand.rpo() instanceof Answer.Known<Duration>(Duration value)) {
             targets.add("rpo: " + Quantity.print(value));

@@ -9,8 +9,10 @@ import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import io.faultline.source.Problem;
 import io.faultline.source.Quantity;
+import io.faultline.source.YamlEntry;
 import io.faultline.source.YamlNode;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,10 @@ import java.util.stream.Stream;
 
 /// What a scenario file says of one workload, read and written.
 final class WorkloadText {
+
+    /// The value that leaves a group out of a requirement for all VMs. `no` cannot mean that, because the Advisor
+    /// used to save a group's cleared checkbox as `no`.
+    static final String EXEMPT = "exempt";
 
     private WorkloadText() {}
 
@@ -29,7 +35,7 @@ final class WorkloadText {
                 node.optional("kind")
                         .map(kind -> kind.oneOf(Workload.Kind.class))
                         .orElse(Workload.Kind.OTHER),
-                node.optional("needs").map(ScenarioReader::demands).orElse(Map.of()),
+                node.optional("needs").map(WorkloadText::demands).orElse(Map.of()),
                 ScenarioReader.answer(node.optional("writes"), FieldType.WRITE_RATE.reader()),
                 ScenarioReader.answer(
                         node.optional("memory"), ScenarioField.VM_MEMORY.type().reader()),
@@ -39,7 +45,24 @@ final class WorkloadText {
                 patterns(node.optional("match")));
     }
 
-    /// Warns of each group that says no to a requirement from which no group can be exempt.
+    private static Map<Need, Demand> demands(YamlNode needs) {
+        Map<Need, Demand> demands = new EnumMap<>(Need.class);
+        for (YamlEntry entry : needs.onlyKeys(Need.keys()).entries()) {
+            YamlNode value = entry.value();
+            Need.of(entry.key())
+                    .map(need -> need.allowsExemption() && isExempt(value)
+                            ? Demand.exemptFrom(need)
+                            : ScenarioReader.demand(need, value))
+                    .ifPresent(demand -> demands.put(demand.need(), demand));
+        }
+        return demands;
+    }
+
+    private static boolean isExempt(YamlNode value) {
+        return !value.isMap() && !value.isList() && !value.isNothing() && EXEMPT.equalsIgnoreCase(value.text());
+    }
+
+    /// Warns of each group that says no to a requirement for all VMs, which still applies to it.
     static Stream<Problem> warnings(YamlNode root) {
         Map<Need, Demand> forAll =
                 root.optional("needs").map(ScenarioReader::demands).orElse(Map.of());
@@ -47,22 +70,24 @@ final class WorkloadText {
                 .flatMap(all -> all.list().stream())
                 .flatMap(group -> forAll.values().stream()
                         .filter(demand ->
-                                demand.wanted() == Told.YES && !demand.need().allowsExemption())
-                        .flatMap(demand -> ignoredNo(group, demand.need().key()).stream()));
+                                demand.wanted() == Told.YES)
+                        .flatMap(demand -> ignoredNo(group, demand.need()).stream()));
     }
 
-    private static Optional<Problem> ignoredNo(YamlNode group, String key) {
+    private static Optional<Problem> ignoredNo(YamlNode group, Need need) {
         String name = group.required("name").text();
         return group.optional("needs")
-                .flatMap(needs -> needs.optional(key))
-                .filter(answer -> !answer.isMap() && ScenarioReader.told(Optional.of(answer)) == Told.NO)
+                .flatMap(needs -> needs.optional(need.key()))
+                .filter(answer -> !answer.isMap() && !isExempt(answer) && ScenarioReader.told(Optional.of(answer)) == Told.NO)
                 .map(answer -> Problem.at(
                                 group.file(),
                                 answer.line(),
                                 answer.text(),
                                 answer.path() + " '" + answer.text()
-                                        + "' has no effect, because all groups share the storage of a design.")
-                        .maybe("Assess " + name + " in a scenario of its own."));
+                                        + "' has no effect: the top-level needs apply to every group.")
+                        .maybe(need.allowsExemption()
+                                ? "To leave " + name + " out, write " + need.key() + ": " + EXEMPT + "."
+                                : "Assess " + name + " in a scenario of its own."));
     }
 
     /// Reads one name or pattern, or a list of them.

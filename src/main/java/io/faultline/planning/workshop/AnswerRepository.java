@@ -1,7 +1,7 @@
 package io.faultline.planning.workshop;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.format.StoredScenario;
+import io.faultline.advisor.format.ScenarioText;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.inventory.InventoryJson;
 import java.sql.ResultSet;
@@ -57,7 +57,7 @@ final class AnswerRepository {
     }
 
     private static Scenario scenario(ResultSet row) throws SQLException {
-        return StoredScenario.read("the scenario", row.getString("scenario"));
+        return Scenario.of("the scenario", row.getString("scenario"));
     }
 
     private Map<String, ClusterAnswers> otherClusters(WorkshopId id) {
@@ -83,7 +83,7 @@ final class AnswerRepository {
     /// them, so positions, rehearsals and records stay current.
     void saveWithinRevision(WorkshopId id, Scenario given) {
         sql.sql("update workshop set price_revision = price_revision + 1, scenario = ? where id = ?")
-                .params(StoredScenario.write(given), id.value())
+                .params(ScenarioText.of(given), id.value())
                 .update();
     }
 
@@ -94,7 +94,7 @@ final class AnswerRepository {
                 update workshop set revision = revision + 1, failure_kind = null, scenario = ?, cluster_name = ?,
                     include_powered_off = ?, second_site = ? where id = ?""")
                 .params(
-                        StoredScenario.write(answers.given()),
+                        ScenarioText.of(answers.given()),
                         options.cluster(),
                         options.includePoweredOff(),
                         options.secondSite(),
@@ -108,7 +108,7 @@ final class AnswerRepository {
         answers.otherClusters()
                 .forEach((name, own) -> sql.sql("""
                 insert into workshop_cluster (workshop_id, cluster_name, second_site, scenario) values (?, ?, ?, ?)""")
-                        .params(id.value(), name, own.secondSite(), StoredScenario.write(own.values()))
+                        .params(id.value(), name, own.secondSite(), ScenarioText.of(own.values()))
                         .update());
         for (int number = 0; number < answers.tierRules().size(); number++) {
             TierRule rule = answers.tierRules().get(number);

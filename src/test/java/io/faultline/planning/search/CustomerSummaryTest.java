@@ -2,13 +2,12 @@ package io.faultline.planning.search;
 
 import static io.faultline.planning.search.Assessments.ASSESSOR;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.planning.report.AdviceSummary;
-import io.faultline.planning.workshop.link.Packed;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -38,15 +37,26 @@ class CustomerSummaryTest {
     }
 
     @Test
-    void aGroupThatSaysNoIsLeftOutOfARequirementForAllVms() {
-        String group = "workloads:\n  - {name: Test, vms: 15, memory: 200GB, needs: {siteDisaster: no}}\n";
+    void anExemptGroupIsLeftOutOfARequirementForAllVms() {
+ String group = "workloads:\n  - {name: Test, vms: 15, memory: 200GB, needs: {siteDisaster: exempt}}\n";
         String text = scenario(SITE, SECOND_SITE, group);
 
         assertThat(ScenarioReader.warnings("test.yaml", text)).isEmpty();
         assertThat(summary(text)).contains("no requirement asks for it: Test.").doesNotContain("768 GB");
-        assertThat(summary(text.replace("siteDisaster: no", "siteDisaster: unknown")))
-                .contains("second site to 768 GB")
-                .doesNotContain("Not protected against");
+        Scenario scenario = Scenario.of("test.yaml", text);
+        assertThat(ScenarioLink.read(ScenarioLink.of(scenario))).isEqualTo(scenario);
+    }
+
+    @Test
+    void aGroupThatSaysNoStaysProtectedAsInEarlierReleases() {
+        String group = "workloads:\n  - {name: Test, vms: 15, memory: 200GB, needs: {siteDisaster: no}}\n";
+        String text = scenario(SITE, SECOND_SITE, group);
+
+        assertThat(ScenarioReader.warnings("test.yaml", text))
+                .singleElement()
+                .asString()
+                .contains("has no effect", "To leave Test out, write siteDisaster: exempt.");
+        assertThat(summary(text)).contains("second site to 768 GB").doesNotContain("Not protected against");
     }
 
     @Test
@@ -61,14 +71,13 @@ class CustomerSummaryTest {
     }
 
     @Test
-    void aClearedCheckboxInAnEarlierLinkLeavesNoGroupOut() {
-        String text = scenario(SITE, SECOND_SITE, "workloads:\n  - {name: Test, needs: {siteDisaster: no}}\n");
-        Scenario exempting = Scenario.of("test.yaml", text);
+    void onlyAGroupCanBeExemptAndNotFromTheStorageOfTheDesign() {
+        String group = "workloads:\n  - {name: Test, needs: {noExternalSan: exempt}}\n";
 
-        assertThat(ScenarioLink.read(Packed.of(text)).workloads())
-                .singleElement()
-                .matches(group -> !group.isExemptFrom(Need.SITE_DISASTER));
-        assertThat(ScenarioLink.read(ScenarioLink.of(exempting))).isEqualTo(exempting);
+        assertThatThrownBy(() -> Scenario.of("test.yaml", scenario("siteDisaster: exempt", "", "")))
+                .hasMessageContaining("test.yaml:2: The value 'exempt' is not known");
+        assertThatThrownBy(() -> Scenario.of("test.yaml", scenario("noExternalSan: yes", "", group)))
+                .hasMessageContaining("test.yaml:7: The value 'exempt' is not known");
     }
 
     @Test

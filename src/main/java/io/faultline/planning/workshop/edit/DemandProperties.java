@@ -15,7 +15,7 @@ public final class DemandProperties {
 
     private final ScenarioProperty<Demand> demand;
 
-    /// What clearing the checkbox stores. A group's no would exempt it from a requirement for all VMs.
+    /// What clearing the checkbox stores. A group's no has no effect, and would cause a warning in a saved file.
     private final Told cleared;
     /// A scenario cannot hold the targets of a requirement that is cleared. Selecting it again restores them.
     private Demand lastSelected;
@@ -57,8 +57,8 @@ public final class DemandProperties {
     public ScenarioProperty<Boolean> exempt() {
         return demand.part(
                 "exempt",
-                value -> value.wanted() == Told.NO,
-                (_, exempt) -> Demand.of(need(), exempt ? Told.NO : Told.UNKNOWN));
+                Demand::exempt,
+                (_, exempt) -> exempt ? Demand.exemptFrom(need()) : Demand.of(need(), Told.UNKNOWN));
     }
 
     /// Returns the RPO. Entering one selects the requirement.

@@ -1,7 +1,7 @@
 package io.faultline.planning.workshop.link;
 
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.format.StoredScenario;
+import io.faultline.advisor.format.ScenarioText;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.util.Optional;
@@ -19,19 +19,19 @@ public final class ScenarioLink {
 
     /// Returns a message for the user if the link of a scenario could not be opened again.
     public static Optional<String> sizeError(Scenario scenario) {
-        return scenario.workloads().size() <= MOST_WORKLOADS && Packed.fits(StoredScenario.write(scenario))
+        return scenario.workloads().size() <= MOST_WORKLOADS && Packed.fits(ScenarioText.of(scenario))
                 ? Optional.empty()
                 : Optional.of(TOO_LARGE);
     }
 
     public static String of(Scenario scenario) {
-        return Packed.of(StoredScenario.write(scenario));
+        return Packed.of(ScenarioText.of(scenario));
     }
 
     /// @throws ProblemException if it is no scenario, with a sentence for the reader of the page
     public static Scenario read(String link) {
         try {
-            Scenario scenario = StoredScenario.read("the address", Packed.read(link));
+            Scenario scenario = Scenario.of("the address", Packed.read(link));
             if (scenario.workloads().size() > MOST_WORKLOADS) {
                 throw ProblemException.of(Problem.at("the address", 0, "", TOO_LARGE));
             }

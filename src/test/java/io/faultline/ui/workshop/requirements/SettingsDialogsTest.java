@@ -120,7 +120,7 @@ class SettingsDialogsTest extends RequirementsFixture {
 
         check(browser, "group-siteDisaster-exempt", true);
         assertThat(given(browser))
-                .isEqualTo(scenario(needs + "workloads: [{ name: Group 1, needs: { siteDisaster: no } }]"));
+                .isEqualTo(scenario(needs + "workloads: [{ name: Group 1, needs: { siteDisaster: exempt } }]"));
         assertThat(browser.text()).contains("Left out of: Site failure");
     }
 
