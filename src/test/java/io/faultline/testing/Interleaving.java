@@ -1,4 +1,5 @@
 package io.faultline.testing;
+import org.springframework.jdbc.UncategorizedSQLException;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -77,13 +78,25 @@ public final class Interleaving {
                     ? "select count(*) from information_schema.sessions where blocker_id is not null"
                     : "select count(*) from pg_stat_activity"
                             + " where datname = current_database() and wait_event_type = 'Lock'";
-            while (!outcome.isDone() && sql.sql(waiting).query(Long.class).single() == 0) {
+            while (!outcome.isDone() && !anyWaits(sql, waiting)) {
                 outcome.handle((_, _) -> true)
                         .completeOnTimeout(false, 2, TimeUnit.MILLISECONDS)
                         .join();
             }
         } catch (SQLException failure) {
             throw new IllegalStateException(failure);
+        }
+    }
+
+    private static boolean anyWaits(JdbcClient sql, String query) {
+        try {
+            return sql.sql(query).query(Long.class).single() > 0;
+        } catch (UncategorizedSQLException failure) {
+            // H2 fails to list a session whose transaction ends during the query. That session does not wait.
+            if (failure.getMostSpecificCause() instanceof NullPointerException) {
+                return false;
+            }
+            throw failure;
         }
     }
 

@@ -1,4 +1,6 @@
 package io.faultline.planning.runbook;
+import io.faultline.fabric.storage.Volume;
+import io.faultline.planning.simulation.SimulationCoverage;
 
 import static io.faultline.planning.runbook.PowerShellText.literal;
 
@@ -307,7 +309,17 @@ public record RunbookContext(Scenario given, DesignResult assessed, FabricState 
 
     /// Returns the root of the first volume on which a host can store VMs, without a final backslash.
     public String storagePath(HostId host) {
-        return path(ReplicaReceiver.volume(target, host).orElseThrow());
+        VolumeId first = ReplicaReceiver.volume(target, host).orElseThrow();
+        if (!SimulationCoverage.isMigrationDestination(first)) {
+            return path(first);
+        }
+        // No setup step creates that volume.
+        return path(target.volumes().stream()
+                .filter(volume -> ReplicaReceiver.isOf(target, volume, host))
+                .map(Volume::id)
+                .filter(volume -> !volume.equals(first))
+                .findFirst()
+                .orElse(first));
     }
 
     public String path(VolumeId volume) {

@@ -1,4 +1,5 @@
 package io.faultline.planning.simulation;
+import io.faultline.fabric.VolumeId;
 
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
@@ -127,6 +128,11 @@ public final class SimulationCoverage {
     /// Returns the name of the array that takes the place of storage which a design's blueprint cannot express.
     public static Optional<String> standInStorage(InfrastructureDesign design) {
         return Optional.of(StorageBlueprint.STAND_IN).filter(_ -> usesStandIn(design));
+    }
+
+    /// Returns whether a volume exists only as the destination of a simulated storage migration.
+    public static boolean isMigrationDestination(VolumeId volume) {
+        return volume.name().equals(StorageBlueprint.DESTINATION);
     }
 
     /// Returns whether one redundant array takes the place of replicated storage or of a pool.

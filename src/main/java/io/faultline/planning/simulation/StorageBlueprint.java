@@ -34,7 +34,7 @@ final class StorageBlueprint {
     /// The array that takes the place of storage which is redundant in itself but not simulated.
     static final String STAND_IN = "Redundant storage";
 
-    private static final String DESTINATION = "Destination";
+    static final String DESTINATION = "Destination";
     private static final int LONGEST_LABEL = 55;
 
     private static final long SPARE_BYTES = 1L << 40;

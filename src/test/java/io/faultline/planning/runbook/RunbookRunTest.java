@@ -69,8 +69,9 @@ class RunbookRunTest {
     void seededDesignsPassAndMeetTheTargetsThatAreCalledMet() {
         Assessor assessor = new Assessor(Advisor.shipped());
         int measured = 0;
-        // Seed 15 has replica volumes that are more than half full, and seed 19 a new cluster with a disk witness.
-        for (long seed : LongStream.concat(LongStream.of(15, 19), LongStream.rangeClosed(1, Sweep.of(10, 60)))
+        // Seed 15 has replica volumes that are more than half full, seed 19 a new cluster with a disk witness, and
+        // seed 59 a pool with both Replica and storage migration.
+        for (long seed : LongStream.concat(LongStream.of(15, 19, 59), LongStream.rangeClosed(1, Sweep.of(10, 60)))
                 .distinct()
                 .toArray()) {
             for (Scenario scenario : List.of(

@@ -46,7 +46,7 @@ class SetupInstructionsTest {
                   betweenSites: 200Mbit/s, roundTrip: 14ms, writes: 5MB/s, azure: no}
                 workloads: [{name: DC, kind: domainController, vms: 1}]
                 """)))
-                .contains("second instance", "at least 20 TB free in total", "the media have 20 TB free");
+                .contains("second instance", "at least 20 TiB free in total", "the media have 20 TiB free");
     }
 
     @Test
@@ -55,7 +55,7 @@ class SetupInstructionsTest {
                 needs: {siteDisaster: {rpo: 15m, rto: 2h}}
                 have: {vmCount: 2, vmMemory: 16GB, vmStorage: 20TB, domain: yes, secondSite: yes,
                   betweenSites: 200Mbit/s, roundTrip: 14ms, writes: 5MB/s, azure: no}
-                """))).contains("at least 20 TB free in total", "the media have 20 TB free");
+                """))).contains("at least 20 TiB free in total", "the media have 20 TiB free");
     }
 
     @Test

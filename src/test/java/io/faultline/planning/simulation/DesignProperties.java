@@ -1,4 +1,5 @@
 package io.faultline.planning.simulation;
+import io.faultline.planning.assessment.architecture.HostReplacement;
 
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Advisor;
@@ -84,7 +85,10 @@ public final class DesignProperties {
             context = "seed " + seed + ", " + design.title() + ": ";
             design.requirements().forEach(verdict -> verdicts.merge(verdict.state(), 1, Integer::sum));
             checkEvidence(design);
-            checkConditions(scenario, design);
+            if (!HostReplacement.replacesHosts(scenario)) {
+                // TargetSizingTest states the hosts of a replacement again and checks their verdicts.
+                checkConditions(scenario, design);
+            }
             try {
                 Proof proof = new Proof(design, limits, runs, seed).run();
                 if (scenario.actual().equals(ActualEnvironment.NONE)) {
@@ -197,10 +201,13 @@ public final class DesignProperties {
                 .map(OmittedValues.Omission::key)
                 .collect(Collectors.toSet());
         for (ScenarioField<?> field : ScenarioField.all()) {
-            if (scenario.have().has(field)) {
+            if (scenario.have().has(field) && !HostReplacement.replaces(scenario, field)) {
                 coveredFields.add(field.key());
                 if (field.equals(ScenarioField.DECIMAL_DRIVE_SIZES)) {
                     continue; // a unit, which is checked with the bytes of the drive sizes
+                }
+                if (field.equals(ScenarioField.SHARED_STORAGE) && HostReplacement.replacesHosts(scenario)) {
+                    continue; // new hosts can come with other storage
                 }
                 if (field.equals(ScenarioField.FAILOVER_TIME)) {
                     continue; // added when an assessed design is simulated; see RecoveryDesignAgreementTest

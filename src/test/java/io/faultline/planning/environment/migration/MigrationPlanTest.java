@@ -56,7 +56,7 @@ class MigrationPlanTest {
 
         assertThat(plan.summary())
                 .contains(
-                        "rebuild 2 ESXi hosts", "convert 4 VMs with 400 GB", "2 supported, 1 not supported, 1 unknown");
+                        "rebuild 2 ESXi hosts", "convert 4 VMs with 400 GiB", "2 supported, 1 not supported, 1 unknown");
         assertThat(plan.work())
                 .extracting(MigrationTask::title)
                 .contains(
@@ -73,7 +73,7 @@ class MigrationPlanTest {
     void vmsOutOfScopeAreNeitherConvertedNorChecked() {
         MigrationPlan plan = plan("outOfScope: [VCENTER, 'SQL1 (2)']");
 
-        assertThat(plan.summary()).contains("convert 2 VMs with 200 GB", "2 supported, 0 not supported, 0 unknown");
+        assertThat(plan.summary()).contains("convert 2 VMs with 200 GiB", "2 supported, 0 not supported, 0 unknown");
         assertThat(plan.work())
                 .extracting(MigrationTask::title)
                 .contains("Retire or relocate 2 out-of-scope VMs")
