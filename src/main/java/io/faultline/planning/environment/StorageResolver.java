@@ -33,6 +33,7 @@ final class StorageResolver {
     private final ClusterMembers members;
     private final ImportRemarks remarks;
     private final boolean vmware;
+    private final boolean onlyCluster;
 
     /// The shared volumes of a cluster.
     ///
@@ -43,6 +44,8 @@ final class StorageResolver {
         this.members = members;
         this.remarks = remarks;
         vmware = inventory.source().isVmware();
+        onlyCluster = members.vms().size() == inventory.vms().size()
+                && members.hosts().size() >= inventory.hosts().size();
         inventory.volumes().stream()
                 .filter(volume -> volume.cluster().isEmpty()
                         || volume.cluster().equalsIgnoreCase(members.cluster().name()))
@@ -71,20 +74,30 @@ final class StorageResolver {
         if (isPooled()) {
             return Holdings.UNKNOWN.with(LOCAL_DRIVES, true).with(SHARED_STORAGE, shared == 0 ? Told.NO : Told.UNKNOWN);
         }
-        boolean allKnown = shared + vmsOn(InventoryVolume.Kind.LOCAL) == guests().count();
-        return shared > 0 && allKnown && !members.cluster().name().isEmpty()
-                ? Holdings.UNKNOWN.with(SHARED_STORAGE, true)
-                : Holdings.UNKNOWN;
+        // Hosts can share datastores without being a cluster.
+        boolean several = !members.cluster().name().isEmpty() || members.hosts().size() > 1;
+        boolean unplaced = vmsOn(InventoryVolume.Kind.LOCAL) < guests().count();
+        boolean shares = shared > 0
+                || (unplaced && ownVolumes().stream().anyMatch(volume -> volume.kind() == InventoryVolume.Kind.SHARED));
+        return several && shares ? Holdings.UNKNOWN.with(SHARED_STORAGE, true) : Holdings.UNKNOWN;
+    }
+
+    /// Returns the volumes, other than local ones, that are known to belong to these hosts.
+    private List<InventoryVolume> ownVolumes() {
+        Set<String> used =
+                members.vms().stream().map(vm -> vm.source().disks().volume()).collect(Collectors.toSet());
+        boolean all = onlyCluster && used.stream().allMatch(String::isEmpty);
+        return listed.values().stream()
+                .filter(volume -> !volume.cluster().isEmpty()
+                        || used.contains(volume.name())
+                        || (all && volume.kind() == InventoryVolume.Kind.SHARED))
+                .filter(volume -> volume.kind() != InventoryVolume.Kind.LOCAL)
+                .toList();
     }
 
     /// Returns the usable bytes of the cluster's shared volumes. That of vSAN depends on its storage policies.
     Optional<Long> capacity() {
-        Set<String> used =
-                members.vms().stream().map(vm -> vm.source().disks().volume()).collect(Collectors.toSet());
-        List<InventoryVolume> own = listed.values().stream()
-                .filter(volume -> !volume.cluster().isEmpty() || used.contains(volume.name()))
-                .filter(volume -> volume.kind() != InventoryVolume.Kind.LOCAL)
-                .toList();
+        List<InventoryVolume> own = ownVolumes();
         return own.stream().anyMatch(volume -> volume.sizeBytes() == null || isVsan(volume))
                 ? Optional.empty()
                 : own.stream()
@@ -132,6 +145,8 @@ final class StorageResolver {
         if (cluster.name().isEmpty()) {
             if (shared == Told.UNKNOWN) {
                 remarks.assume("Each standalone host is assumed to keep its VMs on local disks.");
+            } else if (shared == Told.YES && vmsOn(InventoryVolume.Kind.LOCAL) > 0) {
+                remarks.warn("Some VMs are on local datastores. All are assessed as if they were on the shared storage.");
             }
             return ClusterStorage.NONE;
         }

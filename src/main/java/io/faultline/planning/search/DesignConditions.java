@@ -1,4 +1,7 @@
 package io.faultline.planning.search;
+import io.faultline.units.Units;
+import io.faultline.advisor.ActualEnvironment.ActualVm;
+import io.faultline.advisor.TargetHardware;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
@@ -66,6 +69,7 @@ final class DesignConditions {
                         unsizedHosts(design, changes),
                         emptySecondSite(design),
                         conversion(design),
+                        temporaryHosts(design),
                         bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
                 .flatMap(Function.identity())
                 .collect(Collectors.toMap(
@@ -187,6 +191,31 @@ final class DesignConditions {
                         "",
                         List.of(ScenarioField.SECOND_SITE_HOSTS, ScenarioField.SECOND_SITE_HOST_MEMORY)))
                 : Stream.empty();
+    }
+
+    /// The setup rebuilds all reused ESXi hosts before it converts the first VM.
+    private static Stream<DesignCondition> temporaryHosts(InfrastructureDesign design) {
+        if (conversion(design).findAny().isEmpty()) {
+            return Stream.empty();
+        }
+        boolean reused = !design.scenario().target().is(TargetHardware.Strategy.REPLACE);
+        long own = design.scenario().actual().vms().stream()
+                .mapToLong(ActualVm::memoryBytes)
+                .sum();
+        long residents = design.hosts().stream()
+                .mapToLong(host -> design.layout().host(host.name()).residentBytes())
+                .sum();
+        long bytes = (reused ? own : 0) + residents;
+        return bytes == 0
+                ? Stream.empty()
+                : Stream.of(new DesignCondition(
+                        Kind.INTERIM,
+                        "Provide temporary ESXi hosts for the conversion.",
+                        "Provide temporary ESXi hosts for " + Units.size(bytes) + " of VM memory, with storage that "
+                                + "the rebuild does not erase. The reused hosts are rebuilt before the VMs are "
+                                + "converted. The purchases do not include temporary hosts, so borrow or rent them.",
+                        "",
+                        List.of()));
     }
 
     private static Stream<DesignCondition> conversion(InfrastructureDesign design) {

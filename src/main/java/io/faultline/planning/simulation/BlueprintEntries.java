@@ -33,6 +33,9 @@ final class BlueprintEntries {
     /// The disks of all VMs, which a volume for replicas can hold.
     final long diskBytes;
 
+    /// Whether the blueprint has one design only.
+    final boolean single;
+
     private final boolean imported;
     private final Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, String> brokers = new HashMap<>();
@@ -45,6 +48,7 @@ final class BlueprintEntries {
 
     BlueprintEntries(List<InfrastructureDesign> designs) {
         imported = designs.getFirst().isCurrent();
+        single = designs.size() == 1;
         diskBytes = designs.stream()
                 .flatMap(design -> design.vms().stream())
                 .mapToLong(DesignVm::diskBytes)

@@ -121,13 +121,21 @@ final class StorageBlueprint {
         return pooled ? Page.map("volumes", sharedVolumes()) : "";
     }
 
+    /// The datastores that standalone ESXi hosts share are on the array that a cluster of these hosts would use.
+    private String shareName() {
+        if (design.layout().esxi() && entries.single) {
+            return "SAN1";
+        }
+        return design.isCurrent() ? "File server" : "FS2";
+    }
+
     /// Adds the entries of `storage:`.
     void addEntries(String cluster) {
         String share = kind == StorageLayout.Kind.FILE_SHARE ? "true" : "";
         if (!pooled && !volumes.isEmpty()) {
             String name = SimulationCoverage.usesStandIn(design)
                     ? STAND_IN
-                    : share.isEmpty() ? "SAN" + entries.clusters.size() : design.isCurrent() ? "File server" : "FS2";
+                    : share.isEmpty() ? "SAN" + entries.clusters.size() : shareName();
             String owner = design.isCurrent() && share.isEmpty() ? entries.name(cluster) : "";
             entries.storage.add(Page.map("name", name, "cluster", owner, "share", share, "volumes", sharedVolumes()));
         }

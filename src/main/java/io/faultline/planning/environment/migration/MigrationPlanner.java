@@ -145,8 +145,8 @@ final class MigrationPlanner {
             add(
                     Kind.HOSTS,
                     "Rebuild " + hosts() + " with Windows Server " + windows,
-                    "Each host must be emptied first, which uses up failover capacity. Ask the vendor whether the "
-                            + "hardware is certified for this version.");
+                    "Rebuilding erases a host, so its VMs run on temporary ESXi hosts until they are converted. Ask "
+                            + "the vendor whether the hardware is certified for this version.");
         }
         add(
                 Kind.STORAGE,

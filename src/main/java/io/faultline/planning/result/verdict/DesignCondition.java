@@ -29,7 +29,9 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
         /// A replication setting on which the calculated RPO rests.
         SETTING,
         /// The conversion of VMware VMs.
-        CONVERSION
+        CONVERSION,
+        /// Hosts that run the VMware VMs while their own hosts are rebuilt.
+        INTERIM
     }
 
     /// Returns what a change requires beyond its lines on the bill. These do not state how near the second site must

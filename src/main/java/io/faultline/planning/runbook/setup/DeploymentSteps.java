@@ -90,7 +90,7 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
     private StepPlan install(String title, List<HostId> hosts, String warning, String expected) {
         var work = new ManualWork.InstallHosts(
                 hosts.stream().map(context.target()::host).toList());
-        return StepPlan.manual(
+                return StepPlan.manual(
                         title,
                         RunbookContext.hostNames(hosts),
                         warning + "Install Windows Server "
@@ -123,7 +123,7 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
                         "Rebuild the ESXi hosts" + site,
                         kept,
                         "Rebuilding erases a host. First back up all its VMs, also those that are off or out of scope, and move them to "
-                                + "temporary hosts and storage. Hyper-V cannot use VMFS or vSAN datastores. ",
+                                + "the temporary ESXi hosts (see the preconditions). Hyper-V cannot use VMFS or vSAN datastores. ",
                         "Each host runs Hyper-V, and the VMs are available for conversion."));
             }
         }
@@ -146,8 +146,25 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
                 (converts
                                 ? "Convert each VM with Virtual Machine Manager or another conversion tool. Plan an outage for each."
                                 : "Use Move-VM, export and import, or a restore. Remove a VM's role from its old cluster first, and check any replication afterwards.")
-                        + " Take one VM at a time, keep its name, and use its Host and Folder in the VM list.",
+                        + " Take one VM at a time, keep its name, and use its Host and Folder in the VM list."
+                        + (converts && context.today().requires(ChangeKind.PROCESSOR_COMPATIBILITY)
+                                ? " Before its first start on Hyper-V, enable processor compatibility mode (Set-VMProcessor "
+                                        + "-CompatibilityForMigrationEnabled $true), which saves a second outage."
+                                : "")
+                        + spareHosts(),
                 "Every VM runs on a host of the design.");
+    }
+
+    /// Explains the production hosts that the VM list does not name.
+    private String spareHosts() {
+        List<String> empty = context.productionHosts().stream()
+                .filter(host -> context.vmsOn(host).isEmpty())
+                .map(HostId::name)
+                .toList();
+        return empty.isEmpty()
+                ? ""
+                : " No VM is placed on " + String.join(", ", empty)
+                        + ": the VMs fit on the other hosts, and this capacity is for failover, maintenance and growth.";
     }
 
     private StepPlan importStoppedVms() {

@@ -42,7 +42,9 @@ final class SettingSteps {
     void addTo(SetupSequence sequence) {
         StartingPoint today = context.today();
         if (today.requires(ChangeKind.PROCESSOR_COMPATIBILITY)) {
-            sequence.add(ChangeKind.PROCESSOR_COMPATIBILITY, compatibilityMode());
+            sequence.add(
+                    ChangeKind.PROCESSOR_COMPATIBILITY,
+                    today.isVmware() ? checkCompatibilityMode() : compatibilityMode());
         }
         today.change(ChangeKind.MIGRATION_AUTHENTICATION)
                 .filter(_ -> !context.design().values().isNo(ScenarioField.DOMAIN))
@@ -101,6 +103,24 @@ final class SettingSteps {
                                     state.vm(vm.id()).spec().policy().possibleOwners();
                             return owners.isEmpty() || owners.containsAll(hosts);
                         }))
+                .toList();
+    }
+
+    /// A converted VM gets the setting while it is off for the conversion.
+    private List<StepPlan> checkCompatibilityMode() {
+        return context.batches(context.vms()).stream()
+                .map(batch -> new StepPlan("Check processor compatibility mode on " + batch.title(), location)
+                        .note("It was enabled during the conversion. A VM that lacks it must be shut down to get it.")
+                        .hosts(hosts)
+                        .forEach(VmLoop.continuing(batch.vms())
+                                .findPrimary("$hosts")
+                                .run("if (-not (Get-VMProcessor -VM $vm).CompatibilityForMigrationEnabled) "
+                                        + "{ throw 'Processor compatibility mode is off.' }"))
+                        .expect(
+                                "Each VM has processor compatibility mode.",
+                                "VMs",
+                                batch.vms(),
+                                (state, vm) -> state.vm(vm.id()).spec().hardware().compatible()))
                 .toList();
     }
 

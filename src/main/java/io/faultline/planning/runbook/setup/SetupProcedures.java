@@ -1,4 +1,5 @@
 package io.faultline.planning.runbook.setup;
+import io.faultline.planning.result.verdict.DesignCondition;
 
 import io.faultline.advisor.Piece;
 import io.faultline.blueprint.BlueprintTree;
@@ -161,6 +162,9 @@ public final class SetupProcedures {
                 .filter(line -> !line.disputed() && !BILLED_WORK.contains(line.kind()))
                 .map(SetupProcedures::delivery)
                 .forEach(conditions::add);
+        context.assessed().conditions().stream()
+                .filter(condition -> condition.kind() == DesignCondition.Kind.INTERIM)
+                .forEach(condition -> conditions.add(condition.detail()));
         // The bill lists replacement hosts, but not which ones they replace.
         changes.stream()
                 .filter(change -> isPrecondition(change)

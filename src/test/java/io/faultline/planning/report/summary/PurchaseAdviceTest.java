@@ -64,7 +64,8 @@ class PurchaseAdviceTest {
                         imported("Intel Xeon Gold 6434", 4, 20, 12, settled + "policy: {vcpusPerCore: 4}")))
                 .allSatisfy(summary -> assertThat(summary.designs().getFirst().conditions())
                         .extracting(DesignCondition::text)
-                        .containsExactly("Convert the VMs from VMware."));
+                        .containsExactly(
+                                "Convert the VMs from VMware.", "Provide temporary ESXi hosts for the conversion."));
     }
 
     @Test

@@ -1,0 +1,95 @@
+package io.faultline.planning.runbook;
+
+import static io.faultline.planning.environment.TestInventories.GB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Told;
+import io.faultline.planning.environment.Environment;
+import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.inventory.Inventory;
+import io.faultline.planning.inventory.InventoryHost;
+import io.faultline.planning.inventory.InventorySource;
+import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.inventory.InventoryVolume;
+import io.faultline.planning.inventory.InventoryVolume.Kind;
+import io.faultline.planning.simulation.DesignBlueprint;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Standalone ESXi hosts that share a datastore, from the import to the runbook.
+@NullMarked
+class LeavingVmwareTest {
+
+    private static final String NEEDS = "needs: {unplannedHostFailure: yes, plannedHostMaintenance: yes}\n";
+
+    private static Environment environment(String datastore, String answers) {
+        List<InventoryHost> hosts = List.of(
+                new InventoryHost("esx0", "", "", 128 * GB, "Intel Xeon Gold 6130", 2, 32, 64, true),
+                new InventoryHost("esx1", "", "", 128 * GB, "Intel Xeon Gold 6330", 2, 32, 64, true));
+        List<InventoryVm> vms = IntStream.range(0, 4)
+                .mapToObj(index -> new InventoryVm(
+                        "App" + index,
+                        "esx" + index % 2,
+                        "",
+                        InventoryVm.Status.RUNNING,
+                        40 * GB,
+                        2,
+                        new InventoryVm.Disks(50 * GB, null, null, datastore),
+                        null,
+                        "",
+                        InventoryVm.Settings.UNKNOWN))
+                .toList();
+        List<InventoryVolume> volumes = List.of(
+                new InventoryVolume("array", "", 4096 * GB, null, Kind.SHARED),
+                new InventoryVolume("boot", "", 900 * GB, null, Kind.LOCAL));
+        return TestInventories.environment(
+                new Inventory(InventorySource.LIVE_OPTICS, List.of(), hosts, vms, volumes, List.of()), answers);
+    }
+
+    private static String runbook(String answers) {
+        Runbook runbook = ExampleRunbook.run(environment("array", answers).scenario());
+        assertThat(runbook.steps()).noneMatch(step -> step.status() == RunbookStep.Status.FAILED);
+        return RunbookMarkdown.write(runbook);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"array, YES", "'', YES", "boot, UNKNOWN"})
+    void aDatastoreOfSeveralHostsIsSharedStorage(String datastore, Told expected) {
+        Environment environment = environment(datastore, NEEDS);
+
+        assertThat(environment.cluster().have().sharedStorage()).isEqualTo(expected);
+        assertThat(environment.assumptions().toString().contains("on local disks"))
+                .isEqualTo(expected == Told.UNKNOWN);
+    }
+
+    @Test
+    void theArrayHasItsNameFromTheDesignToday() {
+        assertThat(DesignBlueprint.write("Today", List.of(environment("array", NEEDS).current())))
+                .contains("SAN1")
+                .doesNotContain("File server");
+    }
+
+    @Test
+    @Tag("long")
+    void reusedHostsNeedTemporaryOnesAndEachVmStopsOnce() {
+        assertThat(runbook(NEEDS + "target: {strategy: extend, hosts: 3}"))
+                .containsSubsequence(
+                        "Provide temporary ESXi hosts for 160 GB",
+                        "Rebuild the ESXi hosts",
+                        "Before its first start on Hyper-V, enable processor compatibility mode",
+                        "No VM is placed on HV03",
+                        "Check processor compatibility mode")
+                .doesNotContain("Enable processor compatibility mode on");
+    }
+
+    @Test
+    @Tag("long")
+    void replacedHostsNeedNoTemporaryOnes() {
+        assertThat(runbook(NEEDS + "target: replace")).doesNotContain("temporary ESXi hosts");
+    }
+}
