@@ -3,7 +3,8 @@ package io.faultline.advisor.facts;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.figure.Figure;
 
-/// The operating system of the hosts. Without a stated version, the newest is assumed.
+/// The operating system of the hosts. Without a stated version, the newest is assumed. It counts as stated for ESXi
+/// hosts, which a design rebuilds with it.
 ///
 /// Present always.
 public record DesignWindows(

@@ -1,6 +1,7 @@
 package io.faultline.planning.report;
 
 import io.faultline.advisor.Advice;
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Sentence;
 import io.faultline.planning.report.ReportBlock.Bullet;
@@ -59,15 +60,20 @@ record OptionSections(SectionWriter out, Advice advice, Function<Sentence, Strin
                         .toList());
     }
 
+    /// The wording of a change depends on its design, which may have one site or two.
+    private static boolean isSame(Change change, Change other) {
+        return change.text().equals(other.text())
+                || (!change.values().equals(Holdings.UNKNOWN) && change.values().equals(other.values()));
+    }
+
     private static TableRow option(DesignResult option, DesignResult chosen, boolean selected) {
         boolean unswept = !chosen.failures().isEmpty() && option.failures().isEmpty();
         boolean calculated = option.requirements().stream()
                 .anyMatch(verdict -> verdict.simulated().isEmpty());
         String none = option.questions().isEmpty() ? "none" : "none so far";
-        List<String> shared = chosen.changes().stream().map(Change::text).toList();
         List<String> own = option.changes().stream()
+                .filter(change -> chosen.changes().stream().noneMatch(other -> isSame(change, other)))
                 .map(Change::text)
-                .filter(text -> !shared.contains(text))
                 .collect(Collectors.toCollection(ArrayList::new));
         if (own.size() < option.changes().size()) {
             int common = option.changes().size() - own.size();

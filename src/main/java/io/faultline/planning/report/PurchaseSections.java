@@ -8,9 +8,11 @@ import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseNote;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,13 +77,21 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
         out.prose(BillOfMaterialsText.fallbackPrices(part).strip());
     }
 
-    /// Leaves out the notes that only concern entering prices.
+    /// Leaves out the notes that only concern entering prices. A sentence is written once for each kind of item.
     void notes() {
         out.section("Notes on the purchases");
-        out.bullets(bill.items().stream()
-                .filter(item -> !item.note().isEmpty())
-                .map(item -> item.title() + ": " + BillOfMaterialsText.note(bill, item))
-                .toList());
+        Set<List<String>> written = new HashSet<>();
+        List<String> notes = new ArrayList<>();
+        for (BillLine item : bill.items()) {
+            String note = item.note().isEmpty() ? "" : BillOfMaterialsText.note(bill, item);
+            String unsaid = Stream.of(note.split("(?<=\\.) (?=[A-Z])", -1))
+                    .filter(sentence -> written.add(List.of(item.title(), sentence)))
+                    .collect(Collectors.joining(" "));
+            if (!unsaid.isEmpty()) {
+                notes.add(item.title() + ": " + unsaid);
+            }
+        }
+        out.bullets(notes);
     }
 
     /// Marks the amount of an item that is still to be confirmed, so that the column adds up to the total.

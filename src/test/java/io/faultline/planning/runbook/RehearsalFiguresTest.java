@@ -18,7 +18,7 @@ class RehearsalFiguresTest {
     void aSiteFailoverCountsEachVmOnceAndNamesItsTargets() {
         assertThat(siteFailover().run(_ -> true).verdict())
                 .containsPattern("^Passed: 6 of 6 running at the second site after 16 min \\d+ s; target 1 h\\. "
-                        + "Data lost: up to [0-5] min \\d+ s of changes; target 15 min\\.");
+                        + "Data lost in this run: [0-5] min \\d+ s of changes; target 15 min\\.");
     }
 
     @Test
@@ -56,7 +56,7 @@ class RehearsalFiguresTest {
                         .run(_ -> true)
                         .verdict())
                 .startsWith("Failed")
-                .contains("Data lost: up to 3", "Missed the RPO of 15 min: VM01, ");
+                .contains("Data lost in this run: 3", "Missed the RPO of 15 min: VM01, ");
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware.Strategy;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.ArchitectureFact;
 import io.faultline.advisor.facts.DesignLayout;
 import io.faultline.advisor.facts.DesignPolicy;
@@ -71,11 +72,11 @@ public final class PlatformFigures {
         if (policy.headroomPercent().isEmpty()) {
             figures.add(new ArchitectureFact.DefaultHeadroom(policy.newHardwareHeadroomPercent()));
         }
-        figures.add(support(false, stated.get(WINDOWS)));
-        // New hosts and nodes of the same cluster run the version of the primary site.
+        figures.add(support(false, knownVersion(stated)));
+        // New hosts, rebuilt hosts and nodes of the same cluster run the version of the primary site.
         if (context.topology.secondaryHosts() > 0
                 && (stated.has(SECOND_SITE_WINDOWS)
-                        || !(context.isSecondSiteProposed() || context.topology.stretched()))) {
+                        || !(context.isSecondSiteProposed() || context.topology.stretched() || areAllHostsInstalled()))) {
             figures.add(
                     support(true, stated.get(SECOND_SITE_WINDOWS)),
                     requirement -> context.topology.stretched() || requirement.usesSecondSite());
@@ -118,6 +119,23 @@ public final class PlatformFigures {
                 local == 0 ? 0 : context.values.count(CAPACITY_DRIVES) * context.stated(CAPACITY_DRIVE_SIZE));
     }
 
+    /// Returns the stated version, or else the assumed one if the design installs it and the bill licenses it.
+    private Optional<WindowsVersion> knownVersion(Holdings stated) {
+        return areHostsRebuilt() ? Optional.of(context.values.get(WINDOWS)) : stated.get(WINDOWS);
+    }
+
+    private boolean areHostsRebuilt() {
+        return context.design.layout().esxi() && !context.design.isCurrent();
+    }
+
+    /// Hosts of a second site that the inventory does not list keep their operating system.
+    private boolean areAllHostsInstalled() {
+        return areHostsRebuilt()
+                && (context.topology.secondaryHosts() == 0
+                        || !context.values.given().has(SECOND_SITE_HOSTS)
+                        || context.design.scenario().actual().hasHostsAt(false));
+    }
+
     private DesignWindows windows(Holdings stated) {
         WindowsVersion version = context.values.get(WINDOWS);
         Optional<WindowsVersion> second =
@@ -127,10 +145,13 @@ public final class PlatformFigures {
                 .reduce(context.stated(HOST_MEMORY), Math::max);
         return new DesignWindows(
                 version.toString(),
-                stated.has(WINDOWS),
+                knownVersion(stated).isPresent(),
                 second.map(WindowsVersion::toString).orElse(""),
                 second.orElse(version).functionalLevel() - version.functionalLevel(),
-                stated.datacenterEdition(),
+                // Unless Standard is stated, the bill licenses rebuilt hosts for Datacenter.
+                stated.datacenterEdition() == Told.UNKNOWN && areAllHostsInstalled()
+                        ? Told.YES
+                        : stated.datacenterEdition(),
                 stated.told(DOMAIN),
                 context.stated(LARGEST_VM),
                 largestHost);

@@ -85,7 +85,10 @@ final class HostPurchases {
                 : "";
         models.forEach((model, hosts) -> {
             var host = new HostSpecification(site, hosts.getFirst());
-            list.add(site.line(PurchaseKind.HOST, site.ifCounted(hosts.size()), host.sizes(), model, note)
+            String cores = host.hasSuccessorProcessor()
+                    ? " The cores are a minimum, based on the present hosts. If the nearest current model has more, license those too."
+                    : "";
+            list.add(site.line(PurchaseKind.HOST, site.ifCounted(hosts.size()), host.sizes(), model, note + cores)
                     .withPricedAs(host.pricedAs()));
         });
     }

@@ -37,11 +37,17 @@ record HostSpecification(SiteHosts site, DesignHost host) {
     String text() {
         Optional<Integer> sockets = sockets();
         return describe(
-                sockets,
+                cores(sockets) + (hasSuccessorProcessor() ? " or more" : ""),
                 processor()
                         .map(name -> fits(name, socketCount(sockets, site.cores(host)))
                                 ? name
                                 : ProcessorName.of(name.processor())));
+    }
+
+    /// Returns whether the cores were sized for a discontinued processor, whose successor may not offer that number.
+    boolean hasSuccessorProcessor() {
+        return site.cores(host) > 0
+                && host.sizedLike().filter(old -> !old.equals(host.processor())).isPresent();
     }
 
     /// A model has a fixed number of cores, so that of the owned hosts suits only a host with as many per socket.
@@ -79,7 +85,7 @@ record HostSpecification(SiteHosts site, DesignHost host) {
     String pricedAs() {
         // Hosts of unknown size may differ between the sites.
         String where = site.memory(host) == 0 && !site.primary() ? " (second site)" : "";
-        return PurchaseKind.HOST.priceName(describe(site.sockets(host), plannedProcessor()) + where);
+        return PurchaseKind.HOST.priceName(describe(cores(site.sockets(host)), plannedProcessor()) + where);
     }
 
     /// Returns the sockets of the owned hosts if this one is like them and the bill has the licenses for them.
@@ -94,11 +100,11 @@ record HostSpecification(SiteHosts site, DesignHost host) {
                                 == CoreLicenses.forHost(Optional.empty(), cores));
     }
 
-    private String describe(Optional<Integer> sockets, Optional<ProcessorName> processor) {
+    private String describe(String cores, Optional<ProcessorName> processor) {
         long memory = site.memory(host);
         return String.join(
                 ", ",
-                cores(sockets),
+                cores,
                 processor.map(ProcessorName::display).orElse("processor not specified"),
                 memory > 0 ? Phrases.size(memory) + " of memory" : "memory not specified",
                 adapters());

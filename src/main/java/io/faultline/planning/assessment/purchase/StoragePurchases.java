@@ -78,7 +78,8 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
         String content = alike.getFirst().known()
                 ? (shared
                                 ? "The cluster stores " + Units.storage(required.getSum())
-                                : "A host stores up to " + Units.storage(required.getMax()))
+                                : (alike.size() == 1 ? names(alike) + " stores " : "A host stores up to ")
+                                        + Units.storage(required.getMax()))
                         + contents() + ". "
                 : "The size of these VMs' disks is not specified. ";
         String note = content + unitNote(total) + (shared ? "" : assumedShares());

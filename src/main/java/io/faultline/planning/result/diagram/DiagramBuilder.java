@@ -3,7 +3,6 @@ package io.faultline.planning.result.diagram;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.HostStorage;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.ReplicaTarget;
@@ -174,7 +173,8 @@ final class DiagramBuilder {
     private DiagramLayer hosts(boolean primary, String arrangement, ScenarioField<Integer> count) {
         LongSummaryStatistics memory = design.hosts().stream()
                 .filter(host -> host.primarySite() == primary)
-                .mapToLong(DesignHost::memoryBytes)
+                // Hosts report slightly less than is installed. The bill rounds in the same way.
+                .mapToLong(host -> Math.ceilDiv(host.memoryBytes(), 1L << 30) << 30)
                 .summaryStatistics();
 
         String size = Units.size(memory.getMin())

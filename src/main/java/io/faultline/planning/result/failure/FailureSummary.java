@@ -39,9 +39,9 @@ public final class FailureSummary {
         List<VmOutcome> recovered = vms.stream().filter(VmOutcome::isRecovered).toList();
         if (!recovered.isEmpty()) {
             Duration time = longest(recovered.stream().flatMap(vm -> vm.recovery().stream()));
-            Duration loss = longest(recovered.stream().map(VmOutcome::dataLoss));
-            String times =
-                    " within " + time(time) + (loss.isZero() ? "" : " with up to " + time(loss) + " of data loss");
+            // The loss of one run depends on its moment, so its amount would compete with the worst case of a verdict.
+            boolean lossless = recovered.stream().allMatch(vm -> vm.dataLoss().isZero());
+            String times = " within " + time(time) + (lossless ? "" : " with data loss");
             phrases.add(Plural.grouped(recovered.size(), "VM")
                     + (recovered.size() == 1 ? " returns" : " return")
                     + (withTimes ? times : ""));

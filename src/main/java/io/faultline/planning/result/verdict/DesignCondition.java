@@ -37,6 +37,9 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
     /// Returns what a change requires beyond its lines on the bill. These do not state how near the second site must
     /// be, how VMs move to another processor vendor, or the resiliency that drives were sized for.
     public static Optional<DesignCondition> of(Change change) {
+        if (change.piece() == Piece.SETTING && change.values().has(ScenarioField.NEW_HOSTS)) {
+            return Optional.empty(); // The lines of the new hosts name their processor.
+        }
         String rule = change.causes().stream().map(Check::rule).findFirst().orElse("");
         if (!change.isOnBill()
                 || change.values().has(ScenarioField.ROUND_TRIP)

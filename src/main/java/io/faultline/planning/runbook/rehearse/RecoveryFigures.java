@@ -188,7 +188,7 @@ final class RecoveryFigures {
                 .filter(this::isRunning)
                 .map(VmOutcome::lost)
                 .max(Comparator.naturalOrder())
-                .map(lost -> (lost.isZero() ? "No data lost" : "Data lost: up to " + format(lost) + " of changes")
+                .map(lost -> (lost.isZero() ? "No data lost" : "Data lost in this run: " + format(lost) + " of changes")
                         + target(limits.rpo()));
     }
 

@@ -13,6 +13,7 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageDemand;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VendorUnits;
+import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.bill.Bill;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
@@ -157,7 +158,7 @@ public final class StorageChainBuilder {
                 points < REMAINDER ? 0 : points,
                 ordered > 0,
                 stated + ordered);
-        add(Kind.DATA, primary ? "VM disks today" : "Replicated VM disks today", sum.today());
+        addDisks(sum.today());
         addAllowances(sum);
         addSiteTotal(sum.total());
         if (stated > 0) {
@@ -170,6 +171,20 @@ public final class StorageChainBuilder {
             return chain(sum, shortage(sum, stated + ordered) + (hosts.size() > 1 ? perHost : ""));
         }
         return chain(sum, "The existing hosts must hold " + (ordered > 0 ? "the rest" : "this") + ", plus free space.");
+    }
+
+    /// A second instance of an application needs space at the second site, but no initial replication.
+    private void addDisks(long bytes) {
+        Predicate<VmGroup> unreplicated = group -> group.usesSecondSite() && group.hasOnlySecondInstance();
+        long instances = primary ? 0 : Math.min(bytes, demand.replicatedBytes(unreplicated));
+        if (instances == 0) {
+            add(Kind.DATA, primary ? "VM disks today" : "Replicated VM disks today", bytes);
+        } else if (bytes - instances < REMAINDER) {
+            add(Kind.DATA, "Disks of the second application instances", bytes);
+        } else {
+            add(Kind.DATA, "Replicated VM disks today", bytes - instances);
+            add(Kind.COPIES, "+ Second application instances (not replicated)", bytes);
+        }
     }
 
     private void addAllowances(CapacitySum sum) {

@@ -1,6 +1,7 @@
 package io.faultline.planning.report.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
@@ -16,8 +17,10 @@ import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.hardware.StorageChain;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.search.Assessor;
+import io.faultline.planning.search.sizing.StorageChainBuilder;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -106,6 +109,49 @@ class PurchaseAdviceTest {
                 .startsWith("Each host restart needs a storage resync.", "Not recommended. Host failure loses data.");
     }
 
+    @Test
+    void theProcessorOfNewHostsIsOnTheBillWithItsCoresAsAMinimum() {
+        DesignResult design = imported(OLD, 4, 20, 1, HOST + SAN).designs().getFirst();
+        BillLine host = PurchaseList.of(design.design(), design.changes()).getFirst();
+        assertThat(host.specification()).startsWith("2 sockets × 8 cores or more, Intel Granite Rapids");
+        assertThat(host.pricedAs()).doesNotContain("or more");
+        assertThat(design.conditions()).noneMatch(condition -> condition.text().startsWith("Order the new hosts"));
+        assertThat(design.bill().lines()).noneMatch(line -> line.note().contains("datacenterEdition"));
+
+        DesignResult current =
+                imported("Intel Xeon Gold 6434", 4, 20, 1, HOST + SAN).designs().getFirst();
+        assertThat(current.bill().lines()).noneMatch(line -> line.specification().contains("or more"));
+    }
+
+    @Test
+    void onlyHostsThatAreNotRebuiltAreAskedForTheirVersion() {
+        String sites = """
+                needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 0s, rto: 4h}}
+                have: {sharedStorage: yes, secondSite: yes, roundTrip: 2ms, domain: yes%s}
+                """;
+        assertThat(questions(imported(OLD, 3, 6, 10, sites.formatted("")))).doesNotContain("Windows Server version", "Datacenter");
+        assertThat(questions(typed(sites.formatted(", hosts: 3")))).contains("Which Windows Server version");
+    }
+
+    @Test
+    void theFiguresOfOneDesignAgree() {
+        DesignResult design = imported(OLD, 3, 12, 10, """
+                needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 15m, rto: 4h}}
+                have: {sharedStorage: yes, secondSite: yes, secondSiteCapacity: no, betweenSites: 1Gbit/s, writes: 5MB/s}
+                workloads: [{name: Directory, kind: domainController, match: [App0, App1]}]
+                """).designs().getFirst();
+        assertThat(PurchaseSummary.of(design, true)).contains("512 GB").doesNotContain("511");
+        assertThat(StorageChainBuilder.of(design.design(), design.bill()).getLast().steps())
+                .extracting(StorageChain.Step::label, StorageChain.Step::bytes)
+                .startsWith(
+                        tuple("Replicated VM disks today", 10 * (128L << 30)),
+                        tuple("+ Second application instances (not replicated)", 12 * (128L << 30)));
+    }
+
+    private static String questions(AssessmentSummary summary) {
+        return summary.designs().stream().map(DesignResult::questions).toList().toString();
+    }
+
     /// Assesses hosts of 16 cores with running VMs of 16 vCPUs, and one more VM that is off.
     private static AssessmentSummary imported(String processor, int hosts, int vms, long terabytes, String yaml) {
         var disks = new InventoryVm.Disks(128L << 30, null, null, "");
@@ -114,7 +160,7 @@ class PurchaseAdviceTest {
                 List.of(),
                 IntStream.range(0, hosts)
                         .mapToObj(host ->
-                                new InventoryHost("esx" + host, "Prod", "", 512L << 30, processor, 2, 16, 32, true, 40))
+                                new InventoryHost("esx" + host, "Prod", "", (512L << 30) - (100L << 20), processor, 2, 16, 32, true, 40))
                         .toList(),
                 IntStream.rangeClosed(0, vms)
                         .mapToObj(vm -> new InventoryVm(

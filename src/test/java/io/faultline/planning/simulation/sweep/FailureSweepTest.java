@@ -136,7 +136,7 @@ class FailureSweepTest {
                     .allSatisfy(vm -> assertThat(vm.dataLoss()).isBetween(Duration.ofSeconds(1), Duration.ofMinutes(6)))
                     .extracting(VmOutcome::vm)
                     .containsExactlyInAnyOrderElementsOf(AWKWARD_NAMES);
-            assertThat(result.note()).contains("operator, who acts 15 min after");
+            assertThat(result.note()).contains("operator. The decision and the failover take 15 min.");
         }
     }
 
