@@ -105,9 +105,9 @@ class AdviseOutputTest {
         assertThat(environment.path("outOfScope").toString()).isEqualTo("[\"Web1\"]");
         assertThat(environment.at("/leavingVmware/vms/0/support").asString()).isEqualTo("unknown");
         String summary = environment.at("/leavingVmware/summary").asString();
-        assertThat(summary).contains("rebuild 2 ESXi hosts and convert 1 VM with 100 GB");
+        assertThat(summary).contains("rebuild 2 ESXi hosts and convert 1 VM with 100 GiB");
         assertThat(withInventory(scenario, "--format", "markdown").out())
-                .contains("rebuild 2 ESXi hosts and convert 1 VM with 100 GB", "Remove VMware Tools");
+                .contains("rebuild 2 ESXi hosts and convert 1 VM with 100 GiB", "Remove VMware Tools");
     }
 
     @Test
