@@ -5,6 +5,7 @@ import io.faultline.planning.report.ReportBlock.DiagramSite;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.diagram.DiagramLayer;
 import io.faultline.planning.result.verdict.VerdictState;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -29,6 +30,40 @@ public final class ReportJson {
     private ReportJson() {}
 
     public static String write(Report report) {
+        return JSON.writeValueAsString(tree(report));
+    }
+
+    /// Writes a report with what the facilitator entered for it, from which the next version starts.
+    public static String write(Report report, DecisionNotes entered) {
+        ObjectNode root = tree(report);
+        ObjectNode notes = root.putObject("notes")
+                .put("decidedBy", entered.decidedBy())
+                .put("reason", entered.reason())
+                .put("objections", entered.objections());
+        entered.review().ifPresent(date -> notes.put("review", date.toString()));
+        return JSON.writeValueAsString(root);
+    }
+
+    /// Reads what was entered for a stored report. A report of an earlier release has no entries.
+    public static DecisionNotes readNotes(String json) {
+        JsonNode notes;
+        try {
+            notes = JSON.readTree(json).path("notes");
+        } catch (JacksonException _) {
+            throw new IllegalArgumentException("The stored report is not valid JSON.");
+        }
+        return new DecisionNotes(
+                "",
+                Optional.empty(),
+                text(notes, "decidedBy"),
+                text(notes, "reason"),
+                text(notes, "objections"),
+                Optional.ofNullable(notes.get("review")).map(date -> LocalDate.parse(date.asString())),
+                List.of(),
+                List.of());
+    }
+
+    private static ObjectNode tree(Report report) {
         ObjectNode root = JSON.createObjectNode()
                 .put("version", VERSION)
                 .put("title", report.title())
@@ -41,7 +76,7 @@ public final class ReportJson {
         }
         report.vmTable().ifPresent(table -> writeVmTable(table, root.putObject("vmTable")));
         report.billOfMaterials().ifPresent(bill -> root.set("billOfMaterials", BillOfMaterialsJson.write(bill)));
-        return JSON.writeValueAsString(root);
+        return root;
     }
 
     /// Reads a stored report.

@@ -61,13 +61,10 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
         if (unprotected(ours) < unprotected(theirs)) {
             found.add("meets the " + need + " requirement for more VMs");
         }
-        // The figures of different workloads cannot be compared.
-        if (ours.title().equals(theirs.title())) {
-            shorter(ours.rpo(), theirs.rpo())
-                    .ifPresent(figures -> found.add("loses less data in a " + need + " (RPO " + figures + ")"));
-            shorter(ours.rto(), theirs.rto())
-                    .ifPresent(figures -> found.add("has less downtime in a " + need + " (RTO " + figures + ")"));
-        }
+        shorter(ours.rpo(), theirs.rpo())
+                .ifPresent(figures -> found.add("loses less data in a " + need + " (RPO " + figures + ")"));
+        shorter(ours.rto(), theirs.rto())
+                .ifPresent(figures -> found.add("has less downtime in a " + need + " (RTO " + figures + ")"));
     }
 
     private static Optional<String> shorter(Optional<RecoveryFigure> ours, Optional<RecoveryFigure> theirs) {

@@ -11,7 +11,7 @@ import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.result.verdict.VmCoverage;
 import io.faultline.units.Units;
-import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// @param figure the result in a few words, such as `RPO 9 min, RTO 45 min`
 /// @param problem why it is not met, or the open question; otherwise empty
 /// @param coverage of the workloads that the title stands for
-/// @param verdicts one for each workload, starting with the one whose figures are shown
+/// @param verdicts one for each workload, starting with the worst
 public record RequirementSummary(
         Need need,
         String title,
@@ -39,8 +39,10 @@ public record RequirementSummary(
 
     private static final Comparator<RequirementSummary> WORST_FIRST = Comparator.comparing(RequirementSummary::state)
             .thenComparing(summary -> !summary.coverage().unprotected().isEmpty())
+            .thenComparingDouble(summary -> summary.missesTarget() ? summary.shareOfTarget() : 0)
+            .thenComparingLong(RequirementSummary::downtime)
+            .thenComparingLong(summary -> millis(summary.rpo))
             .thenComparingDouble(RequirementSummary::shareOfTarget)
-            .thenComparing(summary -> summary.rto.map(RecoveryFigure::value).orElse(Duration.ZERO))
             .reversed();
 
     static RequirementSummary of(DesignResult design, RequirementVerdict verdict) {
@@ -67,24 +69,29 @@ public record RequirementSummary(
                 List.of(verdict));
     }
 
-    /// Merges the results of the workloads for one need. The one that is worst against its own target stands for all.
+    /// Merges the results of the workloads for one need. A workload that misses its target stands for all. Otherwise
+    /// the figures are the greatest data loss and the longest downtime, each with the name of its workload.
     static RequirementSummary merge(List<RequirementSummary> workloads, int workloadsInDesign) {
         List<RequirementSummary> sorted = workloads.stream().sorted(WORST_FIRST).toList();
         RequirementSummary worst = sorted.getFirst();
-        boolean sameForAll =
-                sorted.size() == workloadsInDesign && sorted.stream().allMatch(worst::covers);
+        List<RequirementSummary> compared = worst.missesTarget() || worst.rpo.isEmpty() ? List.of(worst) : sorted;
+        RequirementSummary slowest = Collections.max(compared, Comparator.comparingLong(RequirementSummary::downtime));
+        RequirementSummary mostLoss = Collections.max(compared, Comparator.comparingLong(one -> millis(one.rpo)));
+        boolean mixed = slowest.downtime() > worst.downtime() || millis(mostLoss.rpo) > millis(worst.rpo);
+        boolean forAll =
+                mixed || (sorted.size() == workloadsInDesign && sorted.stream().allMatch(worst::covers));
         List<RequirementVerdict> verdicts =
                 sorted.stream().flatMap(summary -> summary.verdicts.stream()).toList();
         return new RequirementSummary(
                 worst.need,
-                sameForAll ? ScenarioTerms.title(worst.need) : worst.title,
+                forAll ? ScenarioTerms.title(worst.need) : worst.title,
                 worst.state,
                 worst.technology,
-                worst.figure,
-                worst.rpo,
-                worst.rto,
+                mixed ? mostLoss.named("RPO", mostLoss.rpo) + ", " + slowest.named("RTO", slowest.rto) : worst.figure,
+                mostLoss.rpo,
+                slowest.rto,
                 worst.problem,
-                sameForAll
+                forAll
                         ? VmCoverage.of(
                                 verdicts,
                                 sorted.stream()
@@ -92,6 +99,25 @@ public record RequirementSummary(
                                         .sum())
                         : worst.coverage,
                 verdicts);
+    }
+
+    /// Returns the result of each workload, starting with the worst.
+    public List<RequirementSummary> byWorkload(DesignResult design) {
+        return verdicts.stream().map(verdict -> of(design, verdict)).toList();
+    }
+
+    private boolean missesTarget() {
+        return state == VerdictState.NOT_MET || shareOfTarget() > 1;
+    }
+
+    /// A recovery whose time is not measured, such as a restore from backup, counts as the slowest.
+    private long downtime() {
+        return rpo.isPresent() && rto.isEmpty() ? Long.MAX_VALUE : millis(rto);
+    }
+
+    private String named(String label, Optional<RecoveryFigure> time) {
+        return label + " " + time.map(RecoveryFigure::text).orElse("not measured") + " ("
+                + verdicts.getFirst().workload() + ")";
     }
 
     /// Returns the verdict with whom it covers, such as `Met for 87 of 92 VMs`.

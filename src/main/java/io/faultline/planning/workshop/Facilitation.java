@@ -20,6 +20,7 @@ import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.Tiers;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventoryJson;
+import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.report.ReportJson;
 import io.faultline.planning.result.failure.SingleFailure;
@@ -363,7 +364,7 @@ public class Facilitation {
     /// @param report   writes the record for the version that it gets
     /// @return the version
     @ForSignedIn
-    public int decide(WorkshopId id, int revision, String design, IntFunction<Report> report) {
+    public int decide(WorkshopId id, int revision, String design, DecisionNotes notes, IntFunction<Report> report) {
         requireStorable("The name of the design", design, LONGEST_DESIGN);
         var version = new AtomicInteger();
         change(id, workshop -> {
@@ -374,7 +375,7 @@ public class Facilitation {
             int frozen = store.workshops().decisions(id).size();
             refuseAt(frozen, MAX_DECISIONS, "decisions per workshop");
             version.set(frozen + 1);
-            String content = StoredText.pack(ReportJson.write(report.apply(frozen + 1)));
+            String content = StoredText.pack(ReportJson.write(report.apply(frozen + 1), notes));
             store.workshops().addDecision(id, new FrozenDecision(frozen + 1, revision, design, store.now()), content);
         });
         return version.get();

@@ -3,6 +3,7 @@ package io.faultline.planning.workshop;
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.access.ForAnyone;
 import io.faultline.account.person.Person;
+import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.report.ReportJson;
 import io.faultline.planning.workshop.Workshop.Participant;
@@ -64,6 +65,15 @@ public class Workshops {
                 .flatMap(_ -> store.workshops().report(id, version))
                 .map(StoredText::unpack)
                 .map(ReportJson::read);
+    }
+
+    /// Returns what the facilitator entered for a frozen record.
+    @ForAnyone
+    public Optional<DecisionNotes> notes(WorkshopId id, int version, BrowserToken browser) {
+        return accessible(id, browser)
+                .flatMap(_ -> store.workshops().report(id, version))
+                .map(StoredText::unpack)
+                .map(ReportJson::readNotes);
     }
 
     private List<Participant> participants(Header workshop, BrowserToken browser) {

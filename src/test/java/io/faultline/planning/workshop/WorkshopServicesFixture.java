@@ -58,7 +58,7 @@ public final class WorkshopServicesFixture {
         var notes = new DecisionNotes("Plan", Optional.empty(), "", reason, "", Optional.empty(), List.of(), List.of());
         Report report = DecisionReport.write(
                 Sample.SCENARIO, Sample.DESIGNS, 0, Optional.empty(), List.of(), Optional.empty(), notes);
-        return facilitation.decide(id, revision, "Failover Clustering", _ -> report);
+        return facilitation.decide(id, revision, "Failover Clustering", DecisionNotes.NONE, _ -> report);
     }
 
     private static final class Sample {

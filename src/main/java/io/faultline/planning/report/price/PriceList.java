@@ -7,10 +7,12 @@ import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The user's prices for all designs of an assessment. They never change the order of the designs.
 ///
@@ -42,13 +44,25 @@ public record PriceList(List<DesignResult> designs, UnitPrices prices) {
         return BillOfMaterials.of("", prices, lines, "", List.of());
     }
 
-    /// Returns the names of the designs that need the item of a row.
-    public List<String> neededBy(PriceRow row) {
-        return designs.stream()
-                .filter(design ->
-                        design.bill().lines().stream().map(PriceKey::of).anyMatch(row.key()::equals))
-                .map(DesignResult::name)
-                .toList();
+    /// Says by which quantity each design multiplies the price of a row, such as `× 4 (Stretch cluster)`.
+    public String quantities(PriceRow row) {
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        for (DesignResult design : designs) {
+            List<BillLine> lines = design.bill().lines().stream()
+                    .filter(line -> PriceKey.of(line).equals(row.key()))
+                    .toList();
+            if (!lines.isEmpty()) {
+                var own = new PriceRow(row.key(), row.name(), BillOfMaterials.of("", prices, lines, "", List.of()));
+                names.computeIfAbsent(own.multiplier(), _ -> new ArrayList<>()).add(design.name());
+            }
+        }
+        return names.entrySet().stream()
+                .map(same -> same.getKey() + " ("
+                        + (designs.size() > 1 && same.getValue().size() == designs.size()
+                                ? "all designs"
+                                : String.join(" and ", same.getValue()))
+                        + ")")
+                .collect(Collectors.joining("; "));
     }
 
     /// Returns, by the name of each design that can be built, its total or the items that prevent one.

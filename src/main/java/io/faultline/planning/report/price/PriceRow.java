@@ -107,6 +107,16 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
         return first(part).recurring() ? "per " + part.period() : "";
     }
 
+    /// Returns what one price pays for, such as `per VM and month`.
+    public String unit() {
+        BillLine item = first(part);
+        if (item.kind() == PurchaseKind.AZURE_RESOURCES) {
+            return period() + " for all VMs";
+        }
+        String unit = item.kind().isLicense() ? "two-core pack" : item.kind().unit();
+        return "per " + unit + (item.recurring() ? " and " + part.period() : "");
+    }
+
     /// Returns the remarks beside the name; may be empty.
     public String remarks(boolean withSites) {
         return Stream.of(withSites ? sites() : "", period(), omission())
@@ -123,6 +133,12 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
     public String quantity() {
         PurchaseKind kind = first(part).kind();
         return count(false) == 0 ? "–" : Units.count(count(false)) + (kind.isCapacity() ? " " + kind.unit() : "");
+    }
+
+    /// Returns the quantity as a factor, with what it leaves out.
+    String multiplier() {
+        String omitted = omission();
+        return count(false) == 0 ? omitted : "× " + quantity() + (omitted.isEmpty() ? "" : ", " + omitted);
     }
 
     /// Says what the quantity and the amount leave out; may be empty.

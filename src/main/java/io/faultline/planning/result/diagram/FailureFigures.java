@@ -11,17 +11,30 @@ import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VerdictText;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The data loss and the downtime of a failure. With a requirement, they are those of the group that does worst against
-/// its own targets.
+/// The data loss and the downtime of a failure. Among the groups with a requirement, they are those of a group that
+/// misses its target, or else the greatest data loss and the longest downtime.
 ///
-/// @param group the name of that group; may be empty
+/// @param dataLossGroup the name of the group that the data loss describes; may be empty
+/// @param downtimeGroup the same for the downtime
 /// @param state of the requirement; empty without one
-public record FailureFigures(Figure dataLoss, Figure downtime, String group, Optional<VerdictState> state) {
+public record FailureFigures(
+        Figure dataLoss, Figure downtime, String dataLossGroup, String downtimeGroup, Optional<VerdictState> state) {
+
+    private static final Duration NO_TIME = ChronoUnit.FOREVER.getDuration();
+
+    /// Orders by the time that is shown. A figure without a time is the worst, and a stricter target breaks a tie.
+    private static final Comparator<Figure> SEVERITY = Comparator.comparing(
+                    (Figure figure) -> figure.result().or(figure::worstCase).orElse(NO_TIME))
+            .thenComparing(figure -> figure.longest().orElse(NO_TIME))
+            .thenComparing(figure -> figure.target().orElse(NO_TIME), Comparator.reverseOrder());
 
     /// One time beside its target.
     ///
@@ -59,13 +72,56 @@ public record FailureFigures(Figure dataLoss, Figure downtime, String group, Opt
                 .isPresent();
     }
 
-    /// Returns the figures of the requirement alone, for a failure that has no result.
-    static Optional<FailureFigures> calculated(Optional<RequirementSummary> required) {
-        return required.filter(summary -> summary.rpo().isPresent())
-                .map(_ -> build(Measurement.missing("Unknown"), Measurement.missing("Unknown"), required));
+    /// Says whom the figures describe; empty without groups.
+    public String scope() {
+        if (dataLossGroup.equals(downtimeGroup)) {
+            return downtimeGroup.isEmpty() ? "" : "Group: " + downtimeGroup;
+        }
+        return "RPO: " + dataLossGroup + "; RTO: " + downtimeGroup;
     }
 
-    static FailureFigures of(FailureImpact impact, Optional<RequirementSummary> required) {
+    /// Returns the figures of the requirement alone, for a failure that has no result.
+    ///
+    /// @param groups the result of each group with a requirement, starting with the worst
+    static Optional<FailureFigures> calculated(List<RequirementSummary> groups) {
+        if (groups.isEmpty() || groups.getFirst().rpo().isEmpty()) {
+            return Optional.empty();
+        }
+        var unknown = Measurement.missing("Unknown");
+        List<FailureFigures> all = groups.stream()
+                .filter(group -> group.rpo().isPresent())
+                .map(group -> build(unknown, unknown, Optional.of(group)))
+                .toList();
+        return Optional.of(worst(all, all));
+    }
+
+    static FailureFigures of(FailureImpact impact, List<RequirementSummary> groups) {
+        if (groups.isEmpty()) {
+            return ofGroup(impact, Optional.empty());
+        }
+        List<FailureFigures> all = groups.stream()
+                .map(group -> ofGroup(impact, Optional.of(group)))
+                .toList();
+        List<FailureFigures> stopped = all.stream()
+                .filter(group ->
+                        impact.stopped().stream().anyMatch(vm -> vm.workload().equals(group.downtimeGroup)))
+                .toList();
+        return worst(all, stopped.isEmpty() ? all : stopped);
+    }
+
+    private static FailureFigures worst(List<FailureFigures> all, List<FailureFigures> affected) {
+        FailureFigures slowest = Collections.max(affected, Comparator.comparing(FailureFigures::downtime, SEVERITY));
+        FailureFigures most = Collections.max(affected, Comparator.comparing(FailureFigures::dataLoss, SEVERITY));
+        FailureFigures loss = SEVERITY.compare(most.dataLoss, slowest.dataLoss) > 0 ? most : slowest;
+        var state = all.getFirst().state;
+        return all.stream()
+                .filter(FailureFigures::isMissed)
+                .findFirst()
+                .orElseGet(() -> new FailureFigures(
+                        loss.dataLoss, slowest.downtime, loss.dataLossGroup, slowest.downtimeGroup, state));
+    }
+
+    private static FailureFigures ofGroup(FailureImpact impact, Optional<RequirementSummary> required) {
         if (impact.stopped().isEmpty()) {
             var none = Measurement.of(Duration.ZERO, words(Duration.ZERO));
             return build(none, none, required);
@@ -115,6 +171,7 @@ public record FailureFigures(Figure dataLoss, Figure downtime, String group, Opt
         Optional<Demand> demand = verdict.map(RequirementVerdict::demand);
         Optional<Duration> rtoTarget = demand.map(Demand::rto).flatMap(Answer::optional);
         Optional<VerdictState> state = required.map(RequirementSummary::state);
+        String group = verdict.map(RequirementVerdict::workload).orElse("");
         return new FailureFigures(
                 figure(
                         dataLoss,
@@ -131,7 +188,8 @@ public record FailureFigures(Figure dataLoss, Figure downtime, String group, Opt
                                 Optional.empty(),
                                 rtoTarget))
                         .orElseGet(() -> figure(downtime, required.flatMap(RequirementSummary::rto), rtoTarget)),
-                verdict.map(RequirementVerdict::workload).orElse(""),
+                group,
+                group,
                 state);
     }
 

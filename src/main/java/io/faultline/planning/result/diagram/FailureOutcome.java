@@ -60,7 +60,10 @@ public record FailureOutcome(
                     Severity.NOT_APPLICABLE,
                     "This design has no " + (part == FailedPart.WITNESS ? "witness" : "WAN link"));
         }
-        Optional<RequirementSummary> required = part.need().flatMap(result::requirement);
+        List<RequirementSummary> required = part.need()
+                .flatMap(result::requirement)
+                .map(summary -> summary.byWorkload(result))
+                .orElse(List.of());
         FailureImpact impact = part.kind().flatMap(result::impact).orElse(null);
         if (impact == null) {
             return new FailureOutcome(

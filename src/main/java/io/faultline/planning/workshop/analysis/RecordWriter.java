@@ -25,6 +25,7 @@ public record RecordWriter(Workshops workshops, Facilitation facilitation, Works
                 designs.inputs().revision(),
                 (designs.inputs().clusters().size() > 1 ? designs.inputs().cluster() + " · " : "")
                         + designs.labels().get(draft.index()),
+                said,
                 version -> draft.write(findings, prices, said.withVersion(version)));
     }
 }

@@ -39,7 +39,7 @@ final class VolumeViews {
         HostId coordinator = volume.coordinator();
         return new VolumeView(
                 volume.id().index(),
-                States.of(state, volume),
+                States.brief(state, volume),
                 null,
                 (volume.isCsv() ? "Cluster Shared Volume on " : "Cluster disk on ") + volume.storage() + ", "
                         + volume.fileSystem(),
@@ -69,7 +69,7 @@ final class VolumeViews {
         }
         return new VolumeView(
                 volume.id().index(),
-                States.of(state, volume),
+                States.brief(state, volume),
                 null,
                 "Shared disk on " + volume.storage() + ", " + volume.fileSystem(),
                 Amounts.used(used, volume.sizeBytes()),

@@ -96,6 +96,15 @@ public final class States {
 
     /// A volume: online, or not, or on its way to another owner.
     public static StateView of(FabricState state, Volume volume) {
+        return of(state, volume, "Offline, no quorum");
+    }
+
+    /// Returns a volume's state for its box on the map, whose description gives the reason.
+    public static StateView brief(FabricState state, Volume volume) {
+        return of(state, volume, "Offline");
+    }
+
+    private static StateView of(FabricState state, Volume volume, String withoutQuorum) {
         VolumeTrouble trouble = volume.trouble();
         boolean up = volume.cluster() == null || state.cluster(volume.cluster()).up();
         if (trouble.lost()) {
@@ -106,7 +115,7 @@ public final class States {
         }
         if (volume.coordinator() == null) {
             return volume.next() == null
-                    ? StateView.cut(Mark.DOWN, up ? "Offline" : "Offline, no quorum")
+                    ? StateView.cut(Mark.DOWN, up ? "Offline" : withoutQuorum)
                     : StateView.of(Mark.BOOTING, "Online Pending");
         }
         if (trouble.full()) {

@@ -4,6 +4,7 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.dialog.Dialog;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.spring.annotation.SpringComponent;
 import io.faultline.course.classes.GuestResult;
 import io.faultline.course.guests.GuestAccess;
@@ -70,6 +71,12 @@ public final class GuestEntry {
     public void signIn(String path) {
         Arrival.returnTo(path);
         UI.getCurrent().navigate(SecurityConfiguration.SIGN_IN);
+    }
+
+    /// Opens the sign-in like [#signIn], but never with the form for learners.
+    public void signInToFacilitate(String path) {
+        Arrival.returnTo(path);
+        UI.getCurrent().navigate(SecurityConfiguration.SIGN_IN, QueryParameters.of("way", SignInView.FACILITATOR));
     }
 
     /// Returns the sentences that tell a guest how long their work is kept; empty for anyone else.

@@ -30,6 +30,9 @@ class SignInView extends Div implements BeforeEnterObserver {
     /// Where a password is asked for whoever was here last.
     static final String WITH_PASSWORD = "/" + SecurityConfiguration.SIGN_IN + "?way=password";
 
+    /// The way of someone who wants to facilitate a workshop.
+    static final String FACILITATOR = "facilitator";
+
     private final TextField name = Doorway.text("Name", "username");
     private final PasswordField password = Doorway.secret("Password", "current-password");
     private final RememberMe remember = new RememberMe();
@@ -64,18 +67,18 @@ class SignInView extends Div implements BeforeEnterObserver {
             event.forwardTo(ChangePasswordView.class);
         } else if (visitor.isIn() && !visitor.isGuest()) {
             event.forwardTo(StartView.class);
-        } else if (!asksForPassword(event) && arrival.lastUsedProfile()) {
+        } else if (!asksFor("password", event) && arrival.lastUsedProfile()) {
             event.forwardTo(ProfileView.class);
-        } else if (!asksForPassword(event) && arrival.isForKeys()) {
+        } else if (!asksFor("password", event) && !asksFor(FACILITATOR, event) && arrival.isForKeys()) {
             event.forwardTo(JoinView.class, QueryParameters.of("way", "back"));
         }
     }
 
-    private static boolean asksForPassword(BeforeEnterEvent event) {
+    private static boolean asksFor(String way, BeforeEnterEvent event) {
         return event.getLocation()
                 .getQueryParameters()
                 .getSingleParameter("way")
-                .filter("password"::equals)
+                .filter(way::equals)
                 .isPresent();
     }
 

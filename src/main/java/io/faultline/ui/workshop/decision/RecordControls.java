@@ -34,10 +34,11 @@ import java.util.function.Consumer;
 final class RecordControls extends Div {
 
     private final FlowState state;
-    private final DecisionForm form = new DecisionForm(DecisionNotes.NONE, 2_000, _ -> {});
+    private final DecisionForm form;
 
     RecordControls(FlowState state, BooleanSupplier pricesValid, BiConsumer<Component, Focusable<?>> showDocument) {
         this.state = state;
+        form = new DecisionForm(previousNotes(state), 2_000, _ -> {});
         addClassNames("flow-row", "record-controls");
         var note = Pieces.span("dim", "");
         note.getElement().setAttribute("role", "status");
@@ -74,6 +75,19 @@ final class RecordControls extends Div {
                                     ? ""
                                     : "The next record will include " + Plural.of(objections, "objection") + "."));
         });
+    }
+
+    /// Returns the entries of the latest version, from which a new one starts.
+    private static DecisionNotes previousNotes(FlowState state) {
+        return state.workshop()
+                .filter(workshop -> state.canEdit() && !workshop.decisions().isEmpty())
+                .flatMap(workshop -> state.services()
+                        .workshops()
+                        .notes(
+                                workshop.id(),
+                                workshop.decisions().getFirst().version(),
+                                state.context().orElseThrow().browser()))
+                .orElse(DecisionNotes.NONE);
     }
 
     private DecisionNotes notes() {

@@ -25,7 +25,7 @@ final class ImpactRow extends Div {
     private final NativeButton source = Pieces.in(Controls.link("", this::openDetails), "impact-source");
     private final HtmlComponent progress = new HtmlComponent("progress");
     private final RecoveryBars bars;
-    private final Span group = Pieces.span("faint", "");
+    private final Span group = Pieces.span("dim", "");
     private String design = "";
     private List<String> details = List.of();
 
@@ -58,9 +58,7 @@ final class ImpactRow extends Div {
         whatIf.setVisible(outcome.figures().isEmpty());
         bars.setVisible(outcome.figures().isPresent());
         group.setText(outcome.figures()
-                .map(FailureFigures::group)
-                .filter(name -> !name.isEmpty())
-                .map(name -> "Group: " + name)
+                .map(FailureFigures::scope)
                 .orElse(""));
         return outcome.figures()
                 .map(figures -> bars.show(figures, outcome.source() == Source.SIMULATED))

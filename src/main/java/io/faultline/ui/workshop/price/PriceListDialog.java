@@ -56,14 +56,14 @@ public final class PriceListDialog extends FlowDialog {
                 new PriceList(state.summary().designs(), state.inputs().given().prices());
         List<PriceRow> rows = list.rows();
         List<List<String>> texts = rows.stream()
-                .map(row -> List.of(row.key().name(), row.name(), neededBy(list, row)))
+                .map(row -> List.of(row.key().name(), row.name(), list.quantities(row)))
                 .toList();
         // A new price leaves the rows in place, so that the next field keeps the focus.
         if (!texts.equals(shownRows)) {
             shownRows = texts;
             fields.clear();
             table.getBody().removeAllRows();
-            rows.forEach(row -> addRow(row, neededBy(list, row)));
+            rows.forEach(row -> addRow(row, list.quantities(row)));
         }
         rows.forEach(row -> fields.computeIfAbsent(row.key(), _ -> field(row))
                 .setPlaceholder(
@@ -76,13 +76,8 @@ public final class PriceListDialog extends FlowDialog {
                 .ifPresent(cheaper -> totals.add(StatusIcon.CONDITION.line(cheaper.sentence())));
     }
 
-    private static String neededBy(PriceList list, PriceRow row) {
-        List<String> names = list.neededBy(row);
-        return names.size() == list.designs().size() ? "All designs" : String.join("; ", names);
-    }
-
-    private void addRow(PriceRow row, String designs) {
-        var name = new Div(new Span(row.name()), Pieces.span("dim", " " + row.period()), Controls.hint(designs));
+    private void addRow(PriceRow row, String quantities) {
+        var name = new Div(new Span(row.name()), Controls.hint("Price " + row.unit() + ": " + quantities));
         Controls.addRow(table, name, fields.computeIfAbsent(row.key(), _ -> field(row)));
     }
 

@@ -68,7 +68,10 @@ final class QuestionInputs {
                         label,
                         property,
                         () -> (target ? Holdings.NEW : state.inputs().given().have()).typeOf(field),
-                        field.suggestions());
+                        field.suggestions(),
+                        field.equals(ScenarioField.SECOND_SITE_HOSTS) && !target
+                                ? "If the second site has no hosts yet, leave this field empty."
+                                : "");
             case PROCESSOR -> ProcessorFields.single(binder, label, cast(property));
             case PROCESSOR_LIST -> ProcessorFields.list(binder, label, cast(property));
             case PURCHASE_LIST -> purchases(cast(property));

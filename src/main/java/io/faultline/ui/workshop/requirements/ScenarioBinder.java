@@ -73,11 +73,25 @@ public final class ScenarioBinder {
             ScenarioProperty<Optional<T>> property,
             Supplier<FieldType<T>> type,
             List<String> suggestions) {
+        return quantity(label, property, type, suggestions, "");
+    }
+
+    /// Creates a field for a figure that cannot be 0.
+    ///
+    /// @param insteadOfZero replaces the error for 0 unless it is empty
+    <T> TextField quantity(
+            String label,
+            ScenarioProperty<Optional<T>> property,
+            Supplier<FieldType<T>> type,
+            List<String> suggestions,
+            String insteadOfZero) {
         String example = suggestions.get((suggestions.size() - 1) / 2);
         var field = new AutosaveField<T>(
                 this,
                 property,
-                text -> QuantityParser.parse(type.get(), text, example),
+                text -> !insteadOfZero.isEmpty() && text.matches("0+")
+                        ? new Typed.Unclear<>(insteadOfZero)
+                        : QuantityParser.parse(type.get(), text, example),
                 value -> QuantityFormat.format(type.get(), value),
                 example.replaceFirst("[\\d. ]+", ""));
         field.addClassName("quantity-field");

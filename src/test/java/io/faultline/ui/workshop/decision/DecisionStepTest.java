@@ -81,6 +81,22 @@ class DecisionStepTest extends FlowFixture {
     }
 
     @Test
+    void aNewVersionStartsFromThePreviousRationaleAndNotes() {
+        SimulatedBrowser page = workshop(PurchasesCardTest.NEW_HOSTS, FlowStep.DECISION);
+        String decision = page.path();
+        page.press("Record the decision")
+                .fill("Rationale", "We know it.")
+                .fill("Objections", "Too costly.")
+                .fill("Decided by", "Tom Reed")
+                .press("Record");
+        awaitText(page, "Decision record, version 1");
+
+        awaitDesigns(page.follow(decision)).press("Record the decision").press("Record");
+
+        awaitText(page, "Decision record, version 2", "We know it.", "Too costly.", "Decided by Tom Reed");
+    }
+
+    @Test
     void positionsFollowTheSelectedDesignAndAreFlaggedWhenOutdated() {
         SimulatedBrowser page = workshop(PurchasesCardTest.NEW_HOSTS, FlowStep.DECISION);
         String other = PositionsCard.designNames(state(page)).get(1);

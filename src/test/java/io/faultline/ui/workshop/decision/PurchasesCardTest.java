@@ -63,7 +63,9 @@ class PurchasesCardTest extends FlowFixture {
         var list = new PriceList(state(page).summary().designs(), UnitPrices.NONE);
         String azure = "Unit price: Azure storage and compute";
 
-        page.press("Price list");
+        assertThat(page.press("Price list").text())
+                .contains("Price per VM and month: × 12 (Cluster with Site Recovery", "Price per host: × ");
+        list.rows().forEach(row -> assertThat(list.quantities(row)).matches("(× \\d|quantity unknown|\\d).*"));
         list.rows().forEach(row -> page.fill("Unit price: " + row.name(), "1"));
         page.fill(azure, "").press("Close");
         assertThat(page.text())

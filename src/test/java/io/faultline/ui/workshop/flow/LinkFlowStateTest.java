@@ -104,6 +104,14 @@ class LinkFlowStateTest extends FlowFixture {
     }
 
     @Test
+    void aFacilitatorIsAskedForAPassword() {
+        SimulatedBrowser browser = act(advisorWithEntries(), state -> state.convertToWorkshop("import"))
+                .press("Sign in to facilitate");
+
+        assertThat(browser.text()).contains("For instructors.", "Join with a class code");
+    }
+
+    @Test
     void signingInReturnsToTheScenario() {
         SimulatedBrowser browser = act(advisorWithEntries(), state -> state.convertToWorkshop("import"))
                 .press("Sign in to facilitate")

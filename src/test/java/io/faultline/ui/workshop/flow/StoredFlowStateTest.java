@@ -130,6 +130,7 @@ class StoredFlowStateTest extends FlowFixture {
                             context.id(),
                             state.inputs().revision(),
                             label,
+                            DecisionNotes.NONE,
                             _ -> state.selection().orElseThrow().select(1).report(DecisionNotes.NONE)));
             assertThat(state.selectedIndex()).isEqualTo(1);
 

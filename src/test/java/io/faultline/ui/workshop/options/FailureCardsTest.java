@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
@@ -109,6 +111,28 @@ class FailureCardsTest extends FlowFixture {
         assertThat(cards.of(FailedPart.STORAGE).text()).contains("All VMs stay down");
         assertThat(cards.of(FailedPart.STORAGE).notCovered()).startsWith("SAN failure");
         assertThat(cards.of(FailedPart.SITE).impact().reason()).contains("assumed to survive");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clusterWithReplica", "siteRecovery", "stretchCluster", "storageReplica", "campusCluster"})
+    void aFastGroupDoesNotStandForSlowerVms(String architecture) {
+        String groups = """
+                workloads:
+                  - { name: Directory, kind: domainController, vms: 2, memory: 16GB, applicationReplication: yes }
+                  - { name: Files, vms: 10, memory: 80GB }
+                """;
+        SimulatedBrowser browser =
+                advisor(AnswerFixture.scenario(TWO_SITES.formatted(architecture) + groups), FlowStep.OPTIONS);
+        awaitSimulation(browser);
+
+        for (FailedPart part : List.of(FailedPart.HOST, FailedPart.SITE)) {
+            Card card = select(browser, part);
+            assertTimes(design(browser), part, card, part.title());
+            assertThat(card.text()).containsPattern("(Group|RTO): (Files|Directory)");
+        }
+        if (architecture.equals("clusterWithReplica")) {
+            assertThat(goTo(browser, FlowStep.DECISION).text()).containsPattern("RTO [^(]+ \\(Files\\)");
+        }
     }
 
     @Test

@@ -81,6 +81,15 @@ class QuestionDialogsTest extends RequirementsFixture {
     }
 
     @Test
+    void noHostsAtTheSecondSiteIsExplained() {
+        SimulatedBrowser browser = open("needs: {}").press("All questions");
+
+        assertThat(type(browser, "secondSiteHosts", "0").getErrorMessage()).contains("leave this field empty");
+        assertThat(type(browser, "secondSiteHosts", "1001").getErrorMessage()).contains("out of range");
+        assertThat(type(browser, "secondSiteHosts", "10").isInvalid()).isFalse();
+    }
+
+    @Test
     void aProcessorNameShowsItsGenerationOrAWarning() {
         SimulatedBrowser browser = open("needs: {}").press("All questions");
         assertThat(type(browser, "processors", "Xeon Gold 6338; Intel Xeon Z9").getHelperText())
