@@ -43,6 +43,7 @@ public record RequirementSummary(
             .thenComparingLong(RequirementSummary::downtime)
             .thenComparingLong(summary -> millis(summary.rpo))
             .thenComparingDouble(RequirementSummary::shareOfTarget)
+            .thenComparingInt(summary -> summary.coverage.vms())
             .reversed();
 
     static RequirementSummary of(DesignResult design, RequirementVerdict verdict) {

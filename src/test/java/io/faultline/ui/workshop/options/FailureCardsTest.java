@@ -121,8 +121,11 @@ class FailureCardsTest extends FlowFixture {
                   - { name: Directory, kind: domainController, vms: 2, memory: 16GB, applicationReplication: yes }
                   - { name: Files, vms: 10, memory: 80GB }
                 """;
-        SimulatedBrowser browser =
-                advisor(AnswerFixture.scenario(TWO_SITES.formatted(architecture) + groups), FlowStep.OPTIONS);
+        String yaml = TWO_SITES.formatted(architecture) + groups;
+        if (architecture.equals("campusCluster")) {
+            yaml = yaml.replace("sharedStorage: yes", "sharedStorage: no").replace("2ms", "1ms");
+        }
+        SimulatedBrowser browser = advisor(AnswerFixture.scenario(yaml), FlowStep.OPTIONS);
         awaitSimulation(browser);
 
         for (FailedPart part : List.of(FailedPart.HOST, FailedPart.SITE)) {
