@@ -16,7 +16,6 @@ public record Demand(Need need, Told wanted, Answer<Duration> rpo, Answer<Durati
         return new Demand(need, Told.NO, Answer.unknown(), Answer.unknown(), true);
     }
 
-
     public static Demand of(Need need, Told wanted) {
         return new Demand(need, wanted, Answer.unknown(), Answer.unknown());
     }

@@ -169,7 +169,7 @@ public final class ScenarioReader {
         return demands;
     }
 
-        static Demand demand(Need need, YamlNode node) {
+    static Demand demand(Need need, YamlNode node) {
         if (!node.isMap()) {
             return Demand.of(need, told(Optional.of(node)));
         }

@@ -69,8 +69,7 @@ final class WorkloadText {
         return root.optional("workloads").stream()
                 .flatMap(all -> all.list().stream())
                 .flatMap(group -> forAll.values().stream()
-                        .filter(demand ->
-                                demand.wanted() == Told.YES)
+                        .filter(demand -> demand.wanted() == Told.YES)
                         .flatMap(demand -> ignoredNo(group, demand.need()).stream()));
     }
 
@@ -78,16 +77,18 @@ final class WorkloadText {
         String name = group.required("name").text();
         return group.optional("needs")
                 .flatMap(needs -> needs.optional(need.key()))
-                .filter(answer -> !answer.isMap() && !isExempt(answer) && ScenarioReader.told(Optional.of(answer)) == Told.NO)
+                .filter(answer ->
+                        !answer.isMap() && !isExempt(answer) && ScenarioReader.told(Optional.of(answer)) == Told.NO)
                 .map(answer -> Problem.at(
                                 group.file(),
                                 answer.line(),
                                 answer.text(),
                                 answer.path() + " '" + answer.text()
                                         + "' has no effect: the top-level needs apply to every group.")
-                        .maybe(need.allowsExemption()
-                                ? "To leave " + name + " out, write " + need.key() + ": " + EXEMPT + "."
-                                : "Assess " + name + " in a scenario of its own."));
+                        .maybe(
+                                need.allowsExemption()
+                                        ? "To leave " + name + " out, write " + need.key() + ": " + EXEMPT + "."
+                                        : "Assess " + name + " in a scenario of its own."));
     }
 
     /// Reads one name or pattern, or a list of them.

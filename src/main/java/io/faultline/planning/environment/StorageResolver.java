@@ -146,7 +146,8 @@ final class StorageResolver {
             if (shared == Told.UNKNOWN) {
                 remarks.assume("Each standalone host is assumed to keep its VMs on local disks.");
             } else if (shared == Told.YES && vmsOn(InventoryVolume.Kind.LOCAL) > 0) {
-                remarks.warn("Some VMs are on local datastores. All are assessed as if they were on the shared storage.");
+                remarks.warn(
+                        "Some VMs are on local datastores. All are assessed as if they were on the shared storage.");
             }
             return ClusterStorage.NONE;
         }

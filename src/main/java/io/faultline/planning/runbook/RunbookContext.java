@@ -1,6 +1,4 @@
 package io.faultline.planning.runbook;
-import io.faultline.fabric.storage.Volume;
-import io.faultline.planning.simulation.SimulationCoverage;
 
 import static io.faultline.planning.runbook.PowerShellText.literal;
 
@@ -19,6 +17,7 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.DesignVm;
@@ -26,6 +25,7 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.simulation.SimulationCoverage;
 import io.faultline.replica.ReplicaReceiver;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

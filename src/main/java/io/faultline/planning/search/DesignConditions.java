@@ -1,11 +1,10 @@
 package io.faultline.planning.search;
-import io.faultline.units.Units;
-import io.faultline.advisor.ActualEnvironment.ActualVm;
-import io.faultline.advisor.TargetHardware;
 
+import io.faultline.advisor.ActualEnvironment.ActualVm;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.BackupTransfer;
 import io.faultline.advisor.facts.DesignFact;
@@ -22,6 +21,7 @@ import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.DesignCondition.Kind;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.TopicVerdict;
+import io.faultline.units.Units;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;

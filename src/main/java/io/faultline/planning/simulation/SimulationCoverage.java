@@ -1,5 +1,4 @@
 package io.faultline.planning.simulation;
-import io.faultline.fabric.VolumeId;
 
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
@@ -8,6 +7,7 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.planning.design.InfrastructureDesign;

@@ -69,7 +69,8 @@ class LeavingVmwareTest {
 
     @Test
     void theArrayHasItsNameFromTheDesignToday() {
-        assertThat(DesignBlueprint.write("Today", List.of(environment("array", NEEDS).current())))
+        assertThat(DesignBlueprint.write(
+                        "Today", List.of(environment("array", NEEDS).current())))
                 .contains("SAN1")
                 .doesNotContain("File server");
     }

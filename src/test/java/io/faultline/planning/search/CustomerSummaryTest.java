@@ -38,7 +38,7 @@ class CustomerSummaryTest {
 
     @Test
     void anExemptGroupIsLeftOutOfARequirementForAllVms() {
- String group = "workloads:\n  - {name: Test, vms: 15, memory: 200GB, needs: {siteDisaster: exempt}}\n";
+        String group = "workloads:\n  - {name: Test, vms: 15, memory: 200GB, needs: {siteDisaster: exempt}}\n";
         String text = scenario(SITE, SECOND_SITE, group);
 
         assertThat(ScenarioReader.warnings("test.yaml", text)).isEmpty();

@@ -214,12 +214,14 @@ class TargetSizingTest {
         Holdings have = built.have()
                 .with(HOSTS, design.design().get(HOSTS) - fewerHosts)
                 .with(BUY, List.<Piece>of());
-        DesignResult owned = ASSESSOR.assess(built.withHoldings(have), design.design().architecture());
+        DesignResult owned =
+                ASSESSOR.assess(built.withHoldings(have), design.design().architecture());
         // A scenario has one total for the second site's storage, so it cannot state the bill's share of each host.
         boolean onlyUnequalShares = owned.state() == VerdictState.MET_IF
                 && owned.requirements().stream()
                         .allMatch(verdict -> verdict.conditions().isEmpty()
-                                && verdict.limits().stream().allMatch(limit -> limit.rule().equals("DST-020")));
+                                && verdict.limits().stream()
+                                        .allMatch(limit -> limit.rule().equals("DST-020")));
         return onlyUnequalShares ? VerdictState.MET : owned.state();
     }
 

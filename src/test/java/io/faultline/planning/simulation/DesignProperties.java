@@ -1,5 +1,4 @@
 package io.faultline.planning.simulation;
-import io.faultline.planning.assessment.architecture.HostReplacement;
 
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Advisor;
@@ -14,6 +13,7 @@ import io.faultline.advisor.format.ScenarioText;
 import io.faultline.blueprint.Script;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.VmSpec;
+import io.faultline.planning.assessment.architecture.HostReplacement;
 import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.InfrastructureDesign;

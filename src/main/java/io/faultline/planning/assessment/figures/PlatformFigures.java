@@ -76,7 +76,9 @@ public final class PlatformFigures {
         // New hosts, rebuilt hosts and nodes of the same cluster run the version of the primary site.
         if (context.topology.secondaryHosts() > 0
                 && (stated.has(SECOND_SITE_WINDOWS)
-                        || !(context.isSecondSiteProposed() || context.topology.stretched() || areAllHostsInstalled()))) {
+                        || !(context.isSecondSiteProposed()
+                                || context.topology.stretched()
+                                || areAllHostsInstalled()))) {
             figures.add(
                     support(true, stated.get(SECOND_SITE_WINDOWS)),
                     requirement -> context.topology.stretched() || requirement.usesSecondSite());

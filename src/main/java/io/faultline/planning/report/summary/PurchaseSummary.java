@@ -97,7 +97,9 @@ public final class PurchaseSummary {
 
     /// Returns the cores and memory of one host, as ranges if the hosts differ.
     private static String hostSizes(List<BillLine> hosts) {
-        String sizes = Stream.of(range(hosts, Sizes::cores, "cores"), range(hosts, size -> Math.ceilDiv(size.bytes(), 1L << 30), "GB"))
+        String sizes = Stream.of(
+                        range(hosts, Sizes::cores, "cores"),
+                        range(hosts, size -> Math.ceilDiv(size.bytes(), 1L << 30), "GB"))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", "));
         return sizes.isEmpty() ? "" : " (" + sizes + ")";

@@ -90,7 +90,7 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
     private StepPlan install(String title, List<HostId> hosts, String warning, String expected) {
         var work = new ManualWork.InstallHosts(
                 hosts.stream().map(context.target()::host).toList());
-                return StepPlan.manual(
+        return StepPlan.manual(
                         title,
                         RunbookContext.hostNames(hosts),
                         warning + "Install Windows Server "

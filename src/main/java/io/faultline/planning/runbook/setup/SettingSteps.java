@@ -120,7 +120,8 @@ final class SettingSteps {
                                 "Each VM has processor compatibility mode.",
                                 "VMs",
                                 batch.vms(),
-                                (state, vm) -> state.vm(vm.id()).spec().hardware().compatible()))
+                                (state, vm) ->
+                                        state.vm(vm.id()).spec().hardware().compatible()))
                 .toList();
     }
 

@@ -1,5 +1,4 @@
 package io.faultline.planning.runbook.setup;
-import io.faultline.planning.result.verdict.DesignCondition;
 
 import io.faultline.advisor.Piece;
 import io.faultline.blueprint.BlueprintTree;
@@ -9,6 +8,7 @@ import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.runbook.ManualWork;
 import io.faultline.planning.runbook.ProcedurePlan;
 import io.faultline.planning.runbook.ReplicaSet;

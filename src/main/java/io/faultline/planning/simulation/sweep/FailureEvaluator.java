@@ -71,7 +71,8 @@ final class FailureEvaluator {
                 .toList();
 
         if (run.neededOperators()) {
-            notes.add("Recovery needs an operator. The decision and the failover take " + Units.duration(decision) + ".");
+            notes.add(
+                    "Recovery needs an operator. The decision and the failover take " + Units.duration(decision) + ".");
         }
         if (failure.kind() == Kind.STORAGE && !outcomes.isEmpty()) {
             notes.add("No RPO or RTO target applies to a storage failure.");

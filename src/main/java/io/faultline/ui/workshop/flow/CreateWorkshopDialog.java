@@ -55,7 +55,8 @@ public final class CreateWorkshopDialog extends FlowDialog {
 
     /// Returns the ways to become a facilitator, which lead to the given path.
     public static Div signIn(GuestEntry guests, String path) {
-        Div ways = Pieces.div("workshop-row", Controls.button("Sign in to facilitate", "", () -> guests.signInToFacilitate(path)));
+        Div ways = Pieces.div(
+                "workshop-row", Controls.button("Sign in to facilitate", "", () -> guests.signInToFacilitate(path)));
         if (guests.isOffered()) {
             ways.addComponentAsFirst(Controls.button("Continue as a guest", "primary", () -> guests.start(path)));
         }

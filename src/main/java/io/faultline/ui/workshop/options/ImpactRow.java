@@ -57,9 +57,7 @@ final class ImpactRow extends Div {
         progress.setVisible(pending && !stopped);
         whatIf.setVisible(outcome.figures().isEmpty());
         bars.setVisible(outcome.figures().isPresent());
-        group.setText(outcome.figures()
-                .map(FailureFigures::scope)
-                .orElse(""));
+        group.setText(outcome.figures().map(FailureFigures::scope).orElse(""));
         return outcome.figures()
                 .map(figures -> bars.show(figures, outcome.source() == Source.SIMULATED))
                 .orElse(Set.of());

@@ -56,7 +56,9 @@ class MigrationPlanTest {
 
         assertThat(plan.summary())
                 .contains(
-                        "rebuild 2 ESXi hosts", "convert 4 VMs with 400 GiB", "2 supported, 1 not supported, 1 unknown");
+                        "rebuild 2 ESXi hosts",
+                        "convert 4 VMs with 400 GiB",
+                        "2 supported, 1 not supported, 1 unknown");
         assertThat(plan.work())
                 .extracting(MigrationTask::title)
                 .contains(

@@ -120,7 +120,8 @@ class PurchaseAdviceTest {
 
         DesignResult current =
                 imported("Intel Xeon Gold 6434", 4, 20, 1, HOST + SAN).designs().getFirst();
-        assertThat(current.bill().lines()).noneMatch(line -> line.specification().contains("or more"));
+        assertThat(current.bill().lines())
+                .noneMatch(line -> line.specification().contains("or more"));
     }
 
     @Test
@@ -129,7 +130,8 @@ class PurchaseAdviceTest {
                 needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 0s, rto: 4h}}
                 have: {sharedStorage: yes, secondSite: yes, roundTrip: 2ms, domain: yes%s}
                 """;
-        assertThat(questions(imported(OLD, 3, 6, 10, sites.formatted("")))).doesNotContain("Windows Server version", "Datacenter");
+        assertThat(questions(imported(OLD, 3, 6, 10, sites.formatted(""))))
+                .doesNotContain("Windows Server version", "Datacenter");
         assertThat(questions(typed(sites.formatted(", hosts: 3")))).contains("Which Windows Server version");
     }
 
@@ -141,7 +143,9 @@ class PurchaseAdviceTest {
                 workloads: [{name: Directory, kind: domainController, match: [App0, App1]}]
                 """).designs().getFirst();
         assertThat(PurchaseSummary.of(design, true)).contains("512 GB").doesNotContain("511");
-        assertThat(StorageChainBuilder.of(design.design(), design.bill()).getLast().steps())
+        assertThat(StorageChainBuilder.of(design.design(), design.bill())
+                        .getLast()
+                        .steps())
                 .extracting(StorageChain.Step::label, StorageChain.Step::bytes)
                 .startsWith(
                         tuple("Replicated VM disks today", 10 * (128L << 30)),
@@ -159,8 +163,8 @@ class PurchaseAdviceTest {
                 InventorySource.RVTOOLS,
                 List.of(),
                 IntStream.range(0, hosts)
-                        .mapToObj(host ->
-                                new InventoryHost("esx" + host, "Prod", "", (512L << 30) - (100L << 20), processor, 2, 16, 32, true, 40))
+                        .mapToObj(host -> new InventoryHost(
+                                "esx" + host, "Prod", "", (512L << 30) - (100L << 20), processor, 2, 16, 32, true, 40))
                         .toList(),
                 IntStream.rangeClosed(0, vms)
                         .mapToObj(vm -> new InventoryVm(
