@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /// The server's database on a disk that really fills up.
 @Tag("long")
 class FullDiskTest {
-    private final FileSystem disk = JimfsPath.windows(24 << 20);
+    private final FileSystem disk = JimfsPath.windows(64 << 20);
     private final DataFolder data = new DataFolder(disk.getPath("C:\\Faultline\\data"));
     private final Path filler = disk.getPath("C:\\filler");
 
@@ -86,6 +86,7 @@ class FullDiskTest {
     void aRestoreThatWouldLeaveNoRoomToStartIsRefusedFirst(@TempDir Path other) throws IOException {
         try (var source = RecoveringDataSource.open(data)) {
             Backup.write(data, other.resolve("all.zip"));
+            fillDiskExcept(Files.size(data.database()) + (10 << 20));
 
             assertThatThrownBy(() -> Restore.of(other.resolve("all.zip"), data))
                     .hasMessageContaining("too little free space");
@@ -162,8 +163,11 @@ class FullDiskTest {
     }
 
     private void fillDisk() throws IOException {
-        Files.write(
-                filler,
-                new byte[(int) Files.getFileStore(filler.resolveSibling("")).getUsableSpace()]);
+        fillDiskExcept(0);
+    }
+
+    private void fillDiskExcept(long freeBytes) throws IOException {
+        long usable = Files.getFileStore(filler.resolveSibling("")).getUsableSpace();
+        Files.write(filler, new byte[(int) (usable - freeBytes)]);
     }
 }
