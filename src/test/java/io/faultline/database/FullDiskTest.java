@@ -86,7 +86,7 @@ class FullDiskTest {
     void aRestoreThatWouldLeaveNoRoomToStartIsRefusedFirst(@TempDir Path other) throws IOException {
         try (var source = RecoveringDataSource.open(data)) {
             Backup.write(data, other.resolve("all.zip"));
-            fillDiskExcept(Files.size(data.database()) + (10 << 20));
+            fillDiskExcept(Files.size(data.database()) + (5 << 20));
 
             assertThatThrownBy(() -> Restore.of(other.resolve("all.zip"), data))
                     .hasMessageContaining("too little free space");
