@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Where the VMs of a design run before any failure: on today's host as far as its memory allows, and otherwise on
@@ -18,6 +19,9 @@ import java.util.stream.IntStream;
 /// A proposal keeps the reserve free and may overcommit a host, which the rules then report. The current state may use
 /// the reserve, and does not start a VM that fits nowhere, because Hyper-V does not overcommit memory.
 final class InitialPlacement {
+
+    /// By default, a cluster moves VMs off a node that has less of its memory free.
+    private static final int BALANCER_FREE_PERCENT = 20;
 
     private final int[] placed;
 
@@ -57,12 +61,34 @@ final class InitialPlacement {
                 .toArray();
         placed = layout.current()
                 ? place(present, memory, free, candidates, 0, false)
-                : keepOrBalance(present, memory, free, candidates, reserveBytes);
+                : convertedPlacement(present, memory, hosts, free, candidates, reserveBytes, actual)
+                        .orElseGet(() -> keepOrBalance(present, memory, free, candidates, reserveBytes));
         if (!layout.current()) {
             long[] usable =
                     Arrays.stream(free).map(bytes -> bytes - reserveBytes).toArray();
             new VmSeparation(vms, present, placed, usable).separate(candidates);
         }
+    }
+
+    /// Places converted VMs so that no node exceeds the load at which VM load balancing would move them at once.
+    /// Returns nothing if that is impossible, or does not apply.
+    private static Optional<int[]> convertedPlacement(
+            int[] present,
+            long[] memory,
+            List<DesignHost> hosts,
+            long[] free,
+            List<Integer> candidates,
+            long reserveBytes,
+            ActualEnvironment actual) {
+        if (!actual.layout().esxi() || actual.keepsHostFree() || !hosts.getFirst().clusterNode()) {
+            return Optional.empty();
+        }
+        long[] usable = IntStream.range(0, free.length)
+                .mapToLong(host -> free[host]
+                        - Math.max(reserveBytes, Math.ceilDiv(hosts.get(host).memoryBytes() * BALANCER_FREE_PERCENT, 100)))
+                .toArray();
+        int[] placement = place(present, memory, usable, candidates, 0, false);
+        return Arrays.stream(placement).allMatch(host -> host >= 0) ? Optional.of(placement) : Optional.empty();
     }
 
     int hostOf(int vm) {

@@ -9,6 +9,7 @@ import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.runbook.ClusterSteps.Nodes;
 import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.util.List;
+import java.util.Optional;
 
 /// The steps that move clustered VMs between nodes, one at a time.
 public final class ClusterMoveSteps {
@@ -57,6 +58,16 @@ public final class ClusterMoveSteps {
         return balances()
                 && 100 * context.target().memoryUsed(node)
                         > BALANCER_PERCENT * context.target().host(node).memoryBytes();
+    }
+
+    /// Returns a note if VM load balancing will change the placement that the failure results assume.
+    Optional<String> balancingNote() {
+        List<HostId> full = cluster.nodes().stream().filter(this::isRebalanced).toList();
+        return full.isEmpty() || full.size() == cluster.nodes().size()
+                ? Optional.empty()
+                : Optional.of("VM load balancing can move VMs off nodes that use more than " + BALANCER_PERCENT
+                        + "% of their memory (" + RunbookContext.hostNames(full) + "). A rehearsal can then show "
+                        + "other VMs on a host than the failure results, in which load balancing is off.");
     }
 
     /// Returns whether the other nodes are so full without this one that load balancing fills it when it rejoins.

@@ -136,7 +136,10 @@ public record RunbookContext(Scenario given, DesignResult assessed, FabricState 
     }
 
     public HostId host(int designIndex) {
-        String name = design().hosts().get(designIndex).name();
+        return host(today().renamedHosts().nameOf(design().hosts().get(designIndex)));
+    }
+
+    private HostId host(String name) {
         return target.hosts().stream()
                 .map(Host::id)
                 .filter(id -> id.name().equals(name))
@@ -145,7 +148,11 @@ public record RunbookContext(Scenario given, DesignResult assessed, FabricState 
     }
 
     public List<HostId> hosts(Predicate<DesignHost> selected) {
-        return design().hostIndexes(selected).stream().map(this::host).toList();
+        RenamedHosts renamed = today().renamedHosts();
+        return design().hosts().stream()
+                .filter(selected)
+                .map(host -> host(renamed.nameOf(host)))
+                .toList();
     }
 
     public List<HostId> productionHosts() {

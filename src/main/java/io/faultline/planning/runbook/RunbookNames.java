@@ -66,7 +66,8 @@ public final class RunbookNames {
                     "Some VMs must be renamed before any step can find them. The preconditions of the setup list them.");
         }
         List<String> placeholders = new ArrayList<>();
-        context.design().hosts().forEach(host -> placeholders.add(host.name()));
+        RenamedHosts renamed = context.today().renamedHosts();
+        context.design().hosts().forEach(host -> placeholders.add(renamed.nameOf(host)));
         context.target()
                 .clusters()
                 .forEach(cluster -> placeholders.add(cluster.id().name()));
@@ -76,8 +77,9 @@ public final class RunbookNames {
         Stream.of(actual.site(true), actual.site(false))
                 .forEach(site -> placeholders.removeAll(List.of(site.cluster(), site.broker())));
         if (!placeholders.isEmpty()) {
-            notes.add("Replace these placeholders with the names of your hosts, clusters and Replica Brokers: "
-                    + String.join(", ", placeholders) + ".");
+            notes.add(("Replace these placeholders with the names of your hosts, clusters and Replica Brokers: "
+                            + String.join(", ", placeholders) + ". " + renamed.explanation())
+                    .strip());
         }
         return notes;
     }

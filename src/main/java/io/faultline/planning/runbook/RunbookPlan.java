@@ -25,7 +25,9 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
     static RunbookPlan of(Scenario given, DesignResult assessed) {
         Fabric fabric = DesignBlueprint.fabric(assessed.design());
         BlueprintTree start = BlueprintTree.parse(fabric.text());
-        new StartingPoint(given, assessed).arrange(start);
+        var today = new StartingPoint(given, assessed);
+        today.arrange(start);
+        today.renamedHosts().applyTo(start);
         RunbookContext context = new RunbookContext(
                 given,
                 assessed,
@@ -83,6 +85,9 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
         notes.add("Emergencies come first, but all procedures depend on the setup at the end. "
                 + "Manual steps were not simulated. Measured outages leave them out, and are not worst cases.");
         notes.addAll(RunbookNames.notes(context));
+        context.cluster()
+                .flatMap(cluster -> new ClusterMoveSteps(context, cluster).balancingNote())
+                .ifPresent(notes::add);
         VmCoverage coverage = context.assessed().coverage();
         if (!coverage.unprotected().isEmpty()) {
             notes.add("These procedures do not replicate or recover every VM. Plan the recovery of "

@@ -39,6 +39,22 @@ public record StartingPoint(Scenario given, DesignResult assessed) {
         return given.actual().layout().esxi();
     }
 
+    /// Returns whether the inventory lists the host as an ESXi host. Nothing says what other hosts run.
+    public boolean runsEsxi(DesignHost host) {
+        return isVmware()
+                && !isNew(host)
+                && given.actual().hosts().stream()
+                        .anyMatch(listed -> listed.name().equals(host.name()));
+    }
+
+    public RenamedHosts renamedHosts() {
+        return RenamedHosts.of(this);
+    }
+
+    static boolean isComputerName(String name) {
+        return COMPUTER_NAME.matcher(name).matches();
+    }
+
     boolean replacesHosts() {
         return assessed.configuration().isPresent()
                 && assessed.design().scenario().target().is(TargetHardware.Strategy.REPLACE);
@@ -114,7 +130,7 @@ public record StartingPoint(Scenario given, DesignResult assessed) {
                         .items()
                         .sort(Comparator.comparing(node ->
                                 joining.stream().anyMatch(host -> host.name().equals(node.text("name")))));
-            } else if (inUse || !COMPUTER_NAME.matcher(name).matches()) {
+            } else if (inUse || !isComputerName(name)) {
                 cluster.put("name", "NEWCLU" + (index + 1));
             }
             for (BlueprintTree array : blueprint.at("storage").items()) {

@@ -3,7 +3,10 @@ package io.faultline.planning.runbook;
 import static io.faultline.planning.environment.TestInventories.GB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
+import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.Inventory;
@@ -12,6 +15,8 @@ import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVolume;
 import io.faultline.planning.inventory.InventoryVolume.Kind;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,16 +33,20 @@ class LeavingVmwareTest {
     private static final String NEEDS = "needs: {unplannedHostFailure: yes, plannedHostMaintenance: yes}\n";
 
     private static Environment environment(String datastore, String answers) {
+        return environment(datastore, answers, "esx", 40);
+    }
+
+    private static Environment environment(String datastore, String answers, String prefix, int vmGigabytes) {
         List<InventoryHost> hosts = List.of(
-                new InventoryHost("esx0", "", "", 128 * GB, "Intel Xeon Gold 6130", 2, 32, 64, true),
-                new InventoryHost("esx1", "", "", 128 * GB, "Intel Xeon Gold 6330", 2, 32, 64, true));
+                new InventoryHost(prefix + 0, "", "", 128 * GB, "Intel Xeon Gold 6130", 2, 32, 64, true),
+                new InventoryHost(prefix + 1, "", "", 128 * GB, "Intel Xeon Gold 6330", 2, 32, 64, true));
         List<InventoryVm> vms = IntStream.range(0, 4)
                 .mapToObj(index -> new InventoryVm(
                         "App" + index,
-                        "esx" + index % 2,
+                        prefix + index % 2,
                         "",
                         InventoryVm.Status.RUNNING,
-                        40 * GB,
+                        vmGigabytes * GB,
                         2,
                         new InventoryVm.Disks(50 * GB, null, null, datastore),
                         null,
@@ -86,6 +95,43 @@ class LeavingVmwareTest {
                         "No VM is placed on HV03",
                         "Check processor compatibility mode")
                 .doesNotContain("Enable processor compatibility mode on");
+    }
+
+    @Test
+    @Tag("long")
+    void hostsNamedByAddressGetPlaceholdersAndUnlistedHostsAreOnlyChecked() {
+        String answers = """
+                needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 15m, rto: 4h}}
+                have: {secondSite: yes, secondSiteHosts: 1, secondSiteHostMemory: 256GB, betweenSites: 1Gbit/s,
+                       roundTrip: 30ms, writes: 1MB/s, azure: no}
+                target: {strategy: extend, hosts: 3}
+                """;
+        Runbook runbook = ExampleRunbook.run(environment("array", answers, "10.0.0.5", 40).scenario());
+
+        assertThat(runbook.steps()).noneMatch(step -> step.status() == RunbookStep.Status.FAILED);
+        assertThat(RunbookMarkdown.write(runbook))
+                .containsSubsequence(
+                        "Replica Brokers: HV01, HV02, HV03, DR01",
+                        "HV01 is 10.0.0.50, HV02 is 10.0.0.51.",
+                        "Rebuild the ESXi hosts",
+                        "Check the hosts at the second site")
+                .doesNotContain("'10.0.0.5", "ESXi hosts at the second site");
+    }
+
+    @Test
+    void convertedVmsStartWhereLoadBalancingLeavesThem() {
+        Scenario scenario = environment("array", NEEDS + "target: {strategy: extend, hosts: 3}", "esx", 55)
+                .scenario();
+        RunbookPlan plan = RunbookPlan.of(
+                scenario, new Assessor(Advisor.shipped()).assess(scenario).recommended());
+        assertThat(plan.notes()).anyMatch(note -> note.startsWith("VM load balancing can move"));
+
+        scenario = environment("array", NEEDS + "target: {strategy: extend, hosts: 4}", "esx", 55)
+                .scenario();
+        DesignResult design = new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        assertThat(design.design().vms()).extracting(DesignVm::host).containsExactlyInAnyOrder(0, 1, 2, 3);
+        assertThat(RunbookPlan.of(scenario, design).notes())
+                .noneMatch(note -> note.contains("load balancing") || note.contains("valid computer name"));
     }
 
     @Test

@@ -114,17 +114,28 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
         for (boolean primary : List.of(true, false)) {
             String site = primary ? "" : " at the second site";
             List<HostId> added = context.hosts(host -> host.primarySite() == primary && today.isNew(host));
-            List<HostId> kept = context.hosts(host -> host.primarySite() == primary && !today.isNew(host));
+            List<HostId> rebuilt = context.hosts(host -> host.primarySite() == primary && today.runsEsxi(host));
+            List<HostId> others =
+                    context.hosts(host -> host.primarySite() == primary && !today.isNew(host) && !today.runsEsxi(host));
             if (!added.isEmpty()) {
                 steps.add(install("Install the new hosts" + site, added, "", "Each host runs Hyper-V."));
             }
-            if (today.isVmware() && !kept.isEmpty()) {
+            if (!rebuilt.isEmpty()) {
                 steps.add(install(
                         "Rebuild the ESXi hosts" + site,
-                        kept,
+                        rebuilt,
                         "Rebuilding erases a host. First back up all its VMs, also those that are off or out of scope, and move them to "
-                                + "the temporary ESXi hosts (see the preconditions). Hyper-V cannot use VMFS or vSAN datastores. ",
+                                + "the temporary ESXi hosts (see the preconditions). Hyper-V cannot use VMFS or vSAN datastores. "
+                                + (today.renamedHosts().explanation() + " ").stripLeading(),
                         "Each host runs Hyper-V, and the VMs are available for conversion."));
+            }
+            if (today.isVmware() && !others.isEmpty()) {
+                steps.add(install(
+                        "Check the hosts" + site,
+                        others,
+                        "The inventory does not list these hosts, so check what they run. Installing erases a host: "
+                                + "first move off anything that it holds. Do the following where it is not yet done. ",
+                        "Each host runs Hyper-V."));
             }
         }
         if (context.cluster().isPresent() && today.isClusterUnstated()) {

@@ -47,6 +47,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The fabric as the map draws it. Both pairs of eyes are in one view: the browser switches between them.
 public final class MapViews {
+
+    /// The length at which the subtitle reaches the witness in a window of 1280 pixels.
+    private static final int NOTE_LENGTH_BESIDE_WITNESS = 56;
     private static final EmptyView NO_HOSTS = new EmptyView("This environment has no hosts.");
 
     private MapViews() {}
@@ -132,9 +135,12 @@ public final class MapViews {
                 ? Plural.grouped(hosts, "host")
                 : Plural.grouped(nodes, "node") + ", " + Plural.grouped(hosts - nodes, "standalone host");
         long replicas = countReplicas(state);
-        String what = servers + ", " + Plural.grouped(state.vms().size() - replicas, "VM")
+        String vms = ", " + Plural.grouped(state.vms().size() - replicas, "VM")
                 + (replicas == 0 ? "" : " with " + Plural.grouped(replicas, "replica"));
-        return cluster.map(c -> what + ", Windows Server " + c.version()).orElse(what);
+        String version = cluster.map(c -> ", Windows Server " + c.version()).orElse("");
+        boolean crowded = cluster.filter(c -> c.quorum().hasWitness()).isPresent()
+                && (servers + vms + version).length() >= NOTE_LENGTH_BESIDE_WITNESS;
+        return (crowded ? Plural.grouped(hosts, "host") : servers) + vms + version;
     }
 
     private static SortedMap<String, NetworkView> networks(FabricState state, Optional<Cluster> cluster) {

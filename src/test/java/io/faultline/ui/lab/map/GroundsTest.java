@@ -69,6 +69,24 @@ class GroundsTest {
     }
 
     @Test
+    void aLongSubtitleIsShortenedBesideAWitness() {
+        String blueprint = """
+                clusters: [{ nodes: [HV01, HV02]%s }]
+                hosts: [HV03, HV04, HV05, HV06, HV07, HV08, HV09, HV10, HV11, HV12]
+                vms: [{ name: VM1, on: HV03 }, { name: VM2, on: HV04 }]
+                """;
+
+        assertThat(note(blueprint.replace("%s", ""))).startsWith("2 nodes, 10 standalone hosts, 2 VMs, Windows");
+        assertThat(note(blueprint.replace("%s", ", witness: { kind: cloud, name: Witness1 }")))
+                .startsWith("12 hosts, 2 VMs, Windows");
+    }
+
+    private static String note(String blueprint) {
+        var glance = Glances.of(Story.of(Blueprint.read("test.yaml", blueprint).state()));
+        return MapViews.of(glance, LocalTime.MIDNIGHT).note();
+    }
+
+    @Test
     void aSiteOfAStretchClusterDoesNotClaimTheVotesOfTheWholeCluster() {
         MapView map = MapViews.of(Glances.of(TwoSites.story()), LocalTime.MIDNIGHT);
 
