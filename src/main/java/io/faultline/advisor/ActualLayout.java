@@ -136,15 +136,28 @@ public record ActualLayout(
     /// A shared volume, at least as large as its VMs need in a simulation.
     ///
     /// @param kept whether proposed designs keep it; false for an assumed volume and for a vSAN datastore
-    public record ActualVolume(String name, long sizeBytes, Optional<Resiliency> resiliency, boolean kept) {}
+    /// @param listedBytes its size in the inventory; 0 if that is not known
+    public record ActualVolume(
+            String name, long sizeBytes, Optional<Resiliency> resiliency, boolean kept, long listedBytes) {
+
+        /// Creates a volume that is simulated with its listed size.
+        public ActualVolume(String name, long sizeBytes, Optional<Resiliency> resiliency, boolean kept) {
+            this(name, sizeBytes, resiliency, kept, sizeBytes);
+        }
+    }
 
     /// Figures of an inventory that explain a design but do not size it. Each is 0 if it is not known.
     ///
     /// @param sharedBytes the capacity of the cluster's shared volumes
     /// @param cpuLoadPercent the load of all hosts together
     /// @param sockets of each host, if all have the same number
-    public record InventoryReadings(long sharedBytes, int cpuLoadPercent, int sockets) {
+    /// @param usedBytes the space that the disks of all VMs take today
+    public record InventoryReadings(long sharedBytes, int cpuLoadPercent, int sockets, long usedBytes) {
         public static final InventoryReadings NONE = new InventoryReadings(0, 0, 0);
+
+        public InventoryReadings(long sharedBytes, int cpuLoadPercent, int sockets) {
+            this(sharedBytes, cpuLoadPercent, sockets, 0);
+        }
     }
 
     public HostDetails host(String name) {

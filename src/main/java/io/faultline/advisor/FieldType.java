@@ -152,7 +152,7 @@ public record FieldType<T>(
     }
 
     static FieldType<Long> size(long least, long most) {
-        return size(least, most, Sizes::words);
+        return size(least, most, bytes -> Units.withTebibytes(Sizes.words(bytes)));
     }
 
     /// Returns the type of an amount of storage. It is read like any size, and shown in GiB or TiB.

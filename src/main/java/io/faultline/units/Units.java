@@ -41,6 +41,16 @@ public final class Units {
         return withBinaryPrefix(size(rounded));
     }
 
+    /// Formats an amount of memory: `512 GB`, as it is sold, but `1.5 TiB`, because TB is decimal on a bill.
+    public static String memory(long bytes) {
+        return withTebibytes(size(bytes));
+    }
+
+    /// Turns the `TB` of a formatted binary size into `TiB`.
+    public static String withTebibytes(String size) {
+        return size.replaceFirst("TB$", "TiB");
+    }
+
     /// Turns the `GB` or `TB` of a formatted binary size into `GiB` or `TiB`.
     public static String withBinaryPrefix(String size) {
         return size.replaceFirst("(?<=[KMGTP])B$", "iB");

@@ -98,6 +98,19 @@ public record StorageDemand(InfrastructureDesign design) {
                 : 0;
     }
 
+    /// Returns the capacity of the inventory's shared volumes, including those without a running VM.
+    public long existingSharedBytes() {
+        return Math.max(
+                design.layout().readings().sharedBytes(),
+                design.volumes().stream().mapToLong(DesignVolume::existingBytes).sum());
+    }
+
+    /// Returns whether the design needs a volume of the inventory to be larger than it is.
+    public boolean extendsVolumes() {
+        return design.volumes().stream()
+                .anyMatch(volume -> volume.existing() && volume.sizeBytes() > volume.existingBytes());
+    }
+
     /// Returns whether the volumes differ in size although the disks of the individual VMs are not known.
     public boolean hasUnevenAssumedVolumes() {
         return !design.hasActualVms()

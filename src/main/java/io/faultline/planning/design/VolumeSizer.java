@@ -48,7 +48,9 @@ final class VolumeSizer {
 
     List<DesignVolume> volumes() {
         List<ActualVolume> listed = layout.listed();
-        long[] sizes = used.length == 0 ? used : equalized(sizes());
+        long[] simulated = used.length == 0 ? used : equalized(sizes());
+        long[] sizes = isShortOfSpace() ? extended() : simulated;
+        boolean known = !listed.isEmpty() && listed.stream().allMatch(volume -> volume.listedBytes() > 0);
         return IntStream.range(0, sizes.length)
                 .mapToObj(index -> new DesignVolume(
                         listed.isEmpty()
@@ -58,8 +60,28 @@ final class VolumeSizer {
                         used[index],
                         demand.grown(used[index]),
                         resiliency(index),
-                        !listed.isEmpty()))
+                        known ? listed.get(index).listedBytes() : 0,
+                        Math.max(sizes[index], simulated[index])))
                 .toList();
+    }
+
+    /// Returns whether a kept volume of an array has little free space or an unknown size.
+    private boolean isShortOfSpace() {
+        return !design.isCurrent()
+                && !isPooled()
+                && layout.listed().stream().anyMatch(volume -> volume.listedBytes() < volume.sizeBytes());
+    }
+
+    /// Returns the listed sizes, extended as far as the disks need after growth. VMs that are off may be anywhere.
+    private long[] extended() {
+        List<ActualVolume> listed = layout.listed();
+        long[] sizes = eachVolume(index -> Math.max(
+                listed.get(index).listedBytes(), VendorUnits.roundUp(Math.max(GB, demand.grown(used[index])), GB)));
+        long unlisted = design.layout().readings().sharedBytes()
+                - listed.stream().mapToLong(ActualVolume::listedBytes).sum();
+        long missing = demand.grown(layout.totalBytes()) - sum(sizes) - Math.max(0, unlisted);
+        long each = missing > 0 ? Math.ceilDiv(missing, GB * sizes.length) * GB : 0;
+        return eachVolume(index -> sizes[index] + each);
     }
 
     /// Divides the same total equally if the VMs are assumed and still fit with growth and the stated headroom.

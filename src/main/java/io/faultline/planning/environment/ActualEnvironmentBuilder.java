@@ -220,6 +220,7 @@ record ActualEnvironmentBuilder(
         return new InventoryReadings(
                 volumes.capacityBytes(),
                 new MeasuredCpuLoad(hosts).percent(),
-                sockets.size() == 1 ? sockets.getFirst() : 0);
+                sockets.size() == 1 ? sockets.getFirst() : 0,
+                volumes.usedBytes());
     }
 }

@@ -13,6 +13,7 @@ import io.faultline.planning.inventory.InventoryCluster;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVolume;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class StorageResolver {
     /// The shared volumes of a cluster.
     ///
     /// @param ofVm index into `shared` for each VM; -1 on local disks
-    record Volumes(ClusterStorage kind, List<ActualVolume> shared, List<Integer> ofVm, long capacityBytes) {}
+    record Volumes(ClusterStorage kind, List<ActualVolume> shared, List<Integer> ofVm, long capacityBytes, long usedBytes) {}
 
     StorageResolver(Inventory inventory, ClusterMembers members, ImportRemarks remarks) {
         this.members = members;
@@ -137,7 +138,20 @@ final class StorageResolver {
                 kind,
                 List.copyOf(shared),
                 ofVm,
-                kind == ClusterStorage.SHARED ? capacity().orElse(0L) : 0);
+                kind == ClusterStorage.SHARED ? capacity().orElse(0L) : 0,
+                usedBytes());
+    }
+
+    /// Returns the space that all VMs take today; 0 unless the inventory states it for each.
+    private long usedBytes() {
+        long[] used = members.vms().stream()
+                .map(NamedVm::source)
+                .filter(vm -> vm.status() != InventoryVm.Status.TEMPLATE)
+                .mapToLong(vm -> Objects.requireNonNullElse(vm.disks().usedBytes(), -1L))
+                .toArray();
+        return Arrays.stream(used).anyMatch(bytes -> bytes < 0)
+                ? 0
+                : Arrays.stream(used).sum();
     }
 
     private ClusterStorage kind(InventoryCluster cluster) {
@@ -172,9 +186,8 @@ final class StorageResolver {
         // Replication logs can grow to half the size of the disks.
         long enough = Math.ceilDiv(usedBytes + usedBytes / 2, GB) * GB + GB;
         Optional<InventoryVolume> volume = Optional.ofNullable(listed.get(name));
-        Optional<Long> size = volume.filter(one -> !isVsan(one))
-                .map(InventoryVolume::sizeBytes)
-                .filter(bytes -> bytes >= (kind == ClusterStorage.POOL ? usedBytes : enough));
+        Optional<Long> stated = volume.filter(one -> !isVsan(one)).map(InventoryVolume::sizeBytes);
+        Optional<Long> size = stated.filter(bytes -> bytes >= (kind == ClusterStorage.POOL ? usedBytes : enough));
         if (size.isEmpty()) {
             remarks.assume("Volumes of unknown size or with little free space are simulated large enough for their "
                     + "VMs, so no volume fills up.");
@@ -183,6 +196,7 @@ final class StorageResolver {
                 names.take(name.isEmpty() ? "CSV1" : name),
                 size.orElse(enough),
                 volume.map(InventoryVolume::resiliency),
-                !name.isEmpty() && !(vmware && kind == ClusterStorage.POOL));
+                !name.isEmpty() && !(vmware && kind == ClusterStorage.POOL),
+                stated.orElse(0L));
     }
 }

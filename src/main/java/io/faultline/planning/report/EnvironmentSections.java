@@ -96,8 +96,8 @@ final class EnvironmentSections {
                 host.name() + (host.site().isEmpty() ? "" : " (" + host.site() + ")"),
                 processor.isEmpty() ? DecisionReport.UNKNOWN : processor,
                 host.cores().map(Units::count).orElse(DecisionReport.UNKNOWN),
-                Units.size(host.memoryBytes()) + (host.memoryKnown() ? "" : " (assumed)"),
+                Units.memory(host.memoryBytes()) + (host.memoryKnown() ? "" : " (assumed)"),
                 Units.count(vms.size()) + (placed == 0 ? "" : " (" + Units.count(placed) + " assumed)"),
-                Units.size(vms.stream().mapToLong(PlacedVm::memoryBytes).sum()) + (memoryKnown ? "" : " (assumed)"));
+                Units.memory(vms.stream().mapToLong(PlacedVm::memoryBytes).sum()) + (memoryKnown ? "" : " (assumed)"));
     }
 }

@@ -73,8 +73,9 @@ public record DecidingReason(InfrastructureDesign design) {
                     + "the hosts pool their drives and restart each other's VMs";
         }
         boolean owned = design.values().given().sharedStorage() == Told.YES;
+        String array = owned && design.layout().esxi() ? "storage array" : "SAN";
         return "uses " + (owned ? "your " : "a ")
-                + (design.storage().kind() == StorageLayout.Kind.SAN ? "SAN" : "file server")
+                + (design.storage().kind() == StorageLayout.Kind.SAN ? array : "file server")
                 + " and restarts VMs on the remaining hosts";
     }
 

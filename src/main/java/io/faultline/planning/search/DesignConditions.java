@@ -211,7 +211,7 @@ final class DesignConditions {
                 : Stream.of(new DesignCondition(
                         Kind.INTERIM,
                         "Provide temporary ESXi hosts for the conversion.",
-                        "Provide temporary ESXi hosts for " + Units.size(bytes) + " of VM memory, with storage that "
+                        "Provide temporary ESXi hosts for " + Units.memory(bytes) + " of VM memory, with storage that "
                                 + "the rebuild does not erase. The reused hosts are rebuilt before the VMs are "
                                 + "converted. The purchases do not include temporary hosts, so borrow or rent them.",
                         "",

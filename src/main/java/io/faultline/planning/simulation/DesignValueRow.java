@@ -6,11 +6,16 @@ import io.faultline.advisor.Times;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.Origin;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One value of a design.
 ///
@@ -38,7 +43,9 @@ public record DesignValueRow(String key, String label, String value, Origin orig
                     omissions.remove(field.key());
                 } else if (design.values().origin(field).equals(Optional.of(origin))) {
                     OmittedValues.Omission omission = omissions.remove(field.key());
-                    String value = resolved.display(field).orElse("");
+                    String value = hostRange(field, design)
+                            .or(() -> resolved.display(field))
+                            .orElse("");
                     String reason = omission == null ? "" : omission.reason();
                     rows.add(
                             omission != null && design.values().isProposed(field)
@@ -67,6 +74,27 @@ public record DesignValueRow(String key, String label, String value, Origin orig
                     omission.key(), omission.label(), omission.value(), Origin.GIVEN, omission.reason()));
         }
         return rows;
+    }
+
+    /// Returns the range of hosts that differ, for which the scenario has only the mean.
+    private static Optional<String> hostRange(ScenarioField<?> field, InfrastructureDesign design) {
+        boolean cores = field.equals(ScenarioField.HOST_CORES) || field.equals(ScenarioField.SECOND_SITE_HOST_CORES);
+        boolean primary = field.equals(ScenarioField.HOST_CORES) || field.equals(ScenarioField.HOST_MEMORY);
+        if (!(cores || primary || field.equals(ScenarioField.SECOND_SITE_HOST_MEMORY))
+                || !design.values().origin(field).equals(Optional.of(Origin.READ))) {
+            return Optional.empty();
+        }
+        LongSummaryStatistics sizes = design.hosts().stream()
+                .filter(host -> !host.isNew() && host.primarySite() == primary)
+                .mapToLong(host -> cores ? host.cores() : host.memoryBytes())
+                .summaryStatistics();
+        LongFunction<String> format = cores ? Units::count : Units::memory;
+        return sizes.getCount() == 0
+                ? Optional.empty()
+                : Optional.of(Stream.of(sizes.getMin(), sizes.getMax())
+                        .map(format::apply)
+                        .distinct()
+                        .collect(Collectors.joining(" to ")));
     }
 
     /// Groups rows by the title of their origin, with the assumed values first.

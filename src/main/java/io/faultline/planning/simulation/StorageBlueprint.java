@@ -150,7 +150,7 @@ final class StorageBlueprint {
                             + volume(
                                     DESTINATION,
                                     volumes.stream()
-                                            .mapToLong(DesignVolume::sizeBytes)
+                                            .mapToLong(DesignVolume::simulatedBytes)
                                             .sum()) + "]"));
         }
         if (design.hosts().stream().anyMatch(host -> BlueprintEntries.isRecoveryNode(design, host))) {
@@ -286,11 +286,11 @@ final class StorageBlueprint {
                             "name",
                             entries.name(volume.name()),
                             "size",
-                            Quantity.print(volume.sizeBytes()),
+                            Quantity.print(volume.simulatedBytes()),
                             "resiliency",
                             resiliency.map(Resiliency::toString).orElse(""),
                             "mirrorSize",
-                            resiliency.filter(Resiliency::isTiered).isPresent() ? mirrorSize(volume.sizeBytes()) : "",
+                            resiliency.filter(Resiliency::isTiered).isPresent() ? mirrorSize(volume.simulatedBytes()) : "",
                             "fileSystem",
                             fileSystem);
                 })

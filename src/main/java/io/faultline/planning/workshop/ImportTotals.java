@@ -38,7 +38,7 @@ public final class ImportTotals {
         totals.put(
                 "Host memory",
                 memoryKnown
-                        ? Units.size(hosts.stream()
+                        ? Units.memory(hosts.stream()
                                 .mapToLong(EnvironmentHost::memoryBytes)
                                 .sum())
                         : UNKNOWN);
@@ -88,11 +88,11 @@ public final class ImportTotals {
             LongSummaryStatistics vms = load.getOrDefault(index, new LongSummaryStatistics());
             rows.add(List.of(
                     host.name(),
-                    host.memoryKnown() ? Units.size(host.memoryBytes()) : UNKNOWN,
+                    host.memoryKnown() ? Units.memory(host.memoryBytes()) : UNKNOWN,
                     host.cores().map(String::valueOf).orElse(UNKNOWN),
                     host.processor().map(ProcessorName::display).orElse(UNKNOWN),
                     Units.count(vms.getCount()),
-                    Units.size(vms.getSum())));
+                    Units.memory(vms.getSum())));
         }
         return rows;
     }

@@ -155,10 +155,10 @@ public final class SizingFigures {
         return judged.figure(
                 topic,
                 memory,
-                Units.size(Math.abs(spare)) + (spare < 0 ? " short" : " spare"),
-                "With the largest host down, " + Units.size(memory.availableBytes()) + " of memory remains for "
-                        + Units.size(memory.requiredBytes()) + " of VMs. Each host keeps "
-                        + Units.size(memory.reserveBytes()) + " for itself.");
+                Units.memory(Math.abs(spare)) + (spare < 0 ? " short" : " spare"),
+                "With the largest host down, " + Units.memory(memory.availableBytes()) + " of memory remains for "
+                        + Units.memory(memory.requiredBytes()) + " of VMs. Each host keeps "
+                        + Units.memory(memory.reserveBytes()) + " for itself.");
     }
 
     private SizingFigure processors() {

@@ -46,6 +46,7 @@ final class PurchaseNotes {
         result.addSeedingMedia(facts);
 
         result.addVolumes(lines);
+        result.notes.addAll(new ExistingStorageNotes(design).list());
         result.addStatedSecondSiteStorage();
         sites.forEach(site -> new LocalStorageNote(new StoragePurchases(site, storage))
                 .create()

@@ -177,8 +177,8 @@ final class DiagramBuilder {
                 .mapToLong(host -> Math.ceilDiv(host.memoryBytes(), 1L << 30) << 30)
                 .summaryStatistics();
 
-        String size = Units.size(memory.getMin())
-                + (memory.getMin() == memory.getMax() ? "" : " to " + Units.size(memory.getMax()))
+        String size = Units.memory(memory.getMin())
+                + (memory.getMin() == memory.getMax() ? "" : " to " + Units.memory(memory.getMax()))
                 + " of memory" + (memory.getCount() > 1 ? " each" : "")
                 + ifAssumed(primary ? ScenarioField.HOST_MEMORY : ScenarioField.SECOND_SITE_HOST_MEMORY);
         return new DiagramLayer(
@@ -198,10 +198,12 @@ final class DiagramBuilder {
     }
 
     private String volumes() {
-        long bytes = design.isCurrent() ? 0 : new StorageDemand(design).sharedBytes();
+        var demand = new StorageDemand(design);
+        long bytes = design.isCurrent() ? 0 : demand.sharedBytes();
         return bytes == 0
                 ? ""
-                : Units.storage(bytes) + " in " + Plural.of(design.volumes().size(), "volume");
+                : Units.storage(bytes) + " in " + Plural.of(design.volumes().size(), "volume")
+                        + (demand.extendsVolumes() ? " (today " + Units.storage(demand.existingSharedBytes()) + ")" : "");
     }
 
     /// Gives the data and not the capacity, which is often unknown for owned hosts.

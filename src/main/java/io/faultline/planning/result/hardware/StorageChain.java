@@ -14,7 +14,7 @@ public record StorageChain(String title, boolean primarySite, CapacitySum sum, L
     public static final List<String> COLUMNS = List.of("Step", "Binary", "Decimal");
 
     public static final String UNITS =
-            "Data and volumes are in binary units (TiB), which Windows and the scenario's values write as TB. "
+            "Data and volumes are in binary units (TiB), which Windows and scenario files write as TB. "
                     + "Vendors and the bill count in decimal units: 1 TB is 0.91 TiB.";
 
     /// The kinds of steps in their order. JSON has their names.

@@ -136,7 +136,7 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
 
     private StepPlan provide(String title, String action) {
         String sizes = sized(volumes()).stream()
-                .map(volume -> volume.id().name() + " " + exactSize(volume.sizeBytes()))
+                .map(volume -> volume.id().name() + " " + exactSize(designedBytes(volume)))
                 .collect(Collectors.joining(", "));
         return StepPlan.manual(
                         title,
@@ -165,6 +165,15 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
                 .toList();
     }
 
+    /// A simulated volume can be larger than the design requires.
+    private long designedBytes(Volume volume) {
+        return context.design().volumes().stream()
+                .filter(designed -> designed.name().equals(volume.id().name()))
+                .mapToLong(designed -> Math.min(designed.sizeBytes(), volume.sizeBytes()))
+                .findFirst()
+                .orElse(volume.sizeBytes());
+    }
+
     private StepPlan check(List<Volume> volumes) {
         StepPlan step = common().step("Check the volumes")
                 .note("Rename a mount point that differs. The check allows 2% for formatting.")
@@ -172,7 +181,7 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
                 .run("$volumes | Format-Table FriendlyVolumeName, FaultState");
         String sizes = sized(volumes).stream()
                 .map(volume ->
-                        PowerShellText.literal(context.path(volume.id())) + " = " + Quantity.print(volume.sizeBytes()))
+                        PowerShellText.literal(context.path(volume.id())) + " = " + Quantity.print(designedBytes(volume)))
                 .collect(Collectors.joining("\n"));
         if (!sizes.isEmpty()) {
             step.run("$sizes = @" + PowerShellText.inline(sizes)).run("""

@@ -87,17 +87,26 @@ public final class StorageChainBuilder {
         CapacitySum sum = sums.sum(Resource.STORAGE, design.storage().totalBytes(), 0, 0, !existing, capacity);
         add(Kind.DATA, design.values().isStated(USABLE_CAPACITY) ? "Required today" : "VM disks today", sum.today());
         addAllowances(sum);
-        String count = Plural.of(volumes.size(), existing ? "existing volume" : "volume");
+        boolean extended = demand.extendsVolumes();
+        String count = Plural.of(volumes.size(), existing && !extended ? "existing volume" : "volume");
         if (design.storage().kind() == StorageLayout.Kind.POOL) {
             design.storage().pool().ifPresent(pool -> addResiliency(pool, sum));
             String layout = "The pool has " + count + " with " + StorageChain.binary(size, sum) + " in total. ";
             return chain(sum, layout + drives.map(pool -> addDrives(pool, sum)).orElse("Its drives are not sized."));
         }
-        add(existing ? Kind.EXISTING : Kind.ROUNDING, count + (existing ? "" : ", rounded up"), size);
+        if (existing && ordered == 0) {
+            long owned = demand.existingSharedBytes();
+            if (extended) {
+                add(Kind.ROUNDING, count + ", extended", size);
+            }
+            add(Kind.EXISTING, extended || owned > size ? "Existing volumes" : count, owned);
+            return chain(sum, shortage(sum, owned) + (extended ? "The bill does not include the extension." : ""));
+        }
+        add(Kind.ROUNDING, Plural.of(volumes.size(), "volume") + ", rounded up", size);
         addOrder();
         return chain(
                 sum,
-                shortage(sum, size) + (ordered == 0 && !existing ? "The existing shared storage must hold them." : ""));
+                shortage(sum, size) + (ordered == 0 ? "The existing shared storage must hold them." : ""));
     }
 
     private void addResiliency(PoolSize pool, CapacitySum sum) {

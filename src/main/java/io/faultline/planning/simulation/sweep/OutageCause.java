@@ -70,7 +70,7 @@ final class OutageCause {
         }
         if (!vm.holdsMemory() && owners.stream().noneMatch(node -> fits(vm, node))) {
             return "No remaining " + (owners.size() < nodes.size() ? "possible owner" : "node") + " has "
-                    + Units.size(vm.needs()) + " of free memory.";
+                    + Units.memory(vm.needs()) + " of free memory.";
         }
         return "The cluster did not restart it; its role is " + vm.role() + ".";
     }
@@ -82,7 +82,7 @@ final class OutageCause {
         }
         return replica.holdsMemory() || fits(replica, host)
                 ? "Its replica on " + host + " does not respond."
-                : "Its Replica server " + host + " does not have " + Units.size(replica.needs()) + " of free memory.";
+                : "Its Replica server " + host + " does not have " + Units.memory(replica.needs()) + " of free memory.";
     }
 
     private boolean fits(Vm vm, HostId host) {

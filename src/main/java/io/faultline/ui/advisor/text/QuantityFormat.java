@@ -1,6 +1,7 @@
 package io.faultline.ui.advisor.text;
 
 import io.faultline.advisor.FieldType;
+import io.faultline.advisor.QuantityParser;
 import io.faultline.advisor.QuantityText;
 import io.faultline.advisor.Times;
 import io.faultline.typed.Writing;
@@ -14,12 +15,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Formats a figure without rounding it, so that [QuantityParser] reads the text as the same value: `1400 GB`, not
-/// `1.4 TB`.
+/// `1.4 TiB`.
 public final class QuantityFormat {
 
     private static final int MOST_DECIMALS = 6;
     private static final Writing NUMBERS = new Writing(Locale.ROOT);
-    private static final List<Unit> SIZES = units(BigDecimal.ONE, 1_024, "B", "KB", "MB", "GB", "TB", "PB");
+    private static final List<Unit> SIZES = units(BigDecimal.ONE, 1_024, "B", "KB", "MB", "GB", "TiB", "PB");
     private static final List<Unit> LINK_SPEEDS = bitRates(BigDecimal.ONE);
     private static final List<Unit> WRITE_RATES = Stream.concat(
                     units(BigDecimal.ONE, 1_024, "B/s", "KB/s", "MB/s", "GB/s", "TB/s").stream(),

@@ -13,6 +13,7 @@ import io.faultline.typed.Typed;
 import io.faultline.ui.advisor.element.Pieces;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,7 +31,9 @@ final class AutosaveField<T> extends TextField {
 
     private final Span suffix = Pieces.span("field-unit", "");
     /// Shown after a bare number, which is always read in this unit. Any other unit is part of the text.
-    private final String unit;
+    private final Supplier<String> units;
+
+    private String unit = "";
 
     private boolean focused;
     private boolean showing;
@@ -39,29 +42,24 @@ final class AutosaveField<T> extends TextField {
 
     /// Creates the field.
     ///
-    /// @param unit empty for a value without a unit
+    /// @param units gives the current unit; empty for a value without a unit
     AutosaveField(
             ScenarioBinder binder,
             ScenarioProperty<Optional<T>> property,
             Function<String, Typed<T>> parser,
             Function<T, String> formatter,
-            String unit) {
+            Supplier<String> units) {
         this.binder = binder;
         this.property = property;
         this.parser = parser;
         this.formatter = formatter;
-        this.unit = unit;
+        this.units = units;
         setManualValidation(true);
         setAutoselect(true);
         setValueChangeMode(ValueChangeMode.LAZY);
         setValueChangeTimeout(DEBOUNCE_MILLIS);
         getElement().setAttribute("autocomplete", "off");
-        if (!unit.isEmpty()) {
-            suffix.setText(unit);
-            setSuffixComponent(suffix);
-            // Screen readers announce the title, but not the suffix.
-            setTitle(unit.equals("%") ? "In percent" : "In " + unit + ", unless you type another unit");
-        }
+        updateUnit();
         show(binder.read(property));
         addValueChangeListener(_ -> {
             if (!showing && save()) {
@@ -90,9 +88,22 @@ final class AutosaveField<T> extends TextField {
         return ScenarioBinder.showError(this, error);
     }
 
+    /// Returns whether the unit has changed, as that of a drive size does when it is declared decimal.
+    private boolean updateUnit() {
+        if (unit.equals(units.get())) {
+            return false;
+        }
+        unit = units.get();
+        suffix.setText(unit);
+        setSuffixComponent(suffix);
+        // Screen readers announce the title, but not the suffix.
+        setTitle(unit.equals("%") ? "In percent" : "In " + unit + ", unless you type another unit");
+        return true;
+    }
+
     void refresh() {
         Optional<T> stored = binder.read(property);
-        if (!focused && !isInvalid() && !parse().value().equals(stored)) {
+        if (!focused && !isInvalid() && (updateUnit() || !parse().value().equals(stored))) {
             show(stored);
         } else if (focused
                 && !saving

@@ -103,7 +103,7 @@ public final class GroupsDialog {
                                 .orElse("")
                         + one.memory()
                                 .optional()
-                                .map(bytes -> ", " + Units.size(bytes))
+                                .map(bytes -> ", " + Units.memory(bytes))
                                 .orElse(""))
                 .orElse(", no VMs assigned");
     }

@@ -18,6 +18,7 @@ import io.faultline.ui.advisor.text.Wording;
 import io.faultline.ui.field.SuggestionList;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.SegmentedControl;
+import io.faultline.units.Units;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +49,7 @@ public final class ScenarioBinder {
             Function<String, Typed<T>> parser,
             Function<T, String> formatter,
             List<String> suggestions) {
-        return bindText(new AutosaveField<>(this, property, parser, formatter, ""), label, property.id(), suggestions);
+        return bindText(new AutosaveField<>(this, property, parser, formatter, () -> ""), label, property.id(), suggestions);
     }
 
     /// Creates a field for a short name.
@@ -85,20 +86,23 @@ public final class ScenarioBinder {
             Supplier<FieldType<T>> type,
             List<String> suggestions,
             String insteadOfZero) {
-        String example = suggestions.get((suggestions.size() - 1) / 2);
+        Supplier<List<String>> offered = () -> type.get().kind() == FieldType.Kind.SIZE
+                ? suggestions.stream().map(Units::withTebibytes).toList()
+                : suggestions;
+        Supplier<String> example = () -> offered.get().get((suggestions.size() - 1) / 2);
         var field = new AutosaveField<T>(
                 this,
                 property,
                 text -> !insteadOfZero.isEmpty() && text.matches("0+")
                         ? new Typed.Unclear<>(insteadOfZero)
-                        : QuantityParser.parse(type.get(), text, example),
+                        : QuantityParser.parse(type.get(), text, example.get()),
                 value -> QuantityFormat.format(type.get(), value),
-                example.replaceFirst("[\\d. ]+", ""));
+                () -> example.get().replaceFirst("[\\d. ]+", ""));
         field.addClassName("quantity-field");
         if (type.get().kind() == FieldType.Kind.BANDWIDTH) {
             field.noteSeveralLinks();
         }
-        return bindText(field, label, property.id(), suggestions);
+        return bindText(field, label, property.id(), offered.get());
     }
 
     Checkbox checkbox(String label, ScenarioProperty<Boolean> property) {

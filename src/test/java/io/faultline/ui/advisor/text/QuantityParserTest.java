@@ -28,9 +28,9 @@ class QuantityParserTest {
             decision     | 1,5 h               | 1h30m             | 1 h 30 min
             decision     | 0                   | 0s                | 0 s
             roundTrip    | 0.5 ms              | 500us             | 0.5 ms
-            vmMemory     | 1,5 TB              | 1536GB            | 1.5 TB
-            vmMemory     | 1.5TB               | 1536GB            | 1.5 TB
-            vmMemory     | 1.6 tb              | 1.6TB             | 1.6 TB
+            vmMemory     | 1,5 TB              | 1536GB            | 1.5 TiB
+            vmMemory     | 1.5TB               | 1536GB            | 1.5 TiB
+            vmMemory     | 1.6 tb              | 1.6TB             | 1.6 TiB
             vmMemory     | 1400 GiB            | 1400GB            | 1400 GB
             vmMemory     | 1,400.5 GB          | 1400.5GB          | 1400.5 GB
             vmStorage    | 1.6 PB              | 1.6PB             | 1.6 PB

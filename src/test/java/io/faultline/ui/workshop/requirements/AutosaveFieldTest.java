@@ -20,7 +20,7 @@ class AutosaveFieldTest extends RequirementsFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"hostMemory, 2 TB", "betweenSites, 10 Gbit/s", "betweenSites, 50 Mbit/s", "writes, 512 KB/s"})
+    @CsvSource({"hostMemory, 2 TiB", "betweenSites, 10 Gbit/s", "betweenSites, 50 Mbit/s", "writes, 512 KB/s"})
     void anEntryWithAUnitDoesNotChangeHowTheNextNumberIsRead(String id, String entry) {
         SimulatedBrowser browser =
                 open("needs: { siteDisaster: yes }\nhave: { secondSite: yes }").press("All questions");
