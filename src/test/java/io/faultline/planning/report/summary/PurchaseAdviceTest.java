@@ -68,7 +68,9 @@ class PurchaseAdviceTest {
                 .allSatisfy(summary -> assertThat(summary.designs().getFirst().conditions())
                         .extracting(DesignCondition::text)
                         .containsExactly(
-                                "Convert the VMs from VMware.", "Provide temporary ESXi hosts for the conversion."));
+                                "Convert the VMs from VMware.",
+                                "Provide temporary ESXi hosts for the conversion.",
+                                "Confirm that the existing storage offers iSCSI, Fibre Channel or SMB 3."));
     }
 
     @Test
