@@ -65,6 +65,15 @@ public record InfrastructureDesign(
         return values.get(field);
     }
 
+    /// Returns whether the cluster has owned nodes at the second site that its inventory does not list. They are
+    /// assumed to have the processors of the primary site.
+    public boolean assumesSecondSiteProcessors() {
+        return topology().stretched()
+                && scenario.actual().hasHostsAt(true)
+                && !scenario.actual().hasHostsAt(false)
+                && hosts().stream().anyMatch(host -> !host.primarySite() && !host.isNew());
+    }
+
     /// Returns whether the VMs are those of an inventory.
     public boolean hasActualVms() {
         return isCurrent() || !scenario.actual().vms().isEmpty();

@@ -5,6 +5,7 @@ import io.faultline.planning.report.DecisionNotes.Position;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.report.price.CheaperDesign;
 import io.faultline.planning.report.price.PriceList;
+import io.faultline.planning.report.summary.PriceTotal;
 import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.units.Plural;
@@ -22,13 +23,19 @@ record ChoiceSections(DecisionReasons reasons, UnitPrices prices, DecisionNotes 
         out.section("Options considered");
         out.prose(standing() + (dissent.isEmpty() && notes.objections().isBlank() ? " " + agreement() : ""));
         List<TableRow> rows = new ArrayList<>();
-        rows.add(TableRow.of(reasons.chosen().name(), "Chosen", inFavor()));
+        boolean priced = new PriceList(reasons.considered(), prices).hasPrices();
+        rows.add(row(priced, Optional.of(reasons.chosen()), reasons.chosen().name(), "Chosen", inFavor()));
         reasons.rejected()
-                .forEach(option -> rows.add(TableRow.of(
+                .forEach(option -> rows.add(row(
+                        priced,
+                        option.design(),
                         option.name() + (option.recommended() ? " (recommended)" : ""),
                         "Rejected",
                         option.reason() + option.design().flatMap(this::price).orElse(""))));
-        out.table(List.of("Option", "Decision", "Why"), rows);
+        out.table(priced ? List.of("Option", "Decision", "Total", "Why") : List.of("Option", "Decision", "Why"), rows);
+        if (priced && reasons.considered().size() > 1) {
+            out.prose("A total covers the purchases, not the hosts, storage and licenses that an option reuses.");
+        }
 
         out.section("Objections");
         if (!dissent.isEmpty()) {
@@ -40,6 +47,21 @@ record ChoiceSections(DecisionReasons reasons, UnitPrices prices, DecisionNotes 
                 .map(position -> new ReportBlock.Bullet(describe(position), List.of()))
                 .toList());
         out.quote(notes.objections());
+    }
+
+    private TableRow row(boolean priced, Optional<DesignResult> design, String name, String decision, String why) {
+        return priced
+                ? TableRow.of(name, decision, design.map(this::total).orElse("Not assessed"), why)
+                : TableRow.of(name, decision, why);
+    }
+
+    private String total(DesignResult design) {
+        if (!design.isBuilt()) {
+            return "No design";
+        }
+        return PriceTotal.of(design, prices)
+                .map(total -> total.amount() + (total.note().isEmpty() ? "" : ", " + total.note()))
+                .orElse("Not fully priced");
     }
 
     /// Compares the totals, if both are complete. The reader must also see that a rejected design is cheaper.

@@ -180,8 +180,10 @@ public final class DecisionReport {
         ranking.filter(_ -> first).ifPresent(reason -> out.prose(design.label() + ": " + reason));
         out.prose(first ? "" : reasons.inFavor());
         List<String> quoted = TechnologyReasons.quoted(design, out::cite);
-        Stream<String> further =
-                advice.design().because().stream().map(this::cite).filter(line -> !quoted.contains(line));
+        // These describe a technology in general, so the printed record leaves them out.
+        Stream<String> further = out.isFull()
+                ? advice.design().because().stream().map(this::cite).filter(line -> !quoted.contains(line))
+                : Stream.empty();
         out.bullets(Stream.concat(TechnologyReasons.of(design, out::cite).stream(), further)
                 .toList());
         lines("Trade-offs", advice.design().despite());

@@ -1,6 +1,7 @@
 package io.faultline.planning.result;
 
 import io.faultline.planning.result.ArchitectureChoice.Role;
+import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.List;
@@ -58,6 +59,15 @@ public record ComparedDesigns(
                 offered.stream().filter(index -> !cards.contains(index)).toList(),
                 sizes,
                 cards.stream().skip(MOST_CARDS - 1L).findFirst());
+    }
+
+    /// Returns the condition that a card shows: the first that not all compared designs share, or else the first.
+    public static Optional<DesignCondition> leadingCondition(DesignResult design, List<DesignResult> compared) {
+        return design.conditions().stream()
+                .filter(own -> !compared.stream()
+                        .allMatch(other -> other.conditions().stream().anyMatch(own::equals)))
+                .findFirst()
+                .or(() -> design.conditions().stream().findFirst());
     }
 
     private static boolean listsConfirmedArchitecture(DesignResult first) {

@@ -90,11 +90,19 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
         return options;
     }
 
+    /// Returns the requirement on which another design does worse than the chosen one, with the cause. It outweighs
+    /// every other reason against that design.
+    public Optional<String> shortfall(DesignResult other) {
+        return Optional.of(new DesignAdvantages(chosen(), other).shortfallsOfOther())
+                .filter(shortfalls -> !shortfalls.isEmpty())
+                .map(DecisionReasons::describe);
+    }
+
     private String against(DesignResult other) {
-        List<RequirementSummary> shortfalls = new DesignAdvantages(chosen(), other).shortfallsOfOther();
-        if (!shortfalls.isEmpty()) {
-            return describe(shortfalls);
-        }
+        return shortfall(other).orElseGet(() -> withoutShortfall(other));
+    }
+
+    private String withoutShortfall(DesignResult other) {
         String status = Phrases.upperFirst(other.status()) + ". ";
         return status
                 + other.choice()

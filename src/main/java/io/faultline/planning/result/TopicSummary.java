@@ -41,7 +41,10 @@ public record TopicSummary(VerdictState state, String text) {
                     case UNKNOWN -> "CPUs not known";
                     case NOT_MET -> "Incompatible CPUs";
                     case MET_IF -> compatibilityMode ? "Needs CPU compatibility mode" : "Needs matching CPUs";
-                    case MET -> compatibilityMode ? "CPU compatibility mode" : "Compatible CPUs";
+                    case MET ->
+                        design.design().assumesSecondSiteProcessors()
+                                ? "Second site's CPUs assumed to match"
+                                : compatibilityMode ? "CPU compatibility mode" : "Compatible CPUs";
                 });
     }
 

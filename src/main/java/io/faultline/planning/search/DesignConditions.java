@@ -53,6 +53,7 @@ final class DesignConditions {
                                         limit.rule(),
                                         limit.fields())),
                         ofChanges(design, changes, Change::isUncertain),
+                        secondSiteProcessors(design),
                         bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
                         ofChanges(design, changes, change -> !change.isUncertain()),
                         facts.stream().flatMap(DesignConditions::assumedBackupLink),
@@ -176,6 +177,19 @@ final class DesignConditions {
                         Kind.EQUIPMENT,
                         text,
                         text + " To size new hosts, select Replace under Hardware (target: replace).",
+                        "",
+                        List.of()))
+                : Stream.empty();
+    }
+
+    private static Stream<DesignCondition> secondSiteProcessors(InfrastructureDesign design) {
+        return design.assumesSecondSiteProcessors()
+                ? Stream.of(new DesignCondition(
+                        Kind.EQUIPMENT,
+                        "Confirm that both sites have the same processors.",
+                        "The inventory does not list the hosts of the second site, so their processors are assumed to "
+                                + "match those of the primary site. Live migration between the sites needs the same "
+                                + "vendor, and compatibility mode if the generations differ.",
                         "",
                         List.of()))
                 : Stream.empty();

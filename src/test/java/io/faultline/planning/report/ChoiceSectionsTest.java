@@ -121,6 +121,10 @@ class ChoiceSectionsTest {
                 .containsPattern("The chosen design costs [\\d,]+ EUR less to buy");
         assertThat(option(report(priced, smaller, DecisionNotes.NONE), fewer + " (recommended)"))
                 .containsPattern("This option costs [\\d,]+ EUR less to buy");
+        assertThat(List.of(fewer, smaller))
+                .allSatisfy(name -> assertThat(option(report(priced, fewer, DecisionNotes.NONE), name))
+                        .containsPattern("\\|[\\d,]+ EUR[^|]*\\|"));
+        assertThat(signed(report(unpriced, fewer, DecisionNotes.NONE))).contains("| Option | Decision | Why |\n");
         assertThat(option(report(unpriced, fewer, DecisionNotes.NONE), smaller)).doesNotContain("costs");
     }
 

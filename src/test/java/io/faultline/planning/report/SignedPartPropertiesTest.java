@@ -1,4 +1,6 @@
 package io.faultline.planning.report;
+import io.faultline.advisor.Piece;
+import io.faultline.planning.design.DesignHost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,12 +61,20 @@ class SignedPartPropertiesTest {
             assertLinesAndTotal(signed, "Recurring charges", bill.recurring());
             bill.notes().forEach(note -> assertThat(signed.summary().toString()).containsOnlyOnce(note));
             assertConditions(signed, design, bill);
+            assertNoQuestionOnPurchasedEdition(design);
             assertThat(ReportMarkdown.write(signed)).doesNotContain("…").contains("| Chosen | ");
             assertThat(ReportMarkdown.write(full.asPrinted()))
                     .doesNotContainPattern("\\b[A-Z]{2,3}-\\d{3}\\b")
                     .doesNotContain("```yaml", "https://", "Values not specified", "Rule trace");
             assertThat(DecisionReportTest.rows(signed, "Options considered"))
                     .allSatisfy(row -> assertThat(row.cells().getLast()).containsPattern("[.?]$"));
+        }
+    }
+
+    /// Only hosts that are owned can have an edition that the bill does not settle.
+    private static void assertNoQuestionOnPurchasedEdition(DesignResult design) {
+        if (design.design().hosts().stream().allMatch(DesignHost::isNew)) {
+            assertThat(design.questions()).noneMatch(check -> check.piece() == Piece.DATACENTER);
         }
     }
 

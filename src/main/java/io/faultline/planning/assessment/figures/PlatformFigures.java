@@ -150,8 +150,9 @@ public final class PlatformFigures {
                 knownVersion(stated).isPresent(),
                 second.map(WindowsVersion::toString).orElse(""),
                 second.orElse(version).functionalLevel() - version.functionalLevel(),
-                // Unless Standard is stated, the bill licenses rebuilt hosts for Datacenter.
-                stated.datacenterEdition() == Told.UNKNOWN && areAllHostsInstalled()
+                // Unless Standard is stated, the bill licenses rebuilt hosts for Datacenter. For hosts of the second
+                // site that keep their licenses, the edition is a condition of the bill.
+                stated.datacenterEdition() == Told.UNKNOWN && areHostsRebuilt()
                         ? Told.YES
                         : stated.datacenterEdition(),
                 stated.told(DOMAIN),

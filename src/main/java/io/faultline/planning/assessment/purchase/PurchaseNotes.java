@@ -160,10 +160,12 @@ final class PurchaseNotes {
         if (!second.owned().isEmpty() && CoreLicenses.areKept(second) && !CoreLicenses.areKept(primary)) {
             long count = second.ifCounted(second.owned().size());
             String hosts = count == 0 ? "the secondary hosts" : Plural.of(count, "secondary host");
+            boolean needsDatacenter = !design.values().isStated(ScenarioField.DATACENTER_EDITION)
+                    && (design.topology().stretched() || design.technologies().contains(Technology.STORAGE_REPLICA));
             add(
-                    "Licenses for " + hosts + " are not included.",
-                    "The bill has no Windows Server licenses for " + hosts
-                            + " that you own. Check that they are licensed.");
+                    (needsDatacenter ? "Datacenter licenses for " : "Licenses for ") + hosts + " are not included.",
+                    "The bill has no Windows Server licenses for " + hosts + " that you own. Check that they are licensed"
+                            + (needsDatacenter ? " for Datacenter edition, which this design needs." : "."));
         }
     }
 

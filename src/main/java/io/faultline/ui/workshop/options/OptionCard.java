@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.planning.report.summary.PurchaseSummary;
 import io.faultline.planning.result.ArchitectureChoice;
+import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.TopicSummary;
 import io.faultline.planning.result.diagram.FailedPart;
@@ -23,6 +24,7 @@ import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.price.TotalLabel;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import org.springframework.util.StringUtils;
@@ -79,7 +81,8 @@ final class OptionCard extends Article {
     /// Shows everything that does not depend on the selected failure.
     ///
     /// @param priced whether any design has a price
-    void show(DesignResult design, boolean recommended, boolean priced) {
+    /// @param compared the designs of all cards
+    void show(DesignResult design, boolean recommended, boolean priced, List<DesignResult> compared) {
         name.setText(design.name());
         getElement().setAttribute("aria-label", design.name());
         badge.setVisible(recommended);
@@ -95,7 +98,7 @@ final class OptionCard extends Article {
         drawback.setText(design.isBuilt() ? design.drawback() : "No protection");
         String gaps = String.join(", ", design.notCovered());
         notCovered.setText(gaps.isEmpty() ? "Multiple failures at once" : StringUtils.capitalize(gaps));
-        showConditions(design.conditions());
+        showConditions(design.conditions(), ComparedDesigns.leadingCondition(design, compared));
         if (design.failed().isEmpty()) {
             verdict.add(StatusIcon.of(design.finalState()).line(design.status()));
         }
@@ -122,12 +125,11 @@ final class OptionCard extends Article {
         select.focus();
     }
 
-    private void showConditions(List<DesignCondition> all) {
+    private void showConditions(List<DesignCondition> all, Optional<DesignCondition> leading) {
         noConditions.setVisible(all.isEmpty());
         conditions.setVisible(!all.isEmpty());
-        if (!all.isEmpty()) {
-            conditions.setText(all.getFirst().text() + (all.size() > 1 ? " +" + (all.size() - 1) + "\u00a0more" : ""));
-        }
+        leading.ifPresent(first ->
+                conditions.setText(first.text() + (all.size() > 1 ? " +" + (all.size() - 1) + "\u00a0more" : "")));
     }
 
     /// Shows the effect of a failure, and returns the kinds of bars that it needed.

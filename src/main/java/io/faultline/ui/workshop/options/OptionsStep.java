@@ -144,8 +144,10 @@ public final class OptionsStep extends StepPane {
             cards.get(index).setVisible(compared.cards().contains(index));
         }
         boolean priced = new PriceList(designs, state.inputs().given().prices()).hasPrices();
+        List<DesignResult> shown = compared.cards().stream().map(designs::get).toList();
         compared.cards()
-                .forEach(index -> cards.get(index).show(designs.get(index), summary.isRecommended(index), priced));
+                .forEach(index ->
+                        cards.get(index).show(designs.get(index), summary.isRecommended(index), priced, shown));
         grid.getElement()
                 .setAttribute("data-cards", String.valueOf(compared.cards().size()));
         added.takeFocusTarget()

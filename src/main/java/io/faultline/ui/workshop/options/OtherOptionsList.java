@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.planning.result.ArchitectureChoice;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.ConfirmedAlternative;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.verdict.Check;
@@ -35,9 +36,14 @@ final class OtherOptionsList extends UnorderedList {
         boolean brief = compared.cards().size() == 2;
         boolean open =
                 compared.cards().stream().anyMatch(index -> designs.get(index).finalState() == VerdictState.UNKNOWN);
+        var reasons = new DecisionReasons(state.summary(), 0);
         for (int index : compared.lines()) {
             DesignResult design = designs.get(index);
-            ListItem line = addLine(design.name(), reason(design, brief, open));
+            ListItem line = addLine(
+                    design.name(),
+                    reasons.shortfall(design)
+                            .filter(_ -> design.failed().isEmpty())
+                            .orElseGet(() -> reason(design, brief, open)));
             line.add(link("Select", design.name(), () -> select.accept(index)));
             if (state.canEdit() && ArchitectureChoice.Role.ADDED.isOf(design)) {
                 line.add(new Text(" "), link("Remove", design.name(), () -> added.remove(index)));
@@ -51,6 +57,8 @@ final class OtherOptionsList extends UnorderedList {
                         "Assess",
                         other.name().text(),
                         () -> added.add(other.name().type(), compared.nextReplaced())));
+            } else if (state.canEdit()) {
+                line.add(Pieces.span("dim", "Ruled out, so there is no design to assess."));
             }
         }
         if (state.canEdit() && others.stream().anyMatch(other -> other.best().isPresent())) {

@@ -1,10 +1,12 @@
 package io.faultline.planning.report.summary;
+import io.faultline.planning.design.DesignHost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.assessment.purchase.PurchaseList;
 import io.faultline.planning.environment.TestInventories;
@@ -15,8 +17,10 @@ import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVolume;
 import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.AssessmentSummary;
+import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.hardware.StorageChain;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.search.Assessor;
@@ -35,6 +39,14 @@ class PurchaseAdviceTest {
     private static final String SITES = """
             needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 15m, rto: 4h}}
             have: {sharedStorage: yes, secondSite: yes, secondSiteHosts: 10}
+            """;
+
+    private static final String OWNED_SECOND_SITE =
+            ", secondSiteHosts: 3, secondSiteHostMemory: 512GB, secondSiteHostCores: 48, secondSiteStorage: 70TB";
+    private static final String COMPARED = """
+            needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
+            have: {sharedStorage: yes, secondSite: yes, betweenSites: 1Gbit/s, roundTrip: 3ms, writes: 40MB/s%s}
+            target: {compare: [stretchCluster, storageReplica]}
             """;
 
     @Test
@@ -152,6 +164,50 @@ class PurchaseAdviceTest {
                 .startsWith(
                         tuple("Replicated VM disks today", 10 * (128L << 30)),
                         tuple("+ Second application instances (not replicated)", 12 * (128L << 30)));
+    }
+
+    @Test
+    void noDesignAsksForTheEditionThatItsBillBuys() {
+        for (String second : List.of("", OWNED_SECOND_SITE, OWNED_SECOND_SITE + ", windows: 2025")) {
+            assertThat(imported(OLD, 5, 12, 10, COMPARED.formatted(second)).designs())
+                    .filteredOn(design -> design.bill().lines().stream()
+                            .anyMatch(line -> line.kind() == PurchaseKind.DATACENTER_LICENSE))
+                    .hasSizeGreaterThan(2)
+                    .allSatisfy(design ->
+                            assertThat(design.questions()).noneMatch(check -> check.piece() == Piece.DATACENTER));
+        }
+        assertThat(questions(typed(COMPARED.formatted(OWNED_SECOND_SITE + ", hosts: 3"))))
+                .contains("existing hosts run Datacenter");
+        assertThat(typed(COMPARED.replace("secondSite: yes", "secondSite: no")
+                                .replace("target: {", "target: {strategy: replace, ")
+                                .formatted(", vmCount: 4, vmMemory: 48GB, vmStorage: 1TB")).designs())
+                .filteredOn(design -> design.design().hosts().stream().allMatch(DesignHost::isNew))
+                .isNotEmpty()
+                .allSatisfy(design ->
+                        assertThat(design.questions()).noneMatch(check -> check.piece() == Piece.DATACENTER));
+    }
+
+    @Test
+    void whatIsAssumedOfUnlistedHostsIsACondition() {
+        List<DesignResult> designs =
+                imported(OLD, 5, 6, 10, COMPARED.formatted(OWNED_SECOND_SITE)).designs();
+        DesignResult stretch = designs.stream()
+                .filter(design -> design.design().topology().stretched())
+                .findFirst()
+                .orElseThrow();
+        String processors = "Confirm that both sites have the same processors.";
+        assertThat(stretch.cpuSummary().text()).isEqualTo("Second site's CPUs assumed to match");
+        assertThat(stretch.conditions())
+                .extracting(DesignCondition::text)
+                .contains(processors, "Datacenter licenses for 3 secondary hosts are not included.");
+        assertThat(designs.getFirst().conditions())
+                .extracting(DesignCondition::text)
+                .contains("Licenses for 3 secondary hosts are not included.")
+                .doesNotContain(processors);
+        assertThat(ComparedDesigns.leadingCondition(stretch, designs).orElseThrow())
+                .isNotIn(designs.getFirst().conditions());
+        assertThat(ComparedDesigns.leadingCondition(stretch, List.of(stretch)))
+                .contains(stretch.conditions().getFirst());
     }
 
     private static String questions(AssessmentSummary summary) {

@@ -1,4 +1,5 @@
 package io.faultline.ui.workshop.options;
+import io.faultline.planning.result.DecisionReasons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -105,6 +106,40 @@ class AddedOptionsTest extends FlowFixture {
 
         awaitDesigns(browser.press("Return to the recommendation"));
         assertThat(browser.texts(".selected h2")).containsExactly(AZURE);
+    }
+
+    @Test
+    void anArchitectureWithoutAssessSaysWhy() {
+        String ruledOut = "Ruled out, so there is no design to assess.";
+        SimulatedBrowser browser = advisor(
+                AnswerFixture.scenario("""
+                        needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
+                        have: {hosts: 3, sharedStorage: yes, secondSite: yes, roundTrip: 12ms, azure: no}
+                        """),
+                FlowStep.OPTIONS);
+        assertThat(browser.texts(".other-option-lines li"))
+                .anyMatch(line -> line.startsWith(STRETCH) && line.contains(ruledOut))
+                .noneMatch(line -> line.contains(ruledOut) && line.contains("Assess"));
+    }
+
+    @Test
+    void aDesignWithoutACardHasTheReasonOfTheRecord() {
+        SimulatedBrowser browser = advisor(
+                AnswerFixture.scenario("""
+                        needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
+                        have: {hosts: 3, hostMemory: 256GB, vmMemory: 48GB, vmCount: 4, vmStorage: 1TB, windows: 2025,
+                          sharedStorage: yes, secondSite: yes, secondSiteHosts: 3, secondSiteHostMemory: 256GB,
+                          betweenSites: 1Gbit/s, roundTrip: 3ms, writes: 5MB/s}
+                        target: {compare: [storageReplica, stretchCluster, siteRecovery]}
+                        """),
+                FlowStep.OPTIONS);
+        openOthers(browser).press("Select: " + STRETCH);
+        List<String> cards = cards(browser);
+        String list = openOthers(browser).texts(".other-option-lines").getFirst();
+        assertThat(new DecisionReasons(state(browser).summary(), 0).rejected())
+                .filteredOn(option -> option.reason().contains("Open question: ") && !cards.contains(option.name()))
+                .isNotEmpty()
+                .allSatisfy(option -> assertThat(list).contains(option.name() + ": " + option.reason()));
     }
 
     private static SimulatedBrowser openOthers(SimulatedBrowser browser) {
