@@ -1,15 +1,20 @@
 package io.faultline.planning.runbook;
+import java.util.stream.Collectors;
+import java.util.Map;
 
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.VmId;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.ClusterProperty;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.runbook.ClusterSteps.Nodes;
 import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The steps that move clustered VMs between nodes, one at a time.
 public final class ClusterMoveSteps {
@@ -68,6 +73,42 @@ public final class ClusterMoveSteps {
                 : Optional.of("VM load balancing can move VMs off nodes that use more than " + BALANCER_PERCENT
                         + "% of their memory (" + RunbookContext.hostNames(full) + "). A rehearsal can then show "
                         + "other VMs on a host than the failure results, in which load balancing is off.");
+    }
+
+    /// Returns the next VM that VM load balancing has displaced and that fits on its node of the design again.
+    /// Returns nothing while a node is out of service, or if the cluster would not keep the placement of the design.
+    Optional<Vm> displacedVm(FabricState state, Set<VmId> skipped) {
+        if (!live
+                || !balances()
+                || context.design().topology().stretched()
+                || cluster.nodes().stream().anyMatch(node -> isRebalanced(node) || !state.takesRoles(node))) {
+            return Optional.empty();
+        }
+        Map<VmId, Vm> present = state.vms().stream().collect(Collectors.toMap(Vm::id, vm -> vm));
+        return context.vms().stream()
+                .filter(planned -> !skipped.contains(planned.id()))
+                .filter(planned -> {
+                    Vm vm = present.get(planned.id());
+                    HostId node = planned.owner();
+                    return vm != null
+                            && vm.isRunning()
+                            && vm.isClustered()
+                            && !vm.owner().equals(node)
+                            && state.memoryUsed(node) + vm.memoryHeld()
+                                    <= state.host(node).memoryBytes();
+                })
+                .findFirst();
+    }
+
+    /// Returns the script that moves a VM to its node of the design. The document does not contain it.
+    String returnScript(FabricState state, Vm planned) {
+        return "$vm = Hyper-V\\Get-VM -ComputerName "
+                + PowerShellText.literal(state.vm(planned.id()).owner())
+                + " | Where-Object { $_.Name -ceq "
+                + PowerShellText.literal(planned.id().title())
+                + " }\nGet-ClusterGroup -Cluster " + PowerShellText.literal(cluster.id())
+                + " -VMId $vm.VMId | Move-ClusterVirtualMachineRole -Node " + PowerShellText.literal(planned.owner())
+                + " -MigrationType Live | Out-Null";
     }
 
     /// Returns whether the other nodes are so full without this one that load balancing fills it when it rejoins.

@@ -20,7 +20,9 @@ import java.util.Optional;
 ///
 /// @param blueprint the design without the settings that the steps make
 /// @param procedures in the order of the simulation, which starts with the setup
-record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> procedures) {
+/// @param moves moves VMs within the production cluster, if there is one
+record RunbookPlan(
+        List<String> notes, String blueprint, List<ProcedurePlan> procedures, Optional<ClusterMoveSteps> moves) {
 
     static RunbookPlan of(Scenario given, DesignResult assessed) {
         Fabric fabric = DesignBlueprint.fabric(assessed.design());
@@ -60,7 +62,11 @@ record RunbookPlan(List<String> notes, String blueprint, List<ProcedurePlan> pro
             notes.add("Replace the placeholder " + RunbookNames.WITNESS_SHARE
                     + " with a file share on a server that is neither a node nor a VM of the cluster.");
         }
-        return new RunbookPlan(List.copyOf(notes), start.toYaml(), procedures);
+        return new RunbookPlan(
+                List.copyOf(notes),
+                start.toYaml(),
+                procedures,
+                context.cluster().map(cluster -> new ClusterMoveSteps(context, cluster)));
     }
 
     /// Returns the number in the document of the procedure that is simulated at this index.

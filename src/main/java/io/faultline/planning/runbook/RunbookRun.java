@@ -6,6 +6,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Times;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.console.Variables;
+import io.faultline.fabric.VmId;
 import io.faultline.kernel.SimTime;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.RequirementVerdict;
@@ -24,8 +25,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 /// After a failed step, no other step runs. Call [#step()] until it returns false, and close the run to cancel it.
 /// Not thread-safe.
 public final class RunbookRun implements AutoCloseable {
+
+    private static final Set<ProcedurePlan.Kind> ENDS_IN_SERVICE =
+            Set.of(ProcedurePlan.Kind.PLANNED, ProcedurePlan.Kind.TEST, ProcedurePlan.Kind.FAILBACK);
 
     private final DesignResult design;
     private final ProductLimits limits;
@@ -46,6 +52,9 @@ public final class RunbookRun implements AutoCloseable {
     private @Nullable ScriptExecution execution;
     private SimTime started = SimTime.ZERO;
     private Variables console = ScriptExecution.newConsole();
+    private @Nullable ScriptExecution returning;
+    private final Set<VmId> returned = new HashSet<>();
+    private boolean restoresPlacement;
     private boolean failed;
     private int done;
 
@@ -95,6 +104,10 @@ public final class RunbookRun implements AutoCloseable {
         if (procedures.size() == plan.procedures().size()) {
             return false;
         }
+        if (restoresPlacement) {
+            restorePlacement();
+            return true;
+        }
         ProcedurePlan procedure = plan.procedures().get(procedures.size());
         ScriptExecution running = execution;
         if (steps.size() == procedure.steps().size()) {
@@ -111,6 +124,8 @@ public final class RunbookRun implements AutoCloseable {
             console = ScriptExecution.newConsole();
             steps.clear();
             monitor = null;
+            returned.clear();
+            restoresPlacement = !failed && ENDS_IN_SERVICE.contains(procedure.kind());
         } else if (running == null) {
             begin(procedure, procedure.steps().get(steps.size()));
         } else if (!running.step()) {
@@ -120,6 +135,24 @@ public final class RunbookRun implements AutoCloseable {
             proceed(procedure.steps().get(steps.size()), running.problem());
         }
         return true;
+    }
+
+    /// Undoes the moves of VM load balancing during a procedure, so that the next one starts with the placement of
+    /// the design, as the failure results do.
+    private void restorePlacement() {
+        ScriptExecution move = returning;
+        if (move == null) {
+            plan.moves().ifPresent(moves -> moves.displacedVm(stage.state(), returned).ifPresent(vm -> {
+                returned.add(vm.id());
+                returning = new ScriptExecution(
+                        stage, ScriptExecution.newConsole(), moves.returnScript(stage.state(), vm), "");
+            }));
+            restoresPlacement = returning != null;
+        } else if (!move.step()) {
+            move.close();
+            recorder.addBetween(move.commands());
+            returning = null;
+        }
     }
 
     private void begin(ProcedurePlan procedure, StepPlan step) {
@@ -246,6 +279,9 @@ public final class RunbookRun implements AutoCloseable {
     public void close() {
         if (execution != null) {
             execution.close();
+        }
+        if (returning != null) {
+            returning.close();
         }
     }
 }

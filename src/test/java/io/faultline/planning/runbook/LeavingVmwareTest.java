@@ -4,6 +4,7 @@ import static io.faultline.planning.environment.TestInventories.GB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
 import io.faultline.planning.design.DesignVm;
@@ -132,6 +133,23 @@ class LeavingVmwareTest {
         assertThat(design.design().vms()).extracting(DesignVm::host).containsExactlyInAnyOrder(0, 1, 2, 3);
         assertThat(RunbookPlan.of(scenario, design).notes())
                 .noneMatch(note -> note.contains("load balancing") || note.contains("valid computer name"));
+    }
+
+    @Test
+    @Tag("long")
+    void aRehearsalStartsWithThePlacementOfTheFailureResults() {
+        // Each node is nearly 80% full, so load balancing moves other VMs while one node is drained.
+        Scenario scenario = TestInventories.environment(
+                        TestInventories.cluster(4, 104),
+                        NEEDS + "have: {sharedStorage: yes}\ntarget: {strategy: extend, hosts: 6}")
+                .scenario();
+        DesignResult result = new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        Runbook runbook = RunbookRun.complete(scenario, result, ProductLimits.shipped());
+
+        assertThat(new ScriptedRehearsal(runbook, runbook.procedures().getFirst()).owners(104))
+                .isEqualTo(result.design().vms().stream()
+                        .map(vm -> result.design().hosts().get(vm.host()).name())
+                        .toList());
     }
 
     @Test

@@ -59,6 +59,14 @@ final class ScriptedRehearsal {
                         .orElseThrow());
     }
 
+    /// Returns the name of the host of each of the first VMs.
+    List<String> owners(int vms) {
+        return stage.state().vms().stream()
+                .limit(vms)
+                .map(vm -> vm.owner().name())
+                .toList();
+    }
+
     /// Runs each line or script, whether or not it fails.
     ScriptedRehearsal type(String... scripts) {
         for (String script : scripts) {

@@ -26,6 +26,12 @@ public final class ProcedureRecorder {
         scripts.add(new RecordedScript(id, List.copyOf(commands), stage.now()));
     }
 
+    /// Records commands that have just run between two procedures, and belong to neither.
+    public void addBetween(List<RecordedCommand> commands) {
+        before.addAll(commands);
+        start = stage.now();
+    }
+
     /// Ends the current procedure, and returns its recording; empty if none of its scripts ran.
     public Optional<ProcedureRecording> finish(List<RecoveryTarget> targets) {
         if (scripts.isEmpty()) {
