@@ -21,8 +21,9 @@ public record RenamedHosts(Map<String, String> placeholders) {
             "hosts.name",
             "storage.host",
             "vms.on",
-            "vms.replica.to",
-            "vms.replica.on");
+            "vms.possibleOwners",
+            "vms.replication.to",
+            "vms.replication.on");
 
     static RenamedHosts of(StartingPoint today) {
         if (!today.isVmware()) {
