@@ -80,12 +80,15 @@ final class InitialPlacement {
             List<Integer> candidates,
             long reserveBytes,
             ActualEnvironment actual) {
-        if (!actual.layout().esxi() || actual.keepsHostFree() || !hosts.getFirst().clusterNode()) {
+        if (!actual.layout().esxi()
+                || actual.keepsHostFree()
+                || !hosts.getFirst().clusterNode()) {
             return Optional.empty();
         }
         long[] usable = IntStream.range(0, free.length)
                 .mapToLong(host -> free[host]
-                        - Math.max(reserveBytes, Math.ceilDiv(hosts.get(host).memoryBytes() * BALANCER_FREE_PERCENT, 100)))
+                        - Math.max(
+                                reserveBytes, Math.ceilDiv(hosts.get(host).memoryBytes() * BALANCER_FREE_PERCENT, 100)))
                 .toArray();
         int[] placement = place(present, memory, usable, candidates, 0, false);
         return Arrays.stream(placement).allMatch(host -> host >= 0) ? Optional.of(placement) : Optional.empty();

@@ -39,7 +39,8 @@ final class StorageResolver {
     /// The shared volumes of a cluster.
     ///
     /// @param ofVm index into `shared` for each VM; -1 on local disks
-    record Volumes(ClusterStorage kind, List<ActualVolume> shared, List<Integer> ofVm, long capacityBytes, long usedBytes) {}
+    record Volumes(
+            ClusterStorage kind, List<ActualVolume> shared, List<Integer> ofVm, long capacityBytes, long usedBytes) {}
 
     StorageResolver(Inventory inventory, ClusterMembers members, ImportRemarks remarks) {
         this.members = members;

@@ -1,6 +1,4 @@
 package io.faultline.planning.runbook;
-import java.util.stream.Collectors;
-import java.util.Map;
 
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.VmId;
@@ -13,8 +11,10 @@ import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.runbook.ClusterSteps.Nodes;
 import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The steps that move clustered VMs between nodes, one at a time.
 public final class ClusterMoveSteps {
@@ -76,8 +76,8 @@ public final class ClusterMoveSteps {
     }
 
     /// Returns the next VM that VM load balancing has displaced and that fits on its node of the design again.
-    /// Returns nothing while a node is out of service, or if the cluster would not keep the placement of the design.
-    Optional<Vm> displacedVm(FabricState state, Set<VmId> skipped) {
+    /// Returns nothing while a node is out of service, or if the cluster would not keep the placement of the
+    design.Optional<Vm> displacedVm(FabricState state, Set<VmId> skipped) {
         if (!live
                 || !balances()
                 || context.design().topology().stretched()

@@ -142,11 +142,13 @@ public final class RunbookRun implements AutoCloseable {
     private void restorePlacement() {
         ScriptExecution move = returning;
         if (move == null) {
-            plan.moves().ifPresent(moves -> moves.displacedVm(stage.state(), returned).ifPresent(vm -> {
-                returned.add(vm.id());
-                returning = new ScriptExecution(
-                        stage, ScriptExecution.newConsole(), moves.returnScript(stage.state(), vm), "");
-            }));
+            plan.moves()
+                    .ifPresent(moves -> moves.displacedVm(stage.state(), returned)
+                            .ifPresent(vm -> {
+                                returned.add(vm.id());
+                                returning = new ScriptExecution(
+                                        stage, ScriptExecution.newConsole(), moves.returnScript(stage.state(), vm), "");
+                            }));
             restoresPlacement = returning != null;
         } else if (!move.step()) {
             move.close();

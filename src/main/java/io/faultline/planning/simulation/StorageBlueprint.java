@@ -290,7 +290,9 @@ final class StorageBlueprint {
                             "resiliency",
                             resiliency.map(Resiliency::toString).orElse(""),
                             "mirrorSize",
-                            resiliency.filter(Resiliency::isTiered).isPresent() ? mirrorSize(volume.simulatedBytes()) : "",
+                            resiliency.filter(Resiliency::isTiered).isPresent()
+                                    ? mirrorSize(volume.simulatedBytes())
+                                    : "",
                             "fileSystem",
                             fileSystem);
                 })

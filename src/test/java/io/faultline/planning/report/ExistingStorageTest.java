@@ -37,7 +37,9 @@ class ExistingStorageTest {
                 .extracting(row -> row.get(0) + ": " + row.get(1))
                 .containsExactly(
                         "VM disks today: 10 TiB",
-                        "+ Growth (20%): 12 TiB", "2 volumes, extended: 12 TiB", "Existing volumes: 8 TiB");
+                        "+ Growth (20%): 12 TiB",
+                        "2 volumes, extended: 12 TiB",
+                        "Existing volumes: 8 TiB");
         assertThat(design.conditions())
                 .filteredOn(condition -> condition.text().equals("Extend the shared volumes from 8 TiB to 12 TiB."))
                 .singleElement()

@@ -1,13 +1,13 @@
 package io.faultline.planning.report;
-import io.faultline.advisor.Piece;
-import io.faultline.planning.design.DesignHost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
+import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;

@@ -107,7 +107,8 @@ class LeavingVmwareTest {
                        roundTrip: 30ms, writes: 1MB/s, azure: no}
                 target: {strategy: extend, hosts: 3}
                 """;
-        Runbook runbook = ExampleRunbook.run(environment("array", answers, "10.0.0.5", 40).scenario());
+        Runbook runbook =
+                ExampleRunbook.run(environment("array", answers, "10.0.0.5", 40).scenario());
 
         assertThat(runbook.steps()).noneMatch(step -> step.status() == RunbookStep.Status.FAILED);
         assertThat(RunbookMarkdown.write(runbook))

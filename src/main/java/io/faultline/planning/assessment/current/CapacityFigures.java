@@ -119,8 +119,10 @@ record CapacityFigures(EnvironmentFacts facts, CurrentChecks checks) {
         boolean sized = facts.memoryAllUp.hostsSized();
         String needed = memory.requiredBytes() == 0
                 ? ""
-                : (memory.vmsSized() ? "" : "At least ") + Units.withTebibytes(Sizes.precise(memory.requiredBytes())) + " needed";
-        String available = sized ? Units.withTebibytes(Sizes.precise(memory.availableBytes())) + " after host reserves" : "";
+                : (memory.vmsSized() ? "" : "At least ") + Units.withTebibytes(Sizes.precise(memory.requiredBytes()))
+                        + " needed";
+        String available =
+                sized ? Units.withTebibytes(Sizes.precise(memory.availableBytes())) + " after host reserves" : "";
         String detail = needed + (needed.isEmpty() || available.isEmpty() ? "" : ", ") + available;
         return facts.isMemoryKnown() || (sized && memory.isShort())
                 ? compare("Memory", detail, memory.requiredBytes(), memory.availableBytes(), Units::memory)

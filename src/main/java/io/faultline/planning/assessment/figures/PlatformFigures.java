@@ -152,9 +152,7 @@ public final class PlatformFigures {
                 second.orElse(version).functionalLevel() - version.functionalLevel(),
                 // Unless Standard is stated, the bill licenses rebuilt hosts for Datacenter. For hosts of the second
                 // site that keep their licenses, the edition is a condition of the bill.
-                stated.datacenterEdition() == Told.UNKNOWN && areHostsRebuilt()
-                        ? Told.YES
-                        : stated.datacenterEdition(),
+                stated.datacenterEdition() == Told.UNKNOWN && areHostsRebuilt() ? Told.YES : stated.datacenterEdition(),
                 stated.told(DOMAIN),
                 context.stated(LARGEST_VM),
                 largestHost);

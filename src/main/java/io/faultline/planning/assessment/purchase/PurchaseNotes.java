@@ -164,7 +164,8 @@ final class PurchaseNotes {
                     && (design.topology().stretched() || design.technologies().contains(Technology.STORAGE_REPLICA));
             add(
                     (needsDatacenter ? "Datacenter licenses for " : "Licenses for ") + hosts + " are not included.",
-                    "The bill has no Windows Server licenses for " + hosts + " that you own. Check that they are licensed"
+                    "The bill has no Windows Server licenses for " + hosts
+                            + " that you own. Check that they are licensed"
                             + (needsDatacenter ? " for Datacenter edition, which this design needs." : "."));
         }
     }

@@ -203,7 +203,9 @@ final class DiagramBuilder {
         return bytes == 0
                 ? ""
                 : Units.storage(bytes) + " in " + Plural.of(design.volumes().size(), "volume")
-                        + (demand.extendsVolumes() ? " (today " + Units.storage(demand.existingSharedBytes()) + ")" : "");
+                        + (demand.extendsVolumes()
+                                ? " (today " + Units.storage(demand.existingSharedBytes()) + ")"
+                                : "");
     }
 
     /// Gives the data and not the capacity, which is often unknown for owned hosts.

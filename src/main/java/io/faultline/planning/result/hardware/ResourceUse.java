@@ -99,7 +99,8 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
                 resource,
                 100.0 * (double) required / (double) available,
                 limit,
-                Units.withTebibytes(Sizes.precise(required)) + " of " + Units.withTebibytes(Sizes.precise(available)) + suffix);
+                Units.withTebibytes(Sizes.precise(required)) + " of " + Units.withTebibytes(Sizes.precise(available))
+                        + suffix);
     }
 
     private static ResourceUse storage(String resource, long required, long usable, int limit) {

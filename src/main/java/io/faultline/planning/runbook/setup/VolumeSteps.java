@@ -180,8 +180,8 @@ record VolumeSteps(RunbookContext context, Cluster cluster) {
                 .run("$volumes = @(Get-ClusterSharedVolume -Cluster $cluster | ForEach-Object { $_.SharedVolumeInfo })")
                 .run("$volumes | Format-Table FriendlyVolumeName, FaultState");
         String sizes = sized(volumes).stream()
-                .map(volume ->
-                        PowerShellText.literal(context.path(volume.id())) + " = " + Quantity.print(designedBytes(volume)))
+                .map(volume -> PowerShellText.literal(context.path(volume.id())) + " = "
+                        + Quantity.print(designedBytes(volume)))
                 .collect(Collectors.joining("\n"));
         if (!sizes.isEmpty()) {
             step.run("$sizes = @" + PowerShellText.inline(sizes)).run("""

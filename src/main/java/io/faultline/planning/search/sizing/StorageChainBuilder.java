@@ -104,9 +104,7 @@ public final class StorageChainBuilder {
         }
         add(Kind.ROUNDING, Plural.of(volumes.size(), "volume") + ", rounded up", size);
         addOrder();
-        return chain(
-                sum,
-                shortage(sum, size) + (ordered == 0 ? "The existing shared storage must hold them." : ""));
+        return chain(sum, shortage(sum, size) + (ordered == 0 ? "The existing shared storage must hold them." : ""));
     }
 
     private void addResiliency(PoolSize pool, CapacitySum sum) {

@@ -1,7 +1,6 @@
 package io.faultline.ui.advisor.text;
 
 import io.faultline.advisor.FieldType;
-import io.faultline.advisor.QuantityParser;
 import io.faultline.advisor.QuantityText;
 import io.faultline.advisor.Times;
 import io.faultline.typed.Writing;

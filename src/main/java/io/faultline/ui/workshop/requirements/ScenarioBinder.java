@@ -49,7 +49,8 @@ public final class ScenarioBinder {
             Function<String, Typed<T>> parser,
             Function<T, String> formatter,
             List<String> suggestions) {
-        return bindText(new AutosaveField<>(this, property, parser, formatter, () -> ""), label, property.id(), suggestions);
+        return bindText(
+                new AutosaveField<>(this, property, parser, formatter, () -> ""), label, property.id(), suggestions);
     }
 
     /// Creates a field for a short name.

@@ -1,5 +1,4 @@
 package io.faultline.planning.report.summary;
-import io.faultline.planning.design.DesignHost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -9,6 +8,7 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.assessment.purchase.PurchaseList;
+import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventoryHost;
@@ -180,11 +180,12 @@ class PurchaseAdviceTest {
                 .contains("existing hosts run Datacenter");
         assertThat(typed(COMPARED.replace("secondSite: yes", "secondSite: no")
                                 .replace("target: {", "target: {strategy: replace, ")
-                                .formatted(", vmCount: 4, vmMemory: 48GB, vmStorage: 1TB")).designs())
+                                .formatted(", vmCount: 4, vmMemory: 48GB, vmStorage: 1TB"))
+                        .designs())
                 .filteredOn(design -> design.design().hosts().stream().allMatch(DesignHost::isNew))
                 .isNotEmpty()
-                .allSatisfy(design ->
-                        assertThat(design.questions()).noneMatch(check -> check.piece() == Piece.DATACENTER));
+                .allSatisfy(
+                        design -> assertThat(design.questions()).noneMatch(check -> check.piece() == Piece.DATACENTER));
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.faultline.ui.workshop.options;
-import io.faultline.planning.result.DecisionReasons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowFixture;
@@ -111,12 +111,10 @@ class AddedOptionsTest extends FlowFixture {
     @Test
     void anArchitectureWithoutAssessSaysWhy() {
         String ruledOut = "Ruled out, so there is no design to assess.";
-        SimulatedBrowser browser = advisor(
-                AnswerFixture.scenario("""
+        SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
                         needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
                         have: {hosts: 3, sharedStorage: yes, secondSite: yes, roundTrip: 12ms, azure: no}
-                        """),
-                FlowStep.OPTIONS);
+                        """), FlowStep.OPTIONS);
         assertThat(browser.texts(".other-option-lines li"))
                 .anyMatch(line -> line.startsWith(STRETCH) && line.contains(ruledOut))
                 .noneMatch(line -> line.contains(ruledOut) && line.contains("Assess"));
@@ -124,15 +122,13 @@ class AddedOptionsTest extends FlowFixture {
 
     @Test
     void aDesignWithoutACardHasTheReasonOfTheRecord() {
-        SimulatedBrowser browser = advisor(
-                AnswerFixture.scenario("""
+        SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
                         needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
                         have: {hosts: 3, hostMemory: 256GB, vmMemory: 48GB, vmCount: 4, vmStorage: 1TB, windows: 2025,
                           sharedStorage: yes, secondSite: yes, secondSiteHosts: 3, secondSiteHostMemory: 256GB,
                           betweenSites: 1Gbit/s, roundTrip: 3ms, writes: 5MB/s}
                         target: {compare: [storageReplica, stretchCluster, siteRecovery]}
-                        """),
-                FlowStep.OPTIONS);
+                        """), FlowStep.OPTIONS);
         openOthers(browser).press("Select: " + STRETCH);
         List<String> cards = cards(browser);
         String list = openOthers(browser).texts(".other-option-lines").getFirst();
