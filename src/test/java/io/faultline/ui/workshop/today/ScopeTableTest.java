@@ -37,7 +37,7 @@ class ScopeTableTest extends TodayFixture {
         owner.press("Edit VMs and scope").press("Leave out 2 appliances");
         owner.fill("Filter VMs", "not supported").press("Leave out 1 matching VM");
         awaitText(ann, "2 of 4 VMs in scope", "Out of scope");
-        assertThat(ann.press("Close").press("Conversion work").text()).contains("convert 2 VMs with 200 GB");
+        assertThat(ann.press("Close").press("Conversion work").text()).contains("convert 2 VMs with 200 GiB");
 
         assertThat(owner.fill("Filter VMs", "*")
                         .press("Leave out 2 matching VMs")
