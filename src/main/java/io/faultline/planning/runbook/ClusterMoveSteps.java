@@ -77,7 +77,8 @@ public final class ClusterMoveSteps {
 
     /// Returns the next VM that VM load balancing has displaced and that fits on its node of the design again.
     /// Returns nothing while a node is out of service, or if the cluster would not keep the placement of the
-    design.Optional<Vm> displacedVm(FabricState state, Set<VmId> skipped) {
+    /// design.
+    Optional<Vm> displacedVm(FabricState state, Set<VmId> skipped) {
         if (!live
                 || !balances()
                 || context.design().topology().stretched()
