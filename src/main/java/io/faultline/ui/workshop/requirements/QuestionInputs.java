@@ -69,9 +69,7 @@ final class QuestionInputs {
                         property,
                         () -> (target ? Holdings.NEW : state.inputs().given().have()).typeOf(field),
                         field.suggestions(),
-                        field.equals(ScenarioField.SECOND_SITE_HOSTS) && !target
-                                ? "If the second site has no hosts yet, leave this field empty."
-                                : "");
+                        field.equals(ScenarioField.SECOND_SITE_HOSTS) && !target);
             case PROCESSOR -> ProcessorFields.single(binder, label, cast(property));
             case PROCESSOR_LIST -> ProcessorFields.list(binder, label, cast(property));
             case PURCHASE_LIST -> purchases(cast(property));

@@ -75,18 +75,18 @@ public final class ScenarioBinder {
             ScenarioProperty<Optional<T>> property,
             Supplier<FieldType<T>> type,
             List<String> suggestions) {
-        return quantity(label, property, type, suggestions, "");
+        return quantity(label, property, type, suggestions, false);
     }
 
-    /// Creates a field for a figure that cannot be 0.
+    /// Creates a field for a figure that may be absent.
     ///
-    /// @param insteadOfZero replaces the error for 0 unless it is empty
+    /// @param zeroIsBlank whether 0 is read like an empty field
     <T> TextField quantity(
             String label,
             ScenarioProperty<Optional<T>> property,
             Supplier<FieldType<T>> type,
             List<String> suggestions,
-            String insteadOfZero) {
+            boolean zeroIsBlank) {
         Supplier<List<String>> offered = () -> type.get().kind() == FieldType.Kind.SIZE
                 ? suggestions.stream().map(Units::withTebibytes).toList()
                 : suggestions;
@@ -94,12 +94,15 @@ public final class ScenarioBinder {
         var field = new AutosaveField<T>(
                 this,
                 property,
-                text -> !insteadOfZero.isEmpty() && text.matches("0+")
-                        ? new Typed.Unclear<>(insteadOfZero)
+                text -> zeroIsBlank && text.matches("0+")
+                        ? new Typed.Blank<>()
                         : QuantityParser.parse(type.get(), text, example.get()),
                 value -> QuantityFormat.format(type.get(), value),
                 () -> example.get().replaceFirst("[\\d. ]+", ""));
         field.addClassName("quantity-field");
+        if (zeroIsBlank) {
+            field.setHelperText("0 or empty: none yet");
+        }
         if (type.get().kind() == FieldType.Kind.BANDWIDTH) {
             field.noteSeveralLinks();
         }

@@ -81,12 +81,14 @@ class QuestionDialogsTest extends RequirementsFixture {
     }
 
     @Test
-    void noHostsAtTheSecondSiteIsExplained() {
+    void zeroHostsAtTheSecondSiteIsTheSameAsAnEmptyField() {
         SimulatedBrowser browser = open("needs: {}").press("All questions");
 
-        assertThat(type(browser, "secondSiteHosts", "0").getErrorMessage()).contains("leave this field empty");
+        
         assertThat(type(browser, "secondSiteHosts", "1001").getErrorMessage()).contains("out of range");
         assertThat(type(browser, "secondSiteHosts", "10").isInvalid()).isFalse();
+        assertThat(type(browser, "secondSiteHosts", "0").isInvalid()).isFalse();
+        assertThat(given(browser)).isEqualTo(scenario("needs: {}\nhave: { secondSite: yes }"));
     }
 
     @Test
