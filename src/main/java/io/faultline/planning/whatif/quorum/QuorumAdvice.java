@@ -100,8 +100,11 @@ record QuorumAdvice(QuorumCase entered, QuorumCase better, List<Witness.Kind> ty
             return "Either room can fail only if both have equal votes: add nodes, or set NodeWeight to 0 on "
                     + nonVoting() + ", which tolerates fewer node failures.";
         }
-        return entered.hasTwoRooms()
-                ? "Only a witness outside both rooms lets either room keep a majority when the other fails."
+        if (entered.hasTwoRooms()) {
+            return "Only a witness outside both rooms lets either room keep a majority when the other fails.";
+        }
+        return entered.nodes() - entered.nonVoting().size() > 2
+                ? "The witness breaks a tie when an even number of nodes is up. It is essential once only two remain."
                 : "The witness breaks a tie between an even number of nodes, so it must not fail with a node.";
     }
 

@@ -258,6 +258,13 @@ class QuorumQuestionTest {
         assertThat(answer(used).assumptions()).doesNotContain("Does not apply");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, true", "3, false", "4, false"})
+    void onlyTwoNodesMustNotLoseTheWitnessWithANode(int nodes, boolean warned) {
+        String purpose = answer("witness=cloud&nodes=" + nodes).witnessPurpose();
+        assertThat(purpose.contains("must not fail with a node")).isEqualTo(warned);
+    }
+
     private static QuorumAnswer answer(String query) {
         return new QuorumQuestion().answer(WhatIfValues.parse(query), RULES);
     }
