@@ -15,10 +15,14 @@ final class VmTraitsReader {
             Pattern.compile("(?i)linux|ubuntu|debian|centos|red hat|rhel|suse|sles|photon|coreos");
 
     /// `DC` counts only at the end of a name, because a prefix such as `DC1-` usually means a datacenter.
+    /// Within a word it needs a number, and must not complete OIDC, SDDC or a Citrix ADC or DDC.
     private static final List<Map.Entry<Workload.Kind, Pattern>> NAMES = List.of(
             Map.entry(Workload.Kind.EXCHANGE, Pattern.compile("(?i)exch|mbx")),
             Map.entry(Workload.Kind.SQL_SERVER, Pattern.compile("(?i)(?<!my|no|pg|postgre|postgres)sql(?!ite)")),
-            Map.entry(Workload.Kind.DOMAIN_CONTROLLER, Pattern.compile("(?i)(?<![a-z])(ad|ro)?dc[-_ ]?\\d*$")));
+            Map.entry(
+                    Workload.Kind.DOMAIN_CONTROLLER,
+                    Pattern.compile("(?i)(?<![a-z])(ad|ro)?dc[-_ ]?\\d*$"
+                            + "|(?<=[a-z]{2})(?<!oi|sd|ctx[ad])dc[-_]?\\d{1,3}$")));
 
     private VmTraitsReader() {}
 

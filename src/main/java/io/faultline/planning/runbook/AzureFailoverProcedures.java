@@ -81,6 +81,7 @@ record AzureFailoverProcedures(RunbookContext context, List<Vm> vms, String loca
                 steps.getFirst(),
                 "All hosts of the production VMs fail.",
                 context.siteFailure(context.productionHosts()));
+        steps.getFirst().note(DomainControllerProcedure.startFirst(context, vms));
         DomainControllerProcedure.checkBeforeFailover(context).ifPresent(steps::addFirst);
         steps.add(StepPlan.manual(
                 "Select another recovery point if needed",

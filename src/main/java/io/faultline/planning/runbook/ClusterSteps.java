@@ -165,7 +165,7 @@ public final class ClusterSteps {
         }
         return new StepPlan("Validate the hosts for " + cluster.id(), RunbookContext.hostNames(cluster.nodes()))
                 .note(
-                        "Restart a host if the installation asks for it. Read the validation report, and continue only if no test failed.")
+                        "If the installation needs a restart, the step stops before the validation: restart the hosts that it names, and run it again. Read the validation report, and continue only if no test failed.")
                 .hosts(cluster.nodes())
                 .run("$joining = " + PowerShellText.array(joining))
                 .run("$tests = 'Inventory', " + PowerShellText.list(categories))
@@ -176,7 +176,8 @@ public final class ClusterSteps {
                                 : "")
                 .confirm()
                 .run(
-                        "foreach ($node in $joining) { Install-WindowsFeature -ComputerName $node -Name Failover-Clustering -IncludeManagementTools }")
+                        "$restart = @($joining | Where-Object { (Install-WindowsFeature -ComputerName $_ -Name Failover-Clustering -IncludeManagementTools).RestartNeeded -eq 'Yes' })")
+                .run("if ($restart) { throw \"Restart $($restart -join ', '), then run this step again.\" }")
                 .run("Test-Cluster -Node $hosts -Include $tests")
                 .expect(
                         "No validation test fails.",

@@ -3,7 +3,9 @@ package io.faultline.planning.runbook;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
+import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.result.verdict.Phrases;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +45,23 @@ final class DomainControllerProcedure {
     /// Returns the first step of a failover of other VMs, so that it needs no other procedure.
     static Optional<StepPlan> checkBeforeFailover(RunbookContext context) {
         return applies(context) ? Optional.of(check()) : Optional.empty();
+    }
+
+    /// Returns the advice for a failover of VMs whose names suggest domain controllers; empty without any.
+    static String startFirst(RunbookContext context, List<Vm> vms) {
+        List<String> names = vms.stream()
+                .filter(vm -> context.designVm(vm)
+                        .settings()
+                        .traits()
+                        .suspectedKind()
+                        .equals(Optional.of(Workload.Kind.DOMAIN_CONTROLLER)))
+                .map(vm -> vm.id().title())
+                .sorted()
+                .toList();
+        return names.isEmpty()
+                ? ""
+                : "Domain controllers should start first. If Active Directory runs on " + Phrases.shortList(names)
+                        + ", fail over and start each such VM by hand before this step.";
     }
 
     private static boolean applies(RunbookContext context) {

@@ -156,6 +156,25 @@ class LeavingVmwareTest {
     @Test
     @Tag("long")
     void replacedHostsNeedNoTemporaryOnes() {
-        assertThat(runbook(NEEDS + "target: replace")).doesNotContain("temporary ESXi hosts");
+        assertThat(runbook(NEEDS + "target: replace"))
+                .doesNotContain("temporary ESXi hosts")
+                .containsSubsequence("RestartNeeded", "then run this step again", "Test-Cluster -Node")
+                .containsSubsequence("remove VMware Tools", "generation 2 for UEFI", "integration services");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"wsptstdc01, true", "wsptstapp01, false"})
+    void aFailoverNamesLikelyDomainControllers(String name, boolean named) {
+        Inventory inventory = TestInventories.of(
+                TestInventories.cluster(2, 1).hosts(), List.of(TestInventories.vm(name, "esx0.example.org", 8)));
+        Scenario scenario = TestInventories.environment(inventory, """
+                needs: {siteDisaster: {rpo: 15m, rto: 4h}}
+                have: {secondSite: yes, secondSiteHosts: 1, secondSiteHostMemory: 256GB, betweenSites: 1Gbit/s,
+                       roundTrip: 30ms, writes: 1MB/s, azure: no}
+                """).scenario();
+
+        assertThat(RunbookMarkdown.write(ExampleRunbook.run(scenario))
+                        .contains("should start first. If Active Directory runs on " + name))
+                .isEqualTo(named);
     }
 }

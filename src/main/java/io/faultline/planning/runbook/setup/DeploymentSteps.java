@@ -155,7 +155,11 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
                 converts ? "Convert the VMs to Hyper-V" : "Move the VMs to the new hosts, or create them",
                 context.location(context.productionHosts()),
                 (converts
-                                ? "Convert each VM with Virtual Machine Manager or another conversion tool. Plan an outage for each."
+                                ? "Convert each VM with Virtual Machine Manager or another conversion tool. Plan an outage for each. "
+                                        + "First note its static IP addresses and remove VMware Tools. "
+                                        + "Choose generation 1 for BIOS and generation 2 for UEFI, which cannot be changed later. "
+                                        + "In old guests, such as Windows Server 2008 R2, install or update the Hyper-V integration services, "
+                                        + "because later steps check the heartbeat."
                                 : "Use Move-VM, export and import, or a restore. Remove a VM's role from its old cluster first, and check any replication afterwards.")
                         + " Take one VM at a time, keep its name, and use its Host and Folder in the VM list."
                         + (converts && context.today().requires(ChangeKind.PROCESSOR_COMPATIBILITY)
