@@ -2,14 +2,31 @@ package io.faultline.planning.environment;
 
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.result.current.PlacedVm;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /// Says where the simulated current state has to differ from the inventory.
 final class CurrentStateRemarks {
 
     private CurrentStateRemarks() {}
+
+    /// Returns a warning if the VMs name more hosts than the cluster has. Other names alone prove nothing,
+    /// because an anonymized export can name one host differently in each table.
+    static Optional<String> missingHosts(List<PlacedVm> vms, int listed) {
+        long named = vms.stream()
+                .map(vm -> ClusterMembers.withoutDomain(vm.source().host()).toLowerCase(Locale.ROOT))
+                .filter(host -> !host.isEmpty())
+                .distinct()
+                .count();
+        return named > listed
+                ? Optional.of("The VMs name " + named + " hosts, but the host table lists " + listed
+                        + "; today's capacity may be understated.")
+                : Optional.empty();
+    }
 
     static void add(InfrastructureDesign current, ImportRemarks remarks) {
         List<String> balanced = new ArrayList<>();

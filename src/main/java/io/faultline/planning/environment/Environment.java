@@ -92,6 +92,11 @@ public record Environment(
                 : Optional.empty();
     }
 
+        /// Returns the warning that figures on today's capacity must carry if the inventory omits hosts.
+    public Optional<String> capacityNotice() {
+        return CurrentStateRemarks.missingHosts(placedVms, hosts.size());
+    }
+
     @Override
     public String toString() {
         return "environment of " + hosts.size() + " hosts and " + vms().size() + " VMs";

@@ -117,6 +117,7 @@ final class EnvironmentBuilder {
             int listed = current.scenario().actual().vms().get(index).host();
             placed.add(new PlacedVm(vm, current.group(vm).name(), vms.source(index), listed));
         }
+        CurrentStateRemarks.missingHosts(placed, hosts.size()).ifPresent(remarks::warn);
         return new Environment(
                 inventory.source(),
                 cluster,

@@ -44,7 +44,10 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
                         + assumedTimes()
                         + (vmware && current().isPresent()
                                 ? " “Today” shows the existing hosts under Hyper-V, not vSphere."
-                                : ""))
+                                : "")
+                        + findings.flatMap(found -> found.environment().capacityNotice())
+                                .map(notice -> " " + notice)
+                                .orElse(""))
                 .strip());
         out.prose(provisos());
     }

@@ -6,7 +6,6 @@ import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.PoolSize;
-import io.faultline.advisor.Sizes;
 import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.planning.design.DesignHost;
@@ -117,16 +116,29 @@ record CapacityFigures(EnvironmentFacts facts, CurrentChecks checks) {
     private CapacityBar memory(boolean oneDown) {
         MemoryCapacity memory = oneDown ? facts.memoryOneDown : facts.memoryAllUp;
         boolean sized = facts.memoryAllUp.hostsSized();
+        long demand = tenthsOfGb(memory.requiredBytes());
+        // The rounded figures must add up, and a shortage must read as it does in the findings.
+        long capacity = memory.isShort()
+                ? demand - tenthsOfGb(memory.requiredBytes() - memory.availableBytes())
+                : tenthsOfGb(memory.availableBytes());
+        LongFunction<String> balance =
+                bytes -> bytes < 1L << 30 ? Units.memory(bytes) : gigabytes(Math.abs(capacity - demand));
         String needed = memory.requiredBytes() == 0
                 ? ""
-                : (memory.vmsSized() ? "" : "At least ") + Units.withTebibytes(Sizes.precise(memory.requiredBytes()))
-                        + " needed";
-        String available =
-                sized ? Units.withTebibytes(Sizes.precise(memory.availableBytes())) + " after host reserves" : "";
+                : (memory.vmsSized() ? "" : "At least ") + gigabytes(demand) + " needed";
+        String available = sized ? gigabytes(capacity) + " after host reserves" : "";
         String detail = needed + (needed.isEmpty() || available.isEmpty() ? "" : ", ") + available;
         return facts.isMemoryKnown() || (sized && memory.isShort())
-                ? compare("Memory", detail, memory.requiredBytes(), memory.availableBytes(), Units::memory)
+                ? compare("Memory", detail, memory.requiredBytes(), memory.availableBytes(), balance)
                 : unknown("Memory", detail);
+    }
+
+    private static long tenthsOfGb(long bytes) {
+        return Math.round((double) bytes * 10 / 0x1p30);
+    }
+
+    private static String gigabytes(long tenths) {
+        return Units.count(tenths / 10) + (tenths % 10 == 0 ? "" : "." + Math.abs(tenths % 10)) + " GB";
     }
 
     private CapacityBar processors(boolean oneDown) {

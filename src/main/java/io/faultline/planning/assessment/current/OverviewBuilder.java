@@ -89,7 +89,11 @@ public final class OverviewBuilder {
         var capacity = new CapacityFigures(facts, checks);
         return new EnvironmentOverview(
                 idle ? "No VM runs on these hosts." : headline(offline, recovers, unmet),
-                describe(),
+                describe()
+                        + facts.imported
+                                .flatMap(Environment::capacityNotice)
+                                .map(notice -> ". " + notice)
+                                .orElse(""),
                 idle ? List.of() : findings(offline, unmet),
                 unknown(),
                 facts.storage(),

@@ -25,6 +25,7 @@ import io.faultline.planning.simulation.sweep.TestEnvironments;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,48 @@ class EnvironmentOverviewTest {
         assertThat(overview.toString()).containsOnlyOnce("VMware");
         assertThat(overview.unknown()).containsExactly("replication");
         assertThat(overview.findings()).allMatch(finding -> finding.severity() == EnvironmentFinding.Severity.GOOD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true", "2, false"})
+    void vmsThatNameMoreHostsThanAreListedQualifyTheCapacity(int named, boolean warns) {
+        Inventory listed = cluster(2, 2);
+        List<InventoryVm> vms = IntStream.range(0, named)
+                .mapToObj(vm -> new InventoryVm(
+                        "VM" + vm,
+                        "other" + vm,
+                        "Prod",
+                        InventoryVm.Status.RUNNING,
+                        4 * TestInventories.GB,
+                        2,
+                        listed.vms().getFirst().disks(),
+                        null,
+                        "",
+                        InventoryVm.Settings.UNKNOWN))
+                .toList();
+        Inventory inventory = TestInventories.of(listed.hosts(), vms);
+        Environment environment = TestEnvironments.environment(inventory, "have: {" + SAN + "}");
+        String notice = "The VMs name 3 hosts, but the host table lists 2; today's capacity may be understated.";
+
+        assertThat(environment.capacityNotice()).isEqualTo(warns ? Optional.of(notice) : Optional.empty());
+        assertThat(environment.warnings().contains(notice)).isEqualTo(warns);
+        assertThat(simulated(inventory, SAN).description().endsWith(notice))
+                .isEqualTo(warns);
+    }
+
+    @Test
+    void theMemoryFiguresAddUp() {
+        var scenario = Scenario.of("test", """
+                format: faultline/scenario/1
+                needs: {}
+                have: {hosts: 3, hostMemory: 503.9GB, vmMemory: 1195.46GB}""");
+        var overview =
+                OverviewBuilder.of(scenario, new Assessor(Advisor.shipped())).build(Optional.empty(), List.of());
+        var memory = overview.oneDown().bars().getFirst();
+        assertThat(memory.detail()).isEqualTo("1,195.5 GB needed, 991.8 GB after host reserves");
+        assertThat(memory.balance()).isEqualTo("203.7 GB short");
+        assertThat(overview.headline()).contains("203.7 GB short");
+        assertThat(overview.allUp().bars().getFirst().balance()).isEqualTo("292.2 GB free");
     }
 
     @Test
