@@ -3,7 +3,7 @@ reports:
   - case: two cities
     needs: { siteDisaster: yes }
     have: { roundTrip: 2ms }
-    says: 'between the rooms is 2 ms'
+    says: 'between the sites is 2 ms'
   - case: just above the limit
     needs: { siteDisaster: yes }
     have: { roundTrip: 1.5ms }

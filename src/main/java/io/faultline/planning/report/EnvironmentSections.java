@@ -75,8 +75,11 @@ final class EnvironmentSections {
             out.subsection("Live migration");
             out.table(matrix.columns(), matrix.rows().stream().map(TableRow::of).toList());
         }
-        out.section("All clusters");
-        out.table(findings.clusters().columns(), findings.clusters().rows());
+        // The decision does not cover the other clusters, so the printed record recommends nothing for them.
+        if (out.isFull()) {
+            out.section("All clusters");
+            out.table(findings.clusters().columns(), findings.clusters().rows());
+        }
     }
 
     /// Leaves out the licenses of hosts that are replaced, and pool sizes for hosts that get no pool.

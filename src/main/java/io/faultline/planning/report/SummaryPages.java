@@ -77,6 +77,7 @@ record SummaryPages(
                     .ifPresent(cheaper -> out.prose(cheaper.sentence()));
             out.prose(new DesignAssumptions(design).allowances());
         }
+        out.prose(notes.reason().isBlank() ? "" : "Rationale:");
         out.quote(notes.reason());
         if (!notes.decidedBy().isBlank()) {
             out.prose("Decided by " + notes.decidedBy().strip()

@@ -1,6 +1,11 @@
 package io.faultline.planning.report;
 
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
+import io.faultline.planning.environment.Environment;
+import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
@@ -47,7 +52,12 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
                                 : "")
                         + findings.flatMap(found -> found.environment().capacityNotice())
                                 .map(notice -> " " + notice)
-                                .orElse(""))
+                                .orElse("")
+                        + (current().stream()
+                                        .flatMap(today -> today.requirements().stream())
+                                        .anyMatch(this::assumesNoReplication)
+                                ? " Existing replication is unknown, so “Today” assumes none."
+                                : ""))
                 .strip());
         out.prose(provisos());
     }
@@ -89,6 +99,19 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
         return assumed.isEmpty() ? "" : " The RTO includes assumed times: " + assumed + ".";
     }
 
+    /// Returns whether today's verdict assumes that nothing is replicated. Only the collector can show that.
+    private boolean assumesNoReplication(RequirementVerdict today) {
+        Environment environment = findings.orElseThrow().environment();
+        Holdings have = environment.scenario().have();
+        return today.need() == Need.SITE_DISASTER
+                && today.finalState() == VerdictState.NOT_MET
+                && today.technology().isEmpty()
+                && environment.source() != InventorySource.COLLECTOR
+                && environment.placedVms().stream().allMatch(vm -> vm.source().replication() == null)
+                && have.secondSite() != Told.NO
+                && have.told(ScenarioField.COPIED_DISKS) == Told.UNKNOWN;
+    }
+
     private Optional<DesignResult> current() {
         return findings.flatMap(EnvironmentFindings::current);
     }
@@ -113,7 +136,7 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
                 .ifPresent(today -> cells.add(today.requirements().stream()
                         .filter(same ->
                                 same.need() == verdict.need() && same.workload().equals(verdict.workload()))
-                        .map(RequirementVerdict::finalVerdict)
+                        .map(same -> same.finalVerdict() + (assumesNoReplication(same) ? " (assumed)" : ""))
                         .findFirst()
                         .orElse("Not assessed")));
         boolean open = verdict.finalState() == VerdictState.UNKNOWN

@@ -115,13 +115,16 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
     /// Gives the cause of the worst result, and names the other requirements with that result.
     private static String describe(List<RequirementSummary> shortfalls) {
         RequirementSummary worst = Collections.max(shortfalls, Comparator.comparing(RequirementSummary::state));
-        String result = " " + Phrases.lowerFirst(worst.state().title());
+        boolean open = worst.state() == VerdictState.UNKNOWN;
+        String result = open ? " not assessed" : " " + Phrases.lowerFirst(worst.state().title());
         List<String> further = shortfalls.stream()
                 .filter(other -> other.need() != worst.need() && other.state() == worst.state())
                 .map(other -> Phrases.lowerFirst(ScenarioTerms.title(other.need())))
                 .toList();
-        return worst.title() + " is" + result + ". "
-                + (worst.state() == VerdictState.UNKNOWN ? "Open question: " : "") + worst.problem()
+        String opening = open
+                ? "The requirement “" + worst.title() + "” could not be assessed. Open question: "
+                : worst.title() + " is" + result + ". ";
+        return opening + worst.problem()
                 + (further.isEmpty() ? "" : " Also" + result + ": " + Phrases.list(further) + ".");
     }
 

@@ -8,6 +8,7 @@ import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.Origin;
 import io.faultline.planning.design.StorageDemand;
 import io.faultline.planning.result.hardware.CapacitySum;
+import io.faultline.planning.result.hardware.StorageChain;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -84,7 +85,7 @@ public record DesignAssumptions(DesignResult design) {
     /// Returns the growth and the headroom that the sizes include: as sums, or else as percentages.
     public String allowances() {
         if (design.figures().sums().stream().anyMatch(CapacitySum::hasAllowance)) {
-            return sums();
+            return sums() + roundedVolumes();
         }
         return "Growth included: " + growth("").orElse("none") + "."
                 + design.scenario()
@@ -94,6 +95,21 @@ public record DesignAssumptions(DesignResult design) {
                         .or(() -> design.assumedHeadroom()
                                 .map(percent -> " Headroom: " + percent + "% on the parts that were sized (assumed)."))
                         .orElse(" No headroom was added.");
+    }
+
+    /// Explains why the diagram shows more storage than the sum; empty if it does not.
+    private String roundedVolumes() {
+        return design.figures().storage().stream()
+                .filter(chain -> chain.primarySite() && design.figures().sums().contains(chain.sum()))
+                .flatMap(chain -> chain.steps().stream()
+                        .filter(step -> step.kind() == StorageChain.Kind.ROUNDING
+                                && step.bytes() > chain.sum().total())
+                        .map(step -> StorageChain.binary(step.bytes(), chain.sum()))
+                        .filter(size ->
+                                !size.equals(StorageChain.binary(chain.sum().total(), chain.sum()))))
+                .map(size -> " The volumes are rounded up to " + size + ".")
+                .findFirst()
+                .orElse("");
     }
 
     private String sums() {

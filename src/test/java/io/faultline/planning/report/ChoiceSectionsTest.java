@@ -39,9 +39,9 @@ class ChoiceSectionsTest {
                 .contains("Chosen", "Compared with Cluster with Site Recovery, it meets the site failure requirement")
                 .doesNotContain(LOST_BECAUSE);
         assertThat(option(report, "Cluster with Site Recovery (recommended)"))
-                .contains("Rejected", "Site failure is unknown. Open question: ");
+                .contains("Rejected", "The requirement “Site failure” could not be assessed. Open question: ");
         assertThat(ReportMarkdown.write(report))
-                .contains("### Reasons\n\nCompared with " + RECOMMENDED)
+                .contains("### Reasons\n\nCompared with " + RECOMMENDED, "Rationale:\n\n> Our data stays here.")
                 .containsSubsequence("### Trade-offs", "Why the advisor did not rank it first: " + LOST_BECAUSE);
     }
 
@@ -51,7 +51,7 @@ class ChoiceSectionsTest {
 
         assertThat(signed(report))
                 .contains("The decision follows the advisor's recommendation. No objection is recorded.")
-                .doesNotContain("## Objections", "(recommended)", "rationale");
+                .doesNotContain("## Objections", "(recommended)", "rationale", "Rationale");
         assertThat(option(report, "Cluster with Replica")).contains("Rejected", LOST_BECAUSE);
     }
 

@@ -36,14 +36,17 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
                 .map(key -> bill.part(item -> PriceKey.of(item).equals(key)))
                 .map(part -> new PriceRow(PriceKey.of(first(part)), shortName(first(part)), part))
                 .toList();
-        return distinguish(distinguish(rows, PriceRow::nameWithSite), row -> row.key.name());
+        return distinguish(distinguish(rows, PriceRow::longerName), row -> row.key.name());
     }
 
     private static BillLine first(BillOfMaterials part) {
         return part.items().getFirst();
     }
 
-    private String nameWithSite() {
+    private String longerName() {
+        if (first(part).kind() == PurchaseKind.SWITCH) {
+            return PurchaseKind.SWITCH.title() + ", " + first(part).specification();
+        }
         return part.items().size() > 1 ? name : name + ", " + site(first(part));
     }
 

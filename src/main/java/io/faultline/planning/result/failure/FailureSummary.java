@@ -77,10 +77,11 @@ public final class FailureSummary {
     }
 
     /// Formats a simulated time like its target: `36.4 s`, `1 min 55 s`, `1 h 12 min`.
+    /// Whole seconds are rounded up, as in a verdict.
     public static String time(Duration time) {
         return time.toMinutes() < 1 || time.toHours() >= 1
                 ? Units.elapsed(time)
-                : Units.duration(Duration.ofSeconds(time.plusMillis(500).toSeconds()));
+                : Units.duration(Duration.ofSeconds(Math.ceilDiv(time.toNanos(), 1_000_000_000L)));
     }
 
     private static Duration longest(Stream<Duration> times) {

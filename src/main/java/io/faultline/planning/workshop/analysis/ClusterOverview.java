@@ -85,7 +85,8 @@ public record ClusterOverview(List<List<String>> rows, Map<String, String> warni
                         .map(design -> design.name() + ": " + design.status())
                         .orElse(inputs.problem().isEmpty() ? "Not assessed" : inputs.problem()),
                 designs.recommended()
-                        .map(design -> Units.count(design.questions().size()))
+                        .map(design -> Units.count(design.questions().size()
+                                + design.coverage().questions().size()))
                         .orElse(""));
     }
 

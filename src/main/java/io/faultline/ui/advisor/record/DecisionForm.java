@@ -55,6 +55,12 @@ public final class DecisionForm extends Div {
         return Pieces.div("lines", label, field);
     }
 
+    /// Says in the empty Objections field that the record takes objections from the positions too.
+    public void mentionPositions() {
+        dissent.getElement()
+                .setAttribute("placeholder", "Revealed objections are added automatically. Enter any others here.");
+    }
+
     public void focus() {
         why.getElement().executeJs("setTimeout(() => this.focus())");
     }

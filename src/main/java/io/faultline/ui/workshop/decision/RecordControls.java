@@ -39,6 +39,7 @@ final class RecordControls extends Div {
     RecordControls(FlowState state, BooleanSupplier pricesValid, BiConsumer<Component, Focusable<?>> showDocument) {
         this.state = state;
         form = new DecisionForm(previousNotes(state), 2_000, _ -> {});
+        form.mentionPositions();
         addClassNames("flow-row", "record-controls");
         var note = Pieces.span("dim", "");
         note.getElement().setAttribute("role", "status");

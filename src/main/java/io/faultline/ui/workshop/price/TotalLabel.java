@@ -18,6 +18,8 @@ import java.util.Optional;
 /// The total on a design's card, or what prevents it, in one line. Its link outlives updates, to keep the focus.
 public final class TotalLabel extends Div {
 
+    private static final int LONGEST_LINE = 42;
+
     private final Span amount = Pieces.span("option-amount", "");
     private final Span remark = Pieces.span("dim", "");
     private final NativeButton details = Controls.link("", this::openDetails);
@@ -38,8 +40,22 @@ public final class TotalLabel extends Div {
         remark.setText(total.map(known -> known.recurring().isEmpty() ? "" : "+ " + known.recurring())
                 .orElse("No total."));
         details.setVisible(total.map(known -> !known.caveats().isEmpty()).orElse(true));
-        details.setText(total.isPresent() ? "Notes" : missing(BillOfMaterials.of(design, prices)));
+        BillOfMaterials bill = BillOfMaterials.of(design, prices);
+        details.setText(total.isPresent() ? "Notes" : missing(bill));
+        if (total.isPresent() && bill.toConfirm().filter(sum -> sum.signum() > 0).isPresent()) {
+            nameOmittedLicenses();
+        }
         details.setAriaLabel(details.getText() + ": " + design.name());
+    }
+
+    /// Names the licenses that the total leaves out, in as many words as the line has room for.
+    private void nameOmittedLicenses() {
+        String full = "+ second-site licenses";
+        boolean fits = (amount.getText() + remark.getText() + full).length() <= LONGEST_LINE;
+        details.setText(fits ? full : "+ licenses");
+        if (!fits) {
+            remark.setText(remark.getText().replace(" per ", "/"));
+        }
     }
 
     private static String missing(BillOfMaterials bill) {

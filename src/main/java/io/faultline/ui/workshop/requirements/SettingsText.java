@@ -41,7 +41,8 @@ final class SettingsText {
             limits.addFirst("N+1");
         }
         if (scenario.policy().allowCloudServices() && limits.size() < 3) {
-            limits.add("cloud services allowed");
+            // This is the default, and it does not answer whether replicas may be stored in Azure.
+            limits.add("cloud services not excluded");
         }
         int named = limits.size();
         while (String.join(", ", limits.subList(0, named)).length()

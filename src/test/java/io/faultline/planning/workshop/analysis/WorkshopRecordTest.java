@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.AccountRoom;
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.coordination.gate.TestGates;
 import io.faultline.coordination.gate.WorkOwner;
@@ -11,6 +12,7 @@ import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.report.DecisionNotes;
+import io.faultline.planning.report.Report;
 import io.faultline.planning.report.ReportMarkdown;
 import io.faultline.planning.workshop.BrowserToken;
 import io.faultline.planning.workshop.TierRule;
@@ -86,7 +88,30 @@ class WorkshopRecordTest {
                 .containsSubsequence("## All clusters", "| A | 2 | 2 | C |", "| B | 1 | 1 | C |", "| C | 1 | 1 |");
     }
 
+    @Test
+    void onlyTheDownloadListsAllClusters() {
+        Report report = report(designs());
+
+        assertThat(ReportMarkdown.write(report)).contains("## All clusters");
+        assertThat(ReportMarkdown.write(report.asPrinted())).doesNotContain("All clusters");
+    }
+
+    @Test
+    void theVerdictOnTodaySaysThatItAssumesNoReplication() {
+        services.facilitation.editScenario(id, given -> given.withDemands(Scenario.of(
+                        "test.yaml", "format: faultline/scenario/1\nneeds: { siteDisaster: { rpo: 15m } }")
+                .demands()));
+        assertThat(record(designs())).contains("| Not met (assumed) |", "Existing replication is unknown");
+
+        services.facilitation.editScenario(id, given -> given.with("secondSite", "no"));
+        assertThat(record(designs())).doesNotContain("Not met (assumed)", "Existing replication is unknown");
+    }
+
     private String record(WorkshopDesigns designs) {
+        return ReportMarkdown.write(report(designs));
+    }
+
+    private Report report(WorkshopDesigns designs) {
         ScenarioAnalysis analysis = designs.job().orElseThrow().analysis();
         while (analysis.progress().proofs().isEmpty()) {
             analysis.step();
@@ -100,8 +125,7 @@ class WorkshopRecordTest {
             }
         }
         int version = writer.freeze(findings.join(), _ -> DecisionNotes.NONE);
-        return ReportMarkdown.write(
-                services.workshops.report(id, version, BrowserToken.NONE).orElseThrow());
+        return services.workshops.report(id, version, BrowserToken.NONE).orElseThrow();
     }
 
     private WorkshopDesigns designs() {

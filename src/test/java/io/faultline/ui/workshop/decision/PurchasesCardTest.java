@@ -77,6 +77,9 @@ class PurchasesCardTest extends FlowFixture {
 
         page.press("Price list").fill(azure, "5000").press("Close");
         assertThat(page.text()).contains("less per month").doesNotContain("No total");
+        assertThat(page.texts(".option-total"))
+                .anyMatch(total -> total.endsWith(" licenses"))
+                .anyMatch(total -> !total.contains("licenses"));
         assertThat(page.press("Cost details").text()).contains("Compared with");
     }
 

@@ -88,7 +88,7 @@ class SettingsDialogsTest extends RequirementsFixture {
                 policy: { spareHosts: 2 }
                 assessmentDate: 2027-03-01
                 off: [FC-040]"""));
-        assertThat(browser.text()).contains("N+2, cloud services allowed; 1 exception; as of 2027-03-01");
+        assertThat(browser.text()).contains("N+2, cloud services not excluded; 1 exception; as of 2027-03-01");
     }
 
     @Test

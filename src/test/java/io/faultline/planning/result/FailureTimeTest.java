@@ -1,0 +1,23 @@
+package io.faultline.planning.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.planning.result.failure.FailureSummary;
+import io.faultline.planning.result.verdict.VerdictText;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@NullMarked
+class FailureTimeTest {
+
+    @ParameterizedTest
+    @CsvSource({"338000, 5 min 38 s", "338200, 5 min 39 s", "338700, 5 min 39 s"})
+    void aCardAndTheRecordRoundAlike(long millis, String text) {
+        Duration time = Duration.ofMillis(millis);
+
+        assertThat(FailureSummary.time(time)).isEqualTo(text);
+        assertThat(VerdictText.measured(time)).isEqualTo(text);
+    }
+}
