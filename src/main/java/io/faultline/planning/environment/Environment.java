@@ -92,7 +92,7 @@ public record Environment(
                 : Optional.empty();
     }
 
-        /// Returns the warning that figures on today's capacity must carry if the inventory omits hosts.
+    /// Returns the warning that figures on today's capacity must carry if the inventory omits hosts.
     public Optional<String> capacityNotice() {
         return CurrentStateRemarks.missingHosts(placedVms, hosts.size());
     }

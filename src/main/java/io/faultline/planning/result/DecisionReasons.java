@@ -116,7 +116,8 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
     private static String describe(List<RequirementSummary> shortfalls) {
         RequirementSummary worst = Collections.max(shortfalls, Comparator.comparing(RequirementSummary::state));
         boolean open = worst.state() == VerdictState.UNKNOWN;
-        String result = open ? " not assessed" : " " + Phrases.lowerFirst(worst.state().title());
+        String result =
+                open ? " not assessed" : " " + Phrases.lowerFirst(worst.state().title());
         List<String> further = shortfalls.stream()
                 .filter(other -> other.need() != worst.need() && other.state() == worst.state())
                 .map(other -> Phrases.lowerFirst(ScenarioTerms.title(other.need())))
@@ -124,7 +125,8 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
         String opening = open
                 ? "The requirement “" + worst.title() + "” could not be assessed. Open question: "
                 : worst.title() + " is" + result + ". ";
-        return opening + worst.problem()
+        return opening
+                + worst.problem()
                 + (further.isEmpty() ? "" : " Also" + result + ": " + Phrases.list(further) + ".");
     }
 

@@ -53,7 +53,8 @@ class StorageChainTest {
                 .hasSize(2)
                 .flatMap(StorageChain::rows)
                 .allMatch(row -> record.contains(String.join(" | ", row)));
-        assertThat(record).contains("Memory: 700 GB + 140 GB growth", "= 49.2 TiB. The volumes are rounded up to 49.5 TiB.");
+        assertThat(record)
+                .contains("Memory: 700 GB + 140 GB growth", "= 49.2 TiB. The volumes are rounded up to 49.5 TiB.");
     }
 
     @Test

@@ -42,7 +42,8 @@ public final class TotalLabel extends Div {
         details.setVisible(total.map(known -> !known.caveats().isEmpty()).orElse(true));
         BillOfMaterials bill = BillOfMaterials.of(design, prices);
         details.setText(total.isPresent() ? "Notes" : missing(bill));
-        if (total.isPresent() && bill.toConfirm().filter(sum -> sum.signum() > 0).isPresent()) {
+        if (total.isPresent()
+                && bill.toConfirm().filter(sum -> sum.signum() > 0).isPresent()) {
             nameOmittedLicenses();
         }
         details.setAriaLabel(details.getText() + ": " + design.name());

@@ -79,8 +79,7 @@ class EnvironmentOverviewTest {
 
         assertThat(environment.capacityNotice()).isEqualTo(warns ? Optional.of(notice) : Optional.empty());
         assertThat(environment.warnings().contains(notice)).isEqualTo(warns);
-        assertThat(simulated(inventory, SAN).description().endsWith(notice))
-                .isEqualTo(warns);
+        assertThat(simulated(inventory, SAN).description().endsWith(notice)).isEqualTo(warns);
     }
 
     @Test

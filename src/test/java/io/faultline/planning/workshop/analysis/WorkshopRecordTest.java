@@ -98,9 +98,11 @@ class WorkshopRecordTest {
 
     @Test
     void theVerdictOnTodaySaysThatItAssumesNoReplication() {
-        services.facilitation.editScenario(id, given -> given.withDemands(Scenario.of(
-                        "test.yaml", "format: faultline/scenario/1\nneeds: { siteDisaster: { rpo: 15m } }")
-                .demands()));
+        services.facilitation.editScenario(
+                id,
+                given -> given.withDemands(
+                        Scenario.of("test.yaml", "format: faultline/scenario/1\nneeds: { siteDisaster: { rpo: 15m } }")
+                                .demands()));
         assertThat(record(designs())).contains("| Not met (assumed) |", "Existing replication is unknown");
 
         services.facilitation.editScenario(id, given -> given.with("secondSite", "no"));

@@ -84,7 +84,6 @@ class QuestionDialogsTest extends RequirementsFixture {
     void zeroHostsAtTheSecondSiteIsTheSameAsAnEmptyField() {
         SimulatedBrowser browser = open("needs: {}").press("All questions");
 
-        
         assertThat(type(browser, "secondSiteHosts", "1001").getErrorMessage()).contains("out of range");
         assertThat(type(browser, "secondSiteHosts", "10").isInvalid()).isFalse();
         assertThat(type(browser, "secondSiteHosts", "0").isInvalid()).isFalse();
