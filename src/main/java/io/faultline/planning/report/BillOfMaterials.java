@@ -3,13 +3,11 @@ package io.faultline.planning.report;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
-import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.bill.PurchaseNote;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -75,25 +73,7 @@ public record BillOfMaterials(
         return Optional.ofNullable(prices.items().get(line.itemKey()))
                 .filter(_ -> !line.pricedAs().isEmpty())
                 .or(() -> prices.find(line.kind().priceKey()))
-                .or(() -> priceOfSameSwitch(line))
                 .map(BillOfMaterials::withCents);
-    }
-
-    /// Returns the highest price of a switch that differs only in its ports, which end the key.
-    /// A frozen line has no speed, so it keeps the price that it had.
-    private Optional<BigDecimal> priceOfSameSwitch(BillLine line) {
-        if (line.kind() != PurchaseKind.SWITCH || line.sizes().bitsPerSecond() == 0) {
-            return Optional.empty();
-        }
-        String model = withoutPorts(line.itemKey());
-        return prices.items().entrySet().stream()
-                .filter(price -> withoutPorts(price.getKey()).equals(model))
-                .map(Map.Entry::getValue)
-                .max(Comparator.naturalOrder());
-    }
-
-    private static String withoutPorts(String itemKey) {
-        return itemKey.substring(0, itemKey.lastIndexOf(',') + 1);
     }
 
     /// Returns whether a line has the price of its kind, for lack of one for its specification.

@@ -8,7 +8,6 @@ import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.result.bill.BillLine;
-import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.search.Assessor;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -46,23 +45,6 @@ class BillOfMaterialsTest {
                         "1 Host: 1 socket × 24 cores, Intel Ice Lake, 1 TB of memory, 2 network adapters of 10 Gbit/s, RDMA not specified",
                         "2 Boot drive: 480 GB SSD, a mirrored pair per host",
                         "12 Windows Server Datacenter: 1 host × 24 core licenses, version 2025");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            25 Gbit/s, for RDMA, 3 host ports | true
-            25 Gbit/s, 4 host ports           | false
-            10 Gbit/s, for RDMA, 4 host ports | false
-            """)
-    void aSwitchTakesThePriceOfOneThatDiffersOnlyInItsPorts(String priced, boolean taken) {
-        BillOfMaterials bill = bill(TestReports.scenario(OWNED + "target: { hosts: 4, storage: s2d }\n"
-                        + "prices: { items: { 'Network switch: " + priced + " plus uplinks': 8000 } }"))
-                .part(line -> line.kind() == PurchaseKind.SWITCH);
-
-        assertThat(bill.items()).hasSize(1);
-        assertThat(bill.hasFallbackPrices()).isEqualTo(taken);
-        assertThat(BillOfMaterialsJson.read(BillOfMaterialsJson.write(bill)).sum())
-                .isEqualTo(bill.sum());
     }
 
     @Test

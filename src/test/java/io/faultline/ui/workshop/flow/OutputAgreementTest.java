@@ -126,8 +126,12 @@ class OutputAgreementTest extends FlowFixture {
                 .isEqualTo(designVerdict(printed, design));
         List<String> texts = printed.jsonConditions(design, "text");
         String more = texts.size() > 1 ? " +" + (texts.size() - 1) + "\u00a0more" : "";
+        // A card leads with a condition that tells it from the other cards, which need not be the first.
         assertThat(browser.texts(".selected .comparison-row"))
-                .contains("Conditions " + (texts.isEmpty() ? "None" : texts.getFirst() + more));
+                .containsAnyElementsOf(
+                        texts.isEmpty()
+                                ? List.of("Conditions None")
+                                : texts.stream().map(text -> "Conditions " + text + more).toList());
     }
 
     private static void assertDecisionAgrees(SimulatedBrowser browser, PrintedAdvice printed, int design) {

@@ -60,7 +60,6 @@ class ImportedWorkshopTest extends TodayFixture {
                 .press("Record");
         assertThat(awaitText(owner, "Decision record, version 1").text())
                 .contains(
-                        "Current state (calculated)",
                         "Ann objects to all designs",
                         "Too expensive",
                         "5 MB/s",
@@ -68,7 +67,7 @@ class ImportedWorkshopTest extends TodayFixture {
                         "at most 4 vCPUs per core",
                         "Assessment date:");
         assertThat(new String(FileTransfers.download(owner, "Save as Markdown"), StandardCharsets.UTF_8))
-                .contains("secondSiteHosts: 1", "vcpusPerCore: 4", "assessmentDate:");
+                .contains("Current state (calculated)", "secondSiteHosts: 1", "vcpusPerCore: 4", "assessmentDate:");
 
         try (var table =
                 new ReadableWorkbook(new ByteArrayInputStream(FileTransfers.download(owner, "Save VM table")))) {
