@@ -86,9 +86,14 @@ class FullDiskTest {
     void aRestoreThatWouldLeaveNoRoomToStartIsRefusedFirst(@TempDir Path other) throws IOException {
         try (var source = RecoveringDataSource.open(data)) {
             Backup.write(data, other.resolve("all.zip"));
-            fillDiskExcept(Files.size(data.database()) + (5 << 20));
+            // The size of a running database varies. A restored one is compact, so it fits into the free space.
+            var compact = new DataFolder(other.resolve("compact"));
+            try (var restore = Restore.of(other.resolve("all.zip"), compact)) {
+                restore.takeOver();
+            }
+            fillDiskExcept(15 << 20);
 
-            assertThatThrownBy(() -> Restore.of(other.resolve("all.zip"), data))
+            assertThatThrownBy(() -> Restore.of(compact.database(), data))
                     .hasMessageContaining("too little free space");
             assertThat(source.problem()).isEmpty();
         }

@@ -56,6 +56,9 @@ class SignedRecordIT extends Journey {
         assertThat(page.locator(".signed-part"))
                 .containsText("Idle test VMs. ".repeat(20).strip());
         assertThat(page.locator(".signed-part")).not().containsText(Pattern.compile("…|DCU-001"));
+        // The simulation adds to the record, so the pages are counted after it. No requirement is listed per group.
+        assertThat(page.locator("body")).containsText("Simulation finished.", patiently());
+        assertThat(page.locator(".signed-part")).not().containsText("Host maintenance: " + name);
         assertPages(page, "record-tiers-" + tiers, tiers == 0 ? 3 : 4);
     }
 

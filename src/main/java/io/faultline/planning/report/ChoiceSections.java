@@ -23,7 +23,9 @@ record ChoiceSections(DecisionReasons reasons, UnitPrices prices, DecisionNotes 
         out.section("Options considered");
         out.prose(standing() + (dissent.isEmpty() && notes.objections().isBlank() ? " " + agreement() : ""));
         List<TableRow> rows = new ArrayList<>();
-        boolean priced = new PriceList(reasons.considered(), prices).hasPrices();
+        boolean priced = reasons.considered().stream()
+                .anyMatch(design ->
+                        design.isBuilt() && PriceTotal.of(design, prices).isPresent());
         rows.add(row(priced, Optional.of(reasons.chosen()), reasons.chosen().name(), "Chosen", inFavor()));
         reasons.rejected()
                 .forEach(option -> rows.add(row(

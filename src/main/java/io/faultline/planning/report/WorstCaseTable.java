@@ -90,7 +90,12 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
                 + (calculated.isEmpty()
                         ? ""
                         : calculated.stream()
-                                .map(VerdictText::requirement)
+                                .map(verdict -> estimated.stream()
+                                                .filter(other -> other.need() == verdict.need())
+                                                .allMatch(calculated::contains)
+                                        ? ScenarioTerms.title(verdict.need())
+                                        : VerdictText.requirement(verdict))
+                                .distinct()
                                 .collect(Collectors.joining("; ", " Calculated only: ", ".")));
     }
 

@@ -131,7 +131,9 @@ class OutputAgreementTest extends FlowFixture {
                 .containsAnyElementsOf(
                         texts.isEmpty()
                                 ? List.of("Conditions None")
-                                : texts.stream().map(text -> "Conditions " + text + more).toList());
+                                : texts.stream()
+                                        .map(text -> "Conditions " + text + more)
+                                        .toList());
     }
 
     private static void assertDecisionAgrees(SimulatedBrowser browser, PrintedAdvice printed, int design) {
