@@ -126,6 +126,9 @@ class ChoiceSectionsTest {
                         .containsPattern("\\|[\\d,]+ EUR[^|]*\\|"));
         assertThat(signed(report(unpriced, fewer, DecisionNotes.NONE))).contains("| Option | Decision | Why |\n");
         assertThat(option(report(unpriced, fewer, DecisionNotes.NONE), smaller)).doesNotContain("costs");
+        assertThat(signed(report(priced.replace("host: 20000, ", ""), fewer, DecisionNotes.NONE)))
+                .contains("| Option | Decision | Why |\n", "No total. Not priced: Host")
+                .doesNotContain("less to buy");
     }
 
     private static Report report(String yaml, String name, DecisionNotes notes) {
