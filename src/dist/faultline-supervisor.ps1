@@ -8,7 +8,7 @@ deliberate stop is not followed by a restart.
 This script has not run on Windows; see "Windows and macOS" in docs/operations.md.
 #>
 #Requires -Version 5.1
-param([Parameter(Mandatory = $true)] [string] $LogFile)
+param([Parameter(Mandatory = $true)] [string] $LogFile, [int] $MaxHeapMB)
 
 Set-StrictMode -Version 2
 $ErrorActionPreference = 'Stop'
@@ -18,6 +18,9 @@ $taskFolder = Join-Path $PSScriptRoot 'task'
 $errors = Join-Path $taskFolder 'start-errors.txt'
 # A startup cache contains code, so the task must not write the one that administrators use.
 $env:FAULTLINE_CACHE = Join-Path $taskFolder 'cache'
+# Of two Java options, the later one applies. So a system-wide FAULTLINE_OPTS overrides only the default.
+$env:FAULTLINE_OPTS = "-XX:MaxRAMPercentage=50 $env:FAULTLINE_OPTS".Trim()
+if ($MaxHeapMB) { $env:FAULTLINE_OPTS += " -Xmx${MaxHeapMB}m" }
 $command = "/d /s /c `"`"$program`" run --log-file `"$LogFile`" >NUL 2>`"$errors`"`""
 
 $delay = 10

@@ -16,6 +16,10 @@ How long Install and Restart wait.
 .PARAMETER OpenFirewall
 With Install, allows inbound connections to the configured port on domain and private networks.
 
+.PARAMETER MaxHeap
+With Install, sets the server's heap limit, such as 4GB or 1500MB. A later Install keeps the value.
+Default returns to half of the computer's memory.
+
 .EXAMPLE
 .\faultline-task.ps1 Install -OpenFirewall
 #>
@@ -30,7 +34,9 @@ param(
     [switch] $OpenFirewall,
 
     [ValidateRange(1, 86400)]
-    [int] $TimeoutSeconds = 180
+    [int] $TimeoutSeconds = 180,
+
+    [string] $MaxHeap
 )
 
 Set-StrictMode -Version 2
@@ -39,6 +45,7 @@ $ErrorActionPreference = 'Stop'
 $taskName = 'Faultline'
 $firewallRule = 'Faultline-Task'
 $settingsFile = Join-Path $PSScriptRoot 'faultline.conf'
+$taskFolder = Join-Path $PSScriptRoot 'task'
 # Security identifiers, because Windows translates the names.
 $localService = 'S-1-5-19'
 $administrators = 'S-1-5-32-544'
@@ -82,6 +89,54 @@ function Grant-Access([string] $Path, [string] $Rights, [switch] $Private) {
     if ($Private) { $arguments += "*${administrators}:${inherit}F", "*${system}:${inherit}F", '/inheritance:r' }
     icacls.exe @arguments | Out-Null
     if ($LASTEXITCODE -ne 0) { throw "Cannot set the permissions of '$Path'. Use a local NTFS or ReFS volume." }
+}
+
+# A manual backup can have any name, so it is recognized by its content.
+function Test-Backup([string] $Path) {
+    Add-Type -AssemblyName System.IO.Compression.FileSystem
+    try {
+        $zip = [IO.Compression.ZipFile]::OpenRead($Path)
+        try { $null -ne $zip.GetEntry('faultline.mv.db') } finally { $zip.Dispose() }
+    } catch {
+        $false
+    }
+}
+
+# The names are those of DataFolder.java. A link does not count, because icacls would change its target.
+function Test-OwnItem($Item, [string] $DataFolder, [string] $Log) {
+    if ($Item.LinkType -in 'SymbolicLink', 'Junction') { return $false }
+    if ($Item.PSIsContainer) {
+        $isInDataFolder = $Item.FullName -eq [IO.Path]::Combine($DataFolder, $Item.Name)
+        return $Item.Name -match '^making-\d+$' -or ($isInDataFolder -and $Item.Name -in 'backups', 'replaced', 'upkeep')
+    }
+    $Item.Name -match '^faultline(\.(mv|trace)\.db(\.\w+)*|(-[\d-]+)?\.zip)$' -or
+        $Item.FullName -match "^$([regex]::Escape($Log))(\.\d+)?$" -or (Test-Backup $Item.FullName)
+}
+
+# Java cannot turn off inheritance, so any grant passes the parent's entries, such as read access for Users, down to
+# files that the server had restricted. In a folder that has other content too, only Faultline's items stop inheriting.
+function Grant-WritableFolder([string] $Folder, [string] $DataFolder, [string] $Log) {
+    [IO.Directory]::CreateDirectory($Folder) | Out-Null
+    $items = @(Get-ChildItem -LiteralPath $Folder -Force)
+    $own = @($items | Where-Object { $Folder -eq $taskFolder -or (Test-OwnItem $_ $DataFolder $Log) })
+    $isShared = $own.Count -lt $items.Count
+    if ($isShared) {
+        foreach ($item in $own) { Grant-Access $item.FullName 'F' -Private }
+        "'$Folder' also has other files, so it keeps its inherited permissions. Only Faultline's files are restricted."
+    }
+    # Full control, because the server sets the permissions of its files.
+    Grant-Access $Folder 'F' -Private:(-not $isShared)
+}
+
+# Returns the heap limit in MB, or 0 for the default.
+function Resolve-MaxHeap($Existing) {
+    if (-not $MaxHeap -and $Existing -and $Existing.Actions[0].Arguments -match ' -MaxHeapMB (\d+)$') { return [int] $Matches[1] }
+    if ($MaxHeap -in '', 'Default') { return 0 }
+    if ($MaxHeap -match '^([0-9]{1,6})([MG])B?$') {
+        $megabytes = if ($Matches[2] -eq 'G') { 1024 * $Matches[1] } else { [int] $Matches[1] }
+        if ($megabytes -ge 256) { return $megabytes }
+    }
+    throw "'$MaxHeap' is not a valid heap limit. Use Default, or at least 256MB in whole MB or GB, such as -MaxHeap 4GB."
 }
 
 function Resolve-Log($Settings) {
@@ -160,7 +215,7 @@ function Install-Task($Existing) {
     $port = if ($settings['port']) { $settings['port'] } else { '8080' }
     if ($port -notmatch '^\d{1,5}$') { throw "${settingsFile}: '$port' is not a valid port number. Use a port such as 443." }
     if (-not $settings['data']) { $settings['data'] = '.data' }
-    $taskFolder = Join-Path $PSScriptRoot 'task'
+    $heapMB = Resolve-MaxHeap $Existing
     $log = Resolve-Log $settings
 
     $writable = @($taskFolder, $settings['data'], $settings['backups'], [IO.Path]::GetDirectoryName($log)) |
@@ -183,15 +238,11 @@ function Install-Task($Existing) {
     Grant-Access $PSScriptRoot 'RX'
     if (Test-Path -LiteralPath $settingsFile) { Grant-Access $settingsFile 'R' -Private }
     foreach ($path in $readable) { Grant-Access $path 'RX' }
-    foreach ($folder in $writable) {
-        $isNew = -not (Test-Path -LiteralPath $folder)
-        [IO.Directory]::CreateDirectory($folder) | Out-Null
-        # Full control, because the server sets the permissions of its files.
-        Grant-Access $folder 'F' -Private:$isNew
-    }
+    foreach ($folder in $writable) { Grant-WritableFolder $folder (Resolve-Setting $settings['data']) $log }
 
     $supervisor = Join-Path $PSScriptRoot 'faultline-supervisor.ps1'
     $command = "-NoProfile -NonInteractive -ExecutionPolicy Bypass -File `"$supervisor`" -LogFile `"$log`""
+    if ($heapMB) { $command += " -MaxHeapMB $heapMB" }
     $definition = @{
         TaskName = $taskName
         Description = 'Faultline Hyper-V high availability lab'
@@ -211,10 +262,12 @@ function Install-Task($Existing) {
             -Protocol TCP -LocalPort $port -Profile Domain, Private | Out-Null
     }
     "The task $taskName is installed."
+    if ($heapMB) { "Its heap limit is $heapMB MB." }
     Start-Server
 }
 
 try {
+    if ($MaxHeap -and $Action -ne 'Install') { throw "-MaxHeap cannot be used with $Action. Run this script with Install." }
     $task = Get-ScheduledTask -TaskName $taskName -TaskPath '\' -ErrorAction SilentlyContinue
     if ($task -and $task.Actions[0].Arguments -notmatch 'faultline-supervisor\.ps1|FAULTLINE_CACHE=') {
         throw "The task $taskName was not created by this script. Move its options to faultline.conf, then end and delete it."

@@ -31,7 +31,7 @@ function Start-ScheduledTask {
 function Start-Process($ArgumentList) {
     $code = $mock.Runs.Dequeue()
     if ($code -eq 3) { $mock.Now = $mock.Now.AddHours(1) }
-    $mock.Calls += "Run $ArgumentList with $env:FAULTLINE_CACHE"
+    $mock.Calls += "Run $ArgumentList with $env:FAULTLINE_CACHE", "Options $env:FAULTLINE_OPTS"
     Set-Content (Join-Path $root 'task/start-errors.txt') 'Port 443 is in use.'
     [pscustomobject] @{ Handle = 1; ExitCode = $code } | Add-Member ScriptMethod WaitForExit {} -PassThru
 }
@@ -63,6 +63,23 @@ function Invoke-Scenario([string] $Name, [hashtable] $Parameters, [string[]] $Li
     ($mock.Calls + "exit $LASTEXITCODE").Replace($root, 'ROOT').Replace('\', '/') | Set-Content (Join-Path $Folder "$Name.txt")
 }
 
+# Runs the supervisor with the arguments of the installed task.
+function Invoke-Task([string] $Name, [string] $SystemOptions) {
+    $env:FAULTLINE_OPTS = $SystemOptions
+    $mock.Calls = @()
+    $mock.Runs = [Collections.Queue]::new(@(0))
+    Invoke-Expression ($mock.Task.Actions[0].Arguments -replace '^.*? -File ', '& ')
+    $mock.Calls | Set-Content (Join-Path $Folder "$Name-run.txt")
+}
+
+function Add-File([string[]] $Paths) { $Paths | ForEach-Object { New-Item -Force (Join-Path $root $_) } | Out-Null }
+
+function Add-Zip([string] $Path, [string] $Entry) {
+    $zip = [IO.Compression.ZipFile]::Open((Join-Path $root $Path), 'Create')
+    $null = $zip.CreateEntry($Entry)
+    $zip.Dispose()
+}
+
 $install = @{ Action = 'Install' }
 $data = "B$([char]0xFC)ro"
 Invoke-Scenario 'not-installed' @{ Action = 'Restart' }
@@ -73,6 +90,25 @@ Invoke-Scenario 'default' $install
 Invoke-Scenario 'configured' @{ Action = 'Install'; OpenFirewall = $true } -Encoding unicode -Lines (
     'Port = 443  # HTTPS', "data = $data", '# backups = unused', 'log-file = logs/server.log', 'https-certificate = "my site.pfx"')
 Invoke-Scenario 'ansi' $install "data = $data" ([Text.Encoding]::GetEncoding(1252))
+Add-File 'db/faultline.mv.db', 'db/upkeep/socket', 'db/server.log', 'db/server.log.1', 'saved/faultline-2027-01-08.zip'
+Add-Zip 'saved/before upgrade.zip' 'faultline.mv.db'
+Invoke-Scenario 'own-folders' $install 'data = db/', 'backups = saved', 'log-file = db/server.log'
+Add-File 'db/other.txt', 'saved/backups/other.bak'
+Add-Zip 'saved/other.zip' 'other.txt'
+$linkType = if ($IsWindows) { 'Junction' } else { 'SymbolicLink' }
+New-Item -ItemType $linkType (Join-Path $root 'db/replaced') -Target (Join-Path $root 'logs') | Out-Null
+Invoke-Scenario 'shared-folders' $install
+Invoke-Task 'heap-unset'
+Invoke-Task 'heap-system' '-Xmx3g'
+foreach ($size in '256m', '4GB', '255MB', '4096') {
+    Invoke-Scenario "heap-$size" @{ Action = 'Install'; MaxHeap = $size } 'port = 443'
+    Invoke-Task "heap-$size"
+}
+Invoke-Scenario 'heap-kept' $install
+Invoke-Task 'heap-kept' '-Xmx3g'
+Invoke-Scenario 'heap-restart' @{ Action = 'Restart'; MaxHeap = '2GB' }
+Invoke-Scenario 'heap-reset' @{ Action = 'Install'; MaxHeap = 'Default' }
+Invoke-Task 'heap-reset'
 Invoke-Scenario 'writable-program' $install 'log-file = server.log'
 Invoke-Scenario 'missing-file' $install 'https-key = missing.pem'
 $mock.IcaclsCode = 5

@@ -76,7 +76,8 @@ public final class Monitoring {
     /// Returns an action that prints why the process is about to end, even if no memory is left.
     public Runnable prepareOutOfMemoryReport() {
         String message = "Faultline is stopping after an OutOfMemoryError. Saved work is kept. Increase the memory"
-                + " limit, for example with FAULTLINE_OPTS=-Xmx4g, and start it again.";
+                + " limit, for example with FAULTLINE_OPTS=-Xmx4g (for the Windows task: faultline-task.ps1 Install"
+                + " -MaxHeap 4GB), and start it again.";
         byte[] prepared = (message + System.lineSeparator()).getBytes(StandardCharsets.US_ASCII);
         PrintStream out = System.out;
         return () -> {

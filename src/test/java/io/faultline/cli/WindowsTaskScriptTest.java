@@ -16,6 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Runs `faultline-task.ps1` in PowerShell 7 with mocks of the Windows commands.
 @Tag("long")
 class WindowsTaskScriptTest {
+    private static final String PRIVATE_FILE = " /grant *S-1-5-19:F *S-1-5-32-544:F *S-1-5-18:F /inheritance:r";
+    private static final String PRIVATE_FOLDER = PRIVATE_FILE.replace(":F", ":(OI)(CI)F");
+
     private static Path output = Path.of("");
 
     @BeforeAll
@@ -57,7 +60,47 @@ class WindowsTaskScriptTest {
                         "Open port 443",
                         "exit 0")
                 .doesNotContain("faultline.log", "unused", ".data");
-        assertThat(read("ansi").lines()).contains("icacls ROOT/Büro /grant *S-1-5-19:(OI)(CI)F");
+        assertThat(read("ansi").lines()).contains("icacls ROOT/Büro" + PRIVATE_FOLDER);
+    }
+
+    @Test
+    void existingFoldersWithOnlyOurFilesStopInheritingPermissions() throws IOException {
+        assertThat(read("own-folders").lines())
+                .contains(
+                        "icacls ROOT/task" + PRIVATE_FOLDER,
+                        "icacls ROOT/db" + PRIVATE_FOLDER,
+                        "icacls ROOT/saved" + PRIVATE_FOLDER,
+                        "exit 0");
+        assertThat(read("own-folders-output")).doesNotContain("other files");
+    }
+
+    @Test
+    void inASharedFolderOnlyOurFilesStopInheritingPermissions() throws IOException {
+        assertThat(read("shared-folders").lines())
+                .containsSubsequence(
+                        "icacls ROOT/db/upkeep" + PRIVATE_FOLDER,
+                        "icacls ROOT/db/faultline.mv.db" + PRIVATE_FILE,
+                        "icacls ROOT/db/server.log.1" + PRIVATE_FILE,
+                        "icacls ROOT/saved/before upgrade.zip" + PRIVATE_FILE,
+                        "icacls ROOT/saved/faultline-2027-01-08.zip" + PRIVATE_FILE,
+                        "icacls ROOT/saved /grant *S-1-5-19:(OI)(CI)F",
+                        "exit 0");
+        assertThat(read("shared-folders"))
+                .doesNotContain("other.", "saved/backups", "db/replaced", "ROOT/db" + PRIVATE_FOLDER);
+        assertThat(read("shared-folders-output")).contains("saved' also has other files");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "heap-unset, -XX:MaxRAMPercentage=50",
+        "heap-system, -XX:MaxRAMPercentage=50 -Xmx3g",
+        "heap-256m, -XX:MaxRAMPercentage=50 -Xmx256m",
+        "heap-4GB, -XX:MaxRAMPercentage=50 -Xmx4096m",
+        "heap-kept, -XX:MaxRAMPercentage=50 -Xmx3g -Xmx4096m",
+        "heap-reset, -XX:MaxRAMPercentage=50"
+    })
+    void theHeapLimitReachesTheServer(String scenario, String options) throws IOException {
+        assertThat(read(scenario + "-run").lines()).contains("Options " + options);
     }
 
     @Test
@@ -106,12 +149,15 @@ class WindowsTaskScriptTest {
         "text-file, has the extension .txt",
         "writable-program, must not control all of",
         "missing-file, https-key does not exist",
+        "heap-255MB, 255MB' is not a valid heap limit",
+        "heap-4096, 4096' is not a valid heap limit",
+        "heap-restart, cannot be used with Restart",
         "denied, Cannot set the permissions",
         "foreign-task, not created by this script"
     })
     void aFailureLeavesTheTaskAsItIs(String scenario, String message) throws IOException {
         assertThat(read(scenario)).contains("exit 2").doesNotContain("Register", "Stop-", "Start-");
-        assertThat(read("errors")).contains(message).hasLineCount(11);
+        assertThat(read("errors")).contains(message).hasLineCount(14);
     }
 
     private static String read(String name) throws IOException {
