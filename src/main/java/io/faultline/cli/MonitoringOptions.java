@@ -111,7 +111,7 @@ final class MonitoringOptions {
                     : problem(
                             PORT,
                             "Cannot listen on port " + port + " of " + host + ": " + reason + ".",
-                            "Check that the address belongs to this computer and that the port is not reserved.");
+                            OptionInput.listenHint(port, reason, System.getProperty("os.name")));
         }
     }
 }

@@ -49,4 +49,12 @@ public final class OptionInput {
         }
         return constants[index];
     }
+
+    /// Suggests what to do when the operating system refuses a port that is not in use.
+    static String listenHint(int port, String reason, String osName) {
+        return osName.equals("Linux") && port < 1024 && reason.contains("Permission denied")
+                ? "A port below 1024 needs the capability CAP_NET_BIND_SERVICE. Use a port such as 8443, or run"
+                        + " Faultline with the faultline.service of this version, which grants it."
+                : "Check that the address belongs to this computer and that the port is not reserved.";
+    }
 }

@@ -279,8 +279,7 @@ final class Run implements Callable<Integer> {
                                             0,
                                             "",
                                             "Cannot listen on port " + port + " of " + host + ": " + reason + ".")
-                                    .maybe(
-                                            "Check that the address belongs to this computer and that the port is not reserved."));
+                                    .maybe(OptionInput.listenHint(port, reason, System.getProperty("os.name"))));
         }
     }
 }
