@@ -9,7 +9,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -73,8 +72,7 @@ public final class Backup {
             Path zip = copy.path().resolve("faultline.zip");
             pack(copy.database(), zip);
             OwnerOnly.tryRestrict(zip);
-            Files.move(zip, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            DiskSync.parentOf(to);
+            RenameRetry.replace(zip, to);
         } catch (IOException | SQLException | DataAccessException | DbException fault) {
             throw refused(
                     to,

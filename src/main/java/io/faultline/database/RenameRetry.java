@@ -2,7 +2,10 @@ package io.faultline.database;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 
 /// Repeats a rename that is refused, because on Windows a virus scanner briefly holds each new file open.
@@ -14,6 +17,14 @@ final class RenameRetry {
     }
 
     private RenameRetry() {}
+
+    /// Replaces a file atomically, and syncs its folder.
+    static void replace(Path source, Path target) throws IOException {
+        run(
+                Duration.ofMillis(100),
+                () -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
+        DiskSync.parentOf(target);
+    }
 
     static void run(Duration pause, Rename rename) throws IOException {
         for (int tries = 1; ; tries++) {

@@ -9,11 +9,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
@@ -82,14 +80,7 @@ public final class Restore implements AutoCloseable {
     public Optional<Path> takeOver() {
         try {
             Optional<Path> aside = Files.exists(data.database()) ? Optional.of(aside()) : Optional.empty();
-            RenameRetry.run(
-                    Duration.ofMillis(100),
-                    () -> Files.move(
-                            place.folder().database(),
-                            data.database(),
-                            StandardCopyOption.ATOMIC_MOVE,
-                            StandardCopyOption.REPLACE_EXISTING));
-            DiskSync.parentOf(data.database());
+            RenameRetry.replace(place.folder().database(), data.database());
             return aside;
         } catch (IOException fault) {
             throw Backup.refused(

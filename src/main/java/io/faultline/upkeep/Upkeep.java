@@ -29,8 +29,9 @@ public interface Upkeep {
         Optional<Upkeep> server = ServerCall.to(data);
         if (server.isEmpty() && data.isInUse()) {
             throw ProblemException.of(
-                    Problem.at(data.path().toString(), 0, "", "The data is in use by a process that does not respond.")
-                            .maybe("If an older version of Faultline is running, stop it first."));
+                    Problem.at(data.path().toString(), 0, "", "The data is in use by a process that cannot be reached.")
+                            .maybe("Stop the server first, then run the command again. Reaching a running server needs"
+                                    + " Unix domain sockets, which Windows Server 2016 does not have."));
         }
         return server.orElseGet(() -> new ClosedData(data));
     }
