@@ -1,11 +1,14 @@
 package io.faultline.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -50,5 +53,13 @@ class LogFileTest {
 
         assertThat(file.resolveSibling("server.log.1")).hasContent("first\nsecond\nthird");
         assertThat(warnings.toString(StandardCharsets.UTF_8)).hasLineCount(1);
+    }
+
+    @Test
+    void aFolderWithoutWriteAccessIsReportedAsAFileError() {
+        Path readOnlyEvenForRoot = Path.of(URI.create("jrt:/java.base"));
+
+        assertThatThrownBy(() -> new LogFile(readOnlyEvenForRoot.resolve("server.log"), 4, System.err))
+                .isInstanceOf(AccessDeniedException.class);
     }
 }
