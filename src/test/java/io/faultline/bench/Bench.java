@@ -82,6 +82,7 @@ public final class Bench {
             case "start" -> StartBench.run(Options.of(rest));
             case "swarm" -> SwarmBench.run(Options.of(rest));
             case "kill" -> KillBench.main(rest);
+            case "windows" -> WindowsBench.run(Options.of(rest));
             case "record" -> recordRelease(Options.of(rest));
             case "keep" -> AttemptsToKeep.write(Path.of(rest.length == 0 ? "target/labs" : rest[0]));
             default -> {
@@ -116,6 +117,7 @@ public final class Bench {
                         bench swarm [--seeds N]            random commands and faults, with invariants checked
                         bench kill [N]                     kills under load; every acknowledged command is looked up
                         bench kill --cuts [N]              power cuts on a simulated disk; every row is looked up
+                        bench windows --archive ZIP --jdk DIR [--wine FILE]   faultline.cmd under Wine, with a JDK for Windows
                         bench record --baseline DIR        records the behavior of the last release from its built checkout
                         bench keep [FILE]                  writes sample data of this build, for later builds to open""");
                 System.exit(verb.equals("help") ? 0 : 2);
