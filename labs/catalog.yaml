@@ -1,4 +1,4 @@
-# The core course, and all labs. README.md describes the keys.
+# The core course, and all labs. src/docs/lab-format.md describes the keys.
 title: Hyper-V high availability
 
 units:

@@ -1,4 +1,4 @@
-# UNTESTED: this image has never been built or run. See "Containers" in docs/postgresql.md.
+# UNTESTED: this image has never been built or run. See "Containers" in docs/several-servers.md.
 #
 # Build it in an unpacked faultline-VERSION.zip:  docker build -f deploy/Dockerfile -t faultline .
 FROM eclipse-temurin:25-jre

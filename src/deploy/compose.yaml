@@ -1,5 +1,5 @@
 # UNTESTED: these containers have never been started. The file needs Docker Compose 2.23.1 or newer.
-# "Containers" in docs/postgresql.md has the steps. Run it in the deploy folder of an unpacked faultline-VERSION.zip.
+# "Containers" in docs/several-servers.md has the steps. Run it in the deploy folder of an unpacked faultline-VERSION.zip.
 #
 # Everything is on one computer, so it survives the loss of a Faultline server but not the loss of that computer.
 name: faultline

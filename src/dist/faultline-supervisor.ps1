@@ -5,7 +5,7 @@ Runs the Faultline server, and starts it again after a failure. The task that fa
 .DESCRIPTION
 Task Scheduler's own restart setting ignores the exit code of a program. Ending the task ends this script, so a
 deliberate stop is not followed by a restart.
-This script has not run on Windows; see "Windows and macOS" in docs/operations.md.
+This script has not run on Windows; see "Windows and macOS" in docs/platforms.md.
 #>
 #Requires -Version 5.1
 param([Parameter(Mandatory = $true)] [string] $LogFile, [int] $MaxHeapMB)

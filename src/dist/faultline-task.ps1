@@ -4,7 +4,7 @@ Installs, restarts, stops or removes the scheduled task that starts Faultline wi
 
 .DESCRIPTION
 The task runs as LOCAL SERVICE, with the settings in faultline.conf beside this script. No action deletes data.
-This script has not run on Windows; see "Windows and macOS" in docs/operations.md.
+This script has not run on Windows; see "Windows and macOS" in docs/platforms.md.
 
 .PARAMETER Action
 Install creates or replaces the task and starts it. Run it again after you change a path or upgrade Faultline.

@@ -1,5 +1,5 @@
 /// Reads a starting fabric from YAML, and the timed lines of a script that stand beside it. Every mistake is told with
-/// file, line and value, all of them at once. The format is described in `labs/blueprints/README.md`.
+/// file, line and value, all of them at once. The format is described in `src/docs/blueprint-format.md`.
 ///
 /// Does not know labs or learners, and does not know what a script line says. Start at
 /// [io.faultline.blueprint.Blueprint].

@@ -60,7 +60,7 @@ final class AdviseCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "YAML file with the requirements and the environment; see advisor.md")
+            description = "YAML file with the requirements and the environment; see scenario-files.md")
     private Path file = Path.of("");
 
     @Mixin

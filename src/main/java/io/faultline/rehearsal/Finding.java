@@ -4,7 +4,7 @@ import io.faultline.source.Problem;
 
 /// What the linter holds against a lab.
 ///
-/// @param code stable, as `L021`; labs/README.md says what each means. What a release did not look for begins with `W`:
+/// @param code stable, as `L021`; lab-lint.md says what each means. What a release did not look for begins with `W`:
 ///     a lab that passed then is still offered
 public record Finding(String code, Problem problem) {
 

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 /// Generates the table of scenario keys from [ScenarioField] and the shipped limits.
 class ScenarioReferenceTest {
     private static final String INTRODUCTION = """
-            These are the keys under `have` in a [scenario file](advisor.md#scenario-file). Each is optional and accepts `unknown`.
+            These are the keys under `have` in a [scenario file](scenario-files.md#scenario-file). Each is optional and accepts `unknown`.
             A design can propose another value than the default. Without a default, it asks for a value that it needs, lists the one that
-            it [assumed](assessment.md#designs), or lists the subject under Not checked.
+            it [assumed](design-selection.md#designs), or lists the subject under Not checked.
 
             | Type | Examples |
             |---|---|
@@ -24,7 +24,7 @@ class ScenarioReferenceTest {
             | Bandwidth | `200Mbit/s`, `10Gbit/s` |
             | Data rate | `14MB/s`, `2TB/h`, `500GB/day` |
             | Duration | `12ms`, `45s`, `5m`, `8h`, `7d` |
-            | Processor | A [processor name](../../labs/blueprints/README.md#processor-names), also an [informal one](what-if.md#processors), or `{ maker: intel, generation: Ice Lake }` |
+            | Processor | A [processor name](blueprint-format.md#processor-names), also an [informal one](what-if.md#processors), or `{ maker: intel, generation: Ice Lake }` |
             """;
 
     private static final Map<ScenarioField<?>, String> DEFAULTS = Map.ofEntries(
@@ -65,10 +65,10 @@ class ScenarioReferenceTest {
 
     @Test
     void theExampleInTheAdvisorGuideIsValid() throws IOException {
-        String guide = Files.readString(Path.of("src/docs/advisor.md"));
+        String guide = Files.readString(Path.of("src/docs/scenario-files.md"));
         String example = guide.substring(guide.indexOf("## Scenario file")).split("```(yaml)?", -1)[1];
 
-        assertThat(Scenario.of("advisor.md", example).workloads()).hasSize(2);
+        assertThat(Scenario.of("scenario-files.md", example).workloads()).hasSize(2);
     }
 
     private static String row(ScenarioField<?> field) {

@@ -83,7 +83,9 @@ final class BlueprintSchemaTest {
 
     @Test
     void theExamplesOfTheReadmeAreValidAndCanBeRead() throws IOException {
-        String readme = Files.readString(Path.of("labs/blueprints/README.md"));
+        String readme = Files.readString(Path.of("labs/blueprints/README.md"))
+                + Files.readString(Path.of("src/docs/blueprint-format.md"))
+                + Files.readString(Path.of("src/docs/scripts.md"));
         List<String> examples = Arrays.stream(readme.split("```"))
                 .filter(block -> block.startsWith("yaml\n"))
                 .map(block -> block.substring("yaml\n".length()))

@@ -32,11 +32,9 @@ class ReleasedBehaviorTest {
                     .differencesIn(ReleaseRecorder.observe(release, scratch.resolve(release)))
                     .forEach(difference -> differences.add(release + " " + difference));
         }
-        String manual = Files.readString(Path.of("src/docs/operations.md"));
-        int start = manual.indexOf("### Upgrade");
+        String notes = Files.readString(Path.of("src/docs/upgrade.md"));
 
-        List<String> problems = problems(
-                differences, Files.readString(DIFFERENCES), manual.substring(start, manual.indexOf("\n## ", start)));
+        List<String> problems = problems(differences, Files.readString(DIFFERENCES), notes);
 
         assertThat(problems)
                 .withFailMessage("Restore the behavior, or correct %s:%n%s", DIFFERENCES, String.join("\n", problems))

@@ -32,6 +32,9 @@ class ManualIT extends Journey {
         Page manual = openManual();
         assertThat(manual.locator("h1")).hasText("Learner guide");
         picture("manual", manual);
+        manual.navigate(manual.url().replaceFirst("/help/.*", "/help/operations#log-file"));
+        assertThat(manual.locator("h1")).hasText("Server settings");
+        assertThat(manual.locator("#log-file")).isInViewport();
         manual.setViewportSize(390, 720);
         manual.getByLabel("Switch between light and dark theme").click();
         manual.getByLabel("Search the manual").fill("Move-VM");

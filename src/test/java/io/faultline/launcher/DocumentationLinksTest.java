@@ -36,7 +36,7 @@ class DocumentationLinksTest {
         assertThat(folder.resolve("docs/rules/design-rules.md"))
                 .content()
                 .contains("--rules docs/examples/policy-rules");
-        assertThat(folder.resolve("docs/labs/README.md")).content().contains("](../limits.md#microsoft-limits)");
+        assertThat(folder.resolve("docs/labs/README.md")).content().contains("](../limits.md#own-labs)");
         assertThat(FileTrees.files(Path.of("src/docs")))
                 .allSatisfy(page -> assertThat(folder.resolve(Path.of("src").relativize(page)))
                         .isNotEmptyFile());

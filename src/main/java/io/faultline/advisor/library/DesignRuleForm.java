@@ -30,7 +30,7 @@ final class DesignRuleForm {
                                     older.group(),
                                     "A design rule cannot match a scenario fact.")
                             .maybe(
-                                    "Use only the facts in io.faultline.advisor.facts; see /help/rules/design-rules in the manual."));
+                                    "Use only the facts in io.faultline.advisor.facts; see /help/design-facts in the manual."));
         }
         if (!code.contains("advice.check")) {
             throw ProblemException.of(Problem.at(

@@ -2,7 +2,7 @@ package io.faultline.advisor.library;
 
 import io.faultline.source.Problem;
 
-/// Something that is wrong with a rule, by a code that `rules/README.md` explains.
+/// Something that is wrong with a rule, by a code that `src/docs/rule-reference.md` explains.
 ///
 /// @param warning whether the library is sound in spite of it
 public record RuleFinding(String code, Problem problem, boolean warning) {

@@ -1,4 +1,4 @@
-/// The incident catalog and what a seed draws from it. The format is described in `labs/incidents/README.md`.
+/// The incident catalog and what a seed draws from it. The format is described in `src/docs/incident-format.md`.
 @NullMarked
 @NamedInterface("incident")
 package io.faultline.lab.incident;

@@ -26,6 +26,7 @@ final class ManualLayout {
             """;
 
     private final Manual manual;
+    private final MovedSections moved = new MovedSections();
     private final String fonts = fontFaces();
 
     ManualLayout(Manual manual) {
@@ -42,7 +43,8 @@ final class ManualLayout {
         Manual.IndexEntry entry = manual.findEntry(page.address()).orElseThrow();
         String place = "<p class='manual-place'>" + link(Manual.HOME, "All pages") + " › " + escape(entry.part())
                 + " › " + link(entry.address(), entry.label()) + "</p>";
-        return frame(page.title(), entry.address(), "", place + page.html() + neighbors(entry), contents(page));
+        String content = place + moved.links(page) + page.html() + neighbors(entry);
+        return frame(page.title(), entry.address(), "", content, contents(page));
     }
 
     /// Returns a page with search results; only `results` is HTML.
@@ -89,6 +91,9 @@ final class ManualLayout {
         for (Manual.IndexEntry entry : manual.index()) {
             Element part = parts.computeIfAbsent(
                     entry.part(), name -> nav.appendElement("details").appendChild(new Element("summary").text(name)));
+            if (entry.reference() && part.selectFirst("p") == null) {
+                part.appendElement("p").text("Reference");
+            }
             Element link = link(entry.address(), entry.label()).appendTo(part);
             if (entry.address().equals(current)) {
                 link.attr("aria-current", "page");

@@ -52,7 +52,7 @@ record SearchDocument(
 
     private static SearchDocument of(Manual.IndexEntry entry, ManualPage page, ManualPage.Section section) {
         return new SearchDocument(
-                kindOf(entry, section),
+                kindOf(entry),
                 page.address() + (section.level() == 1 ? "" : "#" + section.id()),
                 entry.part() + " › " + entry.label(),
                 List.of(section.heading()),
@@ -85,13 +85,13 @@ record SearchDocument(
                 List.of(variant.text(lab.about())));
     }
 
-    private static Kind kindOf(Manual.IndexEntry entry, ManualPage.Section section) {
+    private static Kind kindOf(Manual.IndexEntry entry) {
         if (entry.address().equals("/help/cmdlets")) {
             return Kind.CMDLET;
         }
         if (entry.part().equals("Extend") || entry.address().equals("/help/scenario-keys")) {
             return Kind.AUTHORING;
         }
-        return section.heading().matches("Changes in \\d.*") ? Kind.UPGRADE_NOTES : Kind.GUIDE;
+        return entry.address().equals("/help/upgrade") ? Kind.UPGRADE_NOTES : Kind.GUIDE;
     }
 }

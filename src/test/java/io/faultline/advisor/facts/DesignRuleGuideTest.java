@@ -20,7 +20,7 @@ class DesignRuleGuideTest {
 
     @Test
     void theGuideListsEveryFactFigureAndConstant() throws IOException {
-        String guide = Files.readString(Path.of("rules/design-rules.md"));
+        String guide = Files.readString(Path.of("src/docs/design-facts.md"));
 
         for (Class<?> fact : DesignFact.recordTypes()) {
             assertThat(guide.lines().filter(line -> line.startsWith("| `" + fact.getSimpleName() + "`")))
@@ -35,7 +35,8 @@ class DesignRuleGuideTest {
                                 Remedy.values(), Affects.values(), DesignTopic.values(), CapacityCase.values())
                         .flatMap(Arrays::stream)
                         .map(constant -> "`" + constant + "`")
-                        .toList())
+                        .toList());
+        assertThat(Files.readString(Path.of("rules/design-rules.md")))
                 .contains(Files.readString(Path.of("src/docs/examples/policy-rules/site/vm-density.drl")));
     }
 

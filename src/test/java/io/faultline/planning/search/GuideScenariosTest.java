@@ -25,10 +25,10 @@ class GuideScenariosTest {
 
     @Test
     void theCompleteExampleMeetsEveryRequirement() throws IOException {
-        String guide = Files.readString(Path.of("src/docs/advisor.md"));
+        String guide = Files.readString(Path.of("src/docs/scenario-files.md"));
         String example = guide.substring(guide.indexOf("## Scenario file")).split("```(yaml)?", -1)[1];
 
-        assertThat(ASSESSOR.assess(Scenario.of("advisor.md", example))
+        assertThat(ASSESSOR.assess(Scenario.of("scenario-files.md", example))
                         .recommended()
                         .requirements())
                 .map(RequirementVerdict::finalState)

@@ -91,7 +91,8 @@ class TroubleshootingTest {
 
     @Test
     void theManualCountsTheRootCausesWithoutNamingThem() throws IOException {
-        String manual = Files.readString(Path.of("src/docs/troubleshooting.md"));
+        String manual = Files.readString(Path.of("src/docs/troubleshooting.md"))
+                + Files.readString(Path.of("src/docs/simulator-limits.md"));
         assertThat(rootCauses()).allMatch(one -> one.has("operation") || one.has("event"));
         assertThat(rootCauses().stream().map(one -> text(one, "name")).distinct())
                 .hasSize(25)

@@ -17,11 +17,11 @@ class ManualQuestionsTest {
         "why did my VM not fail over, lab=on-call",
         "how do I keep my progress, learner#keep-your-work",
         "give a student extra time, exams#extra-time",
-        "export grades to Excel, grading#exports",
-        "does growth apply to write rate, assessment#capacity",
-        "seed initial replication, runbooks#setup",
+        "export grades to Excel, gradebook#exports",
+        "does growth apply to write rate, capacity#capacity",
+        "seed initial replication, runbook-reference#setup",
         "change IP address after failover, vmnetworkadapterfailoverconfiguration",
-        "where to put the witness, advisor#where-to-put-the-witness",
+        "where to put the witness, concepts#where-to-put-the-witness",
         "write a lab, /help/labs",
         "changes in 0.4.0, #changes-in-040"
     })
@@ -33,7 +33,7 @@ class ManualQuestionsTest {
     @CsvSource({"what is RPO, RPO", "what is a witness, Witness", "What does S2D stand for?, Storage Spaces Direct"})
     void aDefinitionComesFirstAndReferencesComeLater(String question, String term) {
         assertThat(firstResult(question)).startsWith(term + " Glossary");
-        assertThat(firstThree(question)).noneMatch(link -> link.matches(".*(#changes-in|/help/labs|/help/rules).*"));
+        assertThat(firstThree(question)).noneMatch(link -> link.startsWith("/help/upgrade") || isForAuthors(link));
     }
 
     @Test
@@ -52,6 +52,13 @@ class ManualQuestionsTest {
                 .flatExtracting(SearchDocument::passages)
                 .isEqualTo(
                         labs.offered().stream().map(id -> labs.lab(id).about()).toList());
+    }
+
+    private static boolean isForAuthors(String link) {
+        return ServedManual.MANUAL
+                .findEntry(link.replaceFirst("#.*", ""))
+                .filter(entry -> entry.part().equals("Extend"))
+                .isPresent();
     }
 
     private static String firstResult(String question) {

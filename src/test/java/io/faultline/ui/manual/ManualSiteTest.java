@@ -79,6 +79,9 @@ class ManualSiteTest {
         assertThat(exams.select(".manual-pages summary").eachText())
                 .containsExactly("Learn", "Teach", "Decide", "Operate", "Extend");
         assertThat(exams.select("[open] > [aria-current]").eachText()).containsExactly("Exams");
+        assertThat(exams.select(".manual-pages [open] > p ~ a").eachText())
+                .contains("Exam rules")
+                .doesNotContain("Exams");
     }
 
     @Test

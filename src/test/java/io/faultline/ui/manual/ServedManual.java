@@ -30,7 +30,7 @@ final class ServedManual {
         return Jsoup.parse(new String(Objects.requireNonNull(response.getBody()), StandardCharsets.UTF_8));
     }
 
-    /// Returns whether an address is served and has the anchor, if one is given.
+    /// Returns whether an address is served and has the anchor, if one is given. A redirect does not count.
     static boolean resolves(String link) {
         String[] parts = link.split("#", 2);
         return SITE.respond(parts[0], "").getStatusCode().is2xxSuccessful()
@@ -38,7 +38,7 @@ final class ServedManual {
                         || IDS.computeIfAbsent(
                                         parts[0],
                                         page -> Set.copyOf(
-                                                open(page).select("[id]").eachAttr("id")))
+                                                open(page).select("[id]:not(.manual-moved)").eachAttr("id")))
                                 .contains(parts[1]));
     }
 }
