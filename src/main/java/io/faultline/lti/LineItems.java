@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -17,8 +19,10 @@ import tools.jackson.databind.JsonNode;
 @Component
 final class LineItems {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LineItems.class);
     private static final String CONTAINER_TYPE = "application/vnd.ims.lis.v2.lineitemcontainer+json";
-    private static final String ITEM_TYPE = "application/vnd.ims.lis.v2.lineitem+json";
+    private static final PlatformClient.Service ITEM =
+            new PlatformClient.Service(LtiNames.LINE_ITEM_SCOPE, "application/vnd.ims.lis.v2.lineitem+json");
 
     /// A row of the table `lti_line_item`.
     record LineItem(AssignmentId assignment, String url) {}
@@ -126,7 +130,27 @@ final class LineItems {
             throw new PlatformException(Kind.PERMANENT, "The platform's grade column has no valid URL.");
         }
         PlatformClient.requireOwnUrl(platform, url);
-        remember(link, assignment.id(), url);
+        boolean unused = Boolean.TRUE.equals(transactions.execute(_ -> {
+            if (links.lock(link.id()) && findCurrent(link, assignment.id()).isEmpty()) {
+                remember(link, assignment.id(), url);
+            }
+            return !findAll(link).contains(new LineItem(assignment.id(), url));
+        }));
+        if (unused && found.isEmpty()) {
+            deleteDuplicate(platform, link, url);
+        }
+    }
+
+    /// Deletes a column that this server created while another server or a launch stored one. It has no scores.
+    private void deleteDuplicate(Platform platform, CourseLink link, String url) {
+        try {
+            client.delete(platform, ITEM, url);
+        } catch (PlatformException failure) {
+            LOG.warn(
+                    "The course of class {} has a second, empty grade column. Delete it in the platform.",
+                    link.classId().value(),
+                    failure);
+        }
     }
 
     /// Returns the line item for an assignment, as deep linking and the grade service expect it.
@@ -138,9 +162,7 @@ final class LineItems {
     }
 
     private JsonNode create(Platform platform, PlatformCourse course, Assignment assignment) {
-        var service = new PlatformClient.Service(LtiNames.LINE_ITEM_SCOPE, ITEM_TYPE);
-        return PlatformClient.parse(
-                client.post(platform, service, course.lineItemsUrl(), describe(assignment), () -> {}));
+        return PlatformClient.parse(client.post(platform, ITEM, course.lineItemsUrl(), describe(assignment), () -> {}));
     }
 
     private static String resourceId(AssignmentId id) {

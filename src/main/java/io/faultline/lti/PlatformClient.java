@@ -76,6 +76,10 @@ final class PlatformClient {
         return send(platform, service, HttpMethod.POST, url, body, precondition).body();
     }
 
+    void delete(Platform platform, Service service, String url) {
+        send(platform, service, HttpMethod.DELETE, url, "", () -> {});
+    }
+
     static JsonNode parse(String body) {
         try {
             return PlatformJson.MAPPER.readTree(body);

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The slow server can be held up after a statement while the server of the fixture acts.
@@ -106,6 +108,29 @@ class LtiOnTwoServersTest {
                         .query(Long.class)
                         .single())
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 2"})
+    void aServerThatFreezesBeforeItCreatesAColumnDeletesItsDuplicate(boolean mayDelete, int columns) {
+        Person ada = releaseScore();
+        CourseLink link = room.get(CourseLinkRepository.class)
+                .findByClass(lti.courseClass.id())
+                .orElseThrow();
+        Platform platform = room.get(PlatformRepository.class).find(platformId).orElseThrow();
+        lti.services.intercept(exchange -> !mayDelete
+                && exchange.getRequestMethod().equals("DELETE")
+                && TestLtiServices.respond(exchange, 403, "text/plain", ""));
+
+        var takeover = race.after("from lti_line_item", () -> publish(room));
+        slow.get(LineItems.class).discover(platform, link, assignment);
+        takeover.join();
+        award(ada, 2);
+        publish(room);
+
+        assertThat(lti.services.columnLabels()).hasSize(columns);
+        assertThat(room.get(LineItems.class).findAll(link)).hasSize(1);
+        assertThat(received()).containsExactly(1, 2);
     }
 
     @Test

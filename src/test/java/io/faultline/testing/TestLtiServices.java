@@ -241,6 +241,9 @@ public final class TestLtiServices {
                     body.isEmpty() ? 200 : 201,
                     JSON,
                     JsonMapper.shared().writeValueAsString(result));
+        } else if (exchange.getRequestMethod().equals("DELETE") && hasScope(exchange, AGS + "scope/lineitem")) {
+            boolean removed = columns.values().removeIf(column -> column.id().equals(url + exchange.getRequestURI()));
+            respond(exchange, removed ? 204 : 404, JSON, "");
         } else if (scoresPath.matches() && query.containsKey("type_id") && hasScope(exchange, AGS + "scope/score")) {
             boolean typed = "application/vnd.ims.lis.v1.score+json"
                     .equals(exchange.getRequestHeaders().getFirst("Content-Type"));

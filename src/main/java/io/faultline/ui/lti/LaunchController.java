@@ -79,7 +79,10 @@ class LaunchController {
         page.link("Open in a new window", PlatformUrls.appendQuery(LtiRequests.LOGIN, parameters))
                 .attr("target", "_blank")
                 .attr("rel", "noopener");
-        page.paragraph("To open it a second time, reload this page first.").send(response);
+        // Canvas accepts its lti_message_hint for five minutes.
+        page.paragraph("Reload this page first if you have already used the link, or if the page has been open for"
+                        + " more than five minutes.")
+                .send(response);
     }
 
     @RequestMapping(

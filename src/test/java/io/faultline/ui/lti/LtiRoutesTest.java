@@ -123,6 +123,7 @@ class LtiRoutesTest {
 
         String instructorSession = cookies.get("JSESSIONID");
         Element button = page(launch("3", "Homework")).expectFirst("a[target=_blank]");
+        assertThat(button.root().text()).contains("Reload this page first", "more than five minutes");
         framed = false;
         assertThat(location(follow(get(tool + button.attr("href")))))
                 .isEqualTo("/assignment/" + assignment.id().value());
