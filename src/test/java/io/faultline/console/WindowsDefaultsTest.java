@@ -84,6 +84,16 @@ class WindowsDefaultsTest {
     }
 
     @Test
+    void aNewFirewallRuleWarnsThatABuiltInRuleStandsForIt() {
+        assertThat(run(
+                        CURRENT + TWO_CLUSTERS,
+                        "New-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 -CimSession L1"))
+                .singleElement()
+                .asString()
+                .contains("WARNING", "HTTP Listener (TCP-In)' instead of creating 'Web'", "disable the built-in rule");
+    }
+
+    @Test
     void changingANetworkWarnsOnlyIfAnotherClusterSharesIt() {
         String rename = "(Get-ClusterNetwork)[0].Name = 'Renamed'";
         assertThat(run(CURRENT + TWO_CLUSTERS, "mstsc L1", rename))

@@ -15,6 +15,7 @@ import io.faultline.fabric.replica.VaultState;
 import io.faultline.testing.Scripted;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -118,6 +119,23 @@ class SiteRecoveryVaultTest {
     }
 
     @Test
+    void everyStoredJobHasItsOwnIdAndFailoversCountFromOne() {
+        assertThat(output(run(
+                        SET_UP, "Start-~TestFailoverJob $p", show("$((Get-~Job).Id); $((Get-~Job -Id $j.Id).JobType)"))))
+                .contains(": 1 100004 100003 100002 100001; CreateRecoveryPlan");
+    }
+
+    @Test
+    void onlyAJobThatIsNotStoredWarnsThatItHasNoId() {
+        String test = "Start-~TestFailoverJob P; Start-Sleep 900; Start-~TestFailoverCleanupJob P";
+        Predicate<Entry> warning = entry -> entry instanceof Entry.Said said && said.text().contains("has no Id");
+
+        assertThat(run("New-~RecoveryPlan P -ReplicationProtectedItem DC01", test).run().entries())
+                .anyMatch(warning);
+        assertThat(run(SET_UP, test).run().entries()).noneMatch(warning);
+    }
+
+    @Test
     void editsOfAPlanObjectAreSavedOnlyByUpdate() {
         String counts = show("object $($p.Groups.Count), saved $((Get-~RecoveryPlan P).Groups.Count)");
         assertThat(output(run(String.join(
@@ -159,6 +177,9 @@ class SiteRecoveryVaultTest {
             Get-~Fabric -Name MySit => site 'MySit' was not found
             Get-~Job -Name x => was not found
             Stop-~Job -Name $j.Name => has already completed
+            Stop-~Job -Id $j.Id => has already completed
+            Resume-~Job -Job $j => has already completed
+            Get-~Job -Id ($j.Id + 1) => was not found
             New-AzRecoveryServicesVault -Name W -ResourceGroupName RG -Location x => second vault is not supported
             New-~Fabric -Name MySite => already exists
             New-~ReplicationProtectedItem -ProtectableItem APP02 -ProtectionContainerMapping M => does not contain APP02

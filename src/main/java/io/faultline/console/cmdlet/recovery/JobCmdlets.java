@@ -134,7 +134,7 @@ public final class JobCmdlets {
                                         .allMatch(r -> operation.succeeded(
                                                 r, after.state().replicas())))
                                 .map(plan -> RecoveryJobObjects.completed(
-                                        after, operation.jobType(), operation.jobType(), plan, after.now()))
+                                        after, null, operation.jobType(), operation.jobType(), plan, after.now()))
                                 .toList()));
         return new Cmdlet(
                 operation.cmdlet(),
@@ -161,6 +161,8 @@ public final class JobCmdlets {
                     .<Command>map(plan -> new RecoveryCommand.FollowUpPlan(plan, operation))
                     .toList();
         }
+        call.warn("Without a vault context, this job is not stored and has no Id. To set the context, run"
+                + " Set-AzRecoveryServicesAsrVaultContext.");
         return plans(call).stream()
                 .flatMap(plan -> RecoveryRows.replications(call, plan).stream())
                 .<Command>flatMap(r -> operation.commands(r, FailoverDirection.targetsAzure(call, r)).stream())

@@ -1,6 +1,7 @@
 package io.faultline.console.cmdlet.recovery;
 
 import io.faultline.console.ShellError;
+import io.faultline.console.ShellFailure;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Moments;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -33,6 +35,9 @@ final class RecoveryJobObjects {
             "Name",
             Names.OTHER,
             "Specifies the name of a job. Without a vault context, the name is the job type, and the latest such job is used.");
+
+    /// Scripts and journals number the failover jobs from 1, so the IDs of other jobs start above this number.
+    private static final int VAULT_JOB_ID_BASE = 100_000;
 
     private RecoveryJobObjects() {}
 
@@ -75,7 +80,7 @@ final class RecoveryJobObjects {
                     rows.add(RecoveryRows.row(call, jobs(call).get(next)));
                 }
                 String name = guid("job " + job.number());
-                rows.add(completed(call, name, job.type(), job.target(), job.at())
+                rows.add(completed(call, VAULT_JOB_ID_BASE + job.number(), name, job.type(), job.target(), job.at())
                         .known(name));
             }
         }
@@ -96,9 +101,9 @@ final class RecoveryJobObjects {
                 .with("TargetObjectName", target);
     }
 
-    /// Returns a job that took no simulated time. Only failover jobs have an ID.
-    static Row completed(Call call, String name, String type, String target, SimTime at) {
-        return newRow(call, null, name, type, target)
+    /// Returns a job that took no simulated time. It has an ID if it is stored.
+    static Row completed(Call call, @Nullable Integer id, String name, String type, String target, SimTime at) {
+        return newRow(call, id, name, type, target)
                 .with("State", RecoveryState.SUCCEEDED)
                 .with("StateDescription", COMPLETED)
                 .with("StartTime", Moments.dateTime(call, at))
@@ -107,13 +112,26 @@ final class RecoveryJobObjects {
                 .with("Tasks", List.of());
     }
 
+    /// Finds a stored job that is not a failover.
+    static Optional<Row> findVaultJob(Call call, int id) {
+        return since(call, jobs(call).size(), 0).stream()
+                .filter(job -> job.get("Id") instanceof Number number && number.intValue() == id)
+                .findFirst();
+    }
+
+    private static Optional<Integer> failoverId(Row job) {
+        return job.get("Id") instanceof Number id && id.intValue() <= VAULT_JOB_ID_BASE
+                ? Optional.of(id.intValue())
+                : Optional.empty();
+    }
+
     /// Returns the current state of the job that `-Job` or `-Name` specifies.
     static Row refresh(Call call) {
         List<@Nullable Object> values = Objects.list(call.value(JOB));
         Object argument = values.size() == 1 ? values.getFirst() : call.value(JOB);
         if (argument instanceof Row row
                 && (row.kind() == Kind.RECOVERY_JOB || row.kind() == Kind.ASR_JOB)
-                && row.get("Id") == null) {
+                && failoverId(row).isEmpty()) {
             return row;
         }
         String key = call.text("Name").orElseGet(() -> Cells.text(argument));
@@ -137,13 +155,19 @@ final class RecoveryJobObjects {
             throw call.oneSet();
         }
         if (call.has("Id")) {
-            return call.number("Id").orElseThrow().intValue();
+            int id = call.number("Id").orElseThrow().intValue();
+            Optional<Row> finished = findVaultJob(call, id);
+            if (finished.isPresent()) {
+                throw alreadyCompleted(call, finished.get());
+            }
+            return id;
         }
         Row job = refresh(call);
-        if (job.get("Id") instanceof Number id) {
-            return id.intValue();
-        }
-        throw call.fails(
+        return failoverId(job).orElseThrow(() -> alreadyCompleted(call, job));
+    }
+
+    private static ShellFailure alreadyCompleted(Call call, Row job) {
+        return call.fails(
                 ShellError.Kind.STATE,
                 "InvalidState",
                 "JobNotUnderWay",

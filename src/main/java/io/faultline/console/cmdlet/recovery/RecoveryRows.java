@@ -20,6 +20,7 @@ import io.faultline.kernel.SimTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Recovery plans and their runs, as tables: a line a group, a line a job or one of its steps.
@@ -102,6 +103,10 @@ final class RecoveryRows {
                     .toList());
         }
         int id = call.number("Id").map(Number::intValue).orElse(0);
+        Optional<Row> withoutSteps = RecoveryJobObjects.findVaultJob(call, id);
+        if (withoutSteps.isPresent()) {
+            return Listing.of(List.of(withoutSteps.get()));
+        }
         if (id > all.size()) {
             throw call.fails(
                     ShellError.Kind.STATE,
