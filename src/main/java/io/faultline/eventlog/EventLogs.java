@@ -30,6 +30,7 @@ public final class EventLogs {
     private final NodeNotes nodes = new NodeNotes(faults);
     private final VolumeNotes volumes = new VolumeNotes();
     private final NetworkNotes networks = new NetworkNotes();
+    private final PoolNotes pools = new PoolNotes();
     private final MigrationNotes migrations = new MigrationNotes();
     private final BackgroundEvents background = new BackgroundEvents();
     private boolean windowsOnly;
@@ -79,7 +80,7 @@ public final class EventLogs {
             }
             case NetworkEvent e -> networks.write(e, standing, pen);
             case StorageEvent e -> volumes.write(e, standing, pen);
-            case PoolEvent e -> PoolNotes.write(e, standing, pen);
+            case PoolEvent e -> pools.write(e, standing, pen);
             case RoleEvent e -> RoleNotes.write(e, standing, pen);
             case VmEvent e -> VmNotes.write(e, standing, pen);
             case MigrationEvent e -> migrations.write(e, standing, pen);

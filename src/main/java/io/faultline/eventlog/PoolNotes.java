@@ -7,16 +7,19 @@ import io.faultline.fabric.event.PoolEvent;
 import io.faultline.fabric.storage.DriveCondition;
 import io.faultline.fabric.storage.StorageJob;
 import io.faultline.fabric.storage.StoragePool;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /// What the storage driver says of the pool of a cluster (`10_events/Storage: log StorageSpaces-Driver/Operational`).
 /// The node that speaks for the cluster has the pool.
 final class PoolNotes {
     private static final String CONNECTION_DISCONNECTED = "STATUS_CONNECTION_DISCONNECTED (c000020c)";
 
-    private PoolNotes() {}
+    /// The drives whose media has failed at the time of the current event. They log an I/O error, not a lost connection.
+    private final Set<DriveId> failed = new LinkedHashSet<>();
 
-    static void write(PoolEvent event, Standing who, Pen pen) {
+    void write(PoolEvent event, Standing who, Pen pen) {
         List<HostId> owner = who.state().storage().pools().stream()
                 .map(StoragePool::cluster)
                 .findFirst()
@@ -24,13 +27,19 @@ final class PoolNotes {
                 .orElse(List.of());
         switch (event) {
             case PoolEvent.DriveConditionChanged(DriveId drive, DriveCondition condition) -> {
+                failed.remove(drive);
                 if (condition == DriveCondition.FAILING) {
                     pen.write(owner, Message.DRIVE_WILL_FAIL, drive);
                 } else if (condition == DriveCondition.DEAD) {
+                    failed.add(drive);
                     pen.write(owner, Message.DRIVE_IO_FAILED, drive);
                 }
             }
-            case PoolEvent.DrivesLost e -> each(e.drives(), e.host(), Message.DRIVE_LOST, who, pen);
+            case PoolEvent.DrivesLost e -> {
+                List<DriveId> disconnected =
+                        e.drives().stream().filter(id -> !failed.contains(id)).toList();
+                each(disconnected, e.host(), Message.DRIVE_LOST, who, pen);
+            }
             case PoolEvent.PoolIoPaused e ->
                 pen.write(who.on(e.nodes()), Message.CSV_PAUSED, e.volume().name(), CONNECTION_DISCONNECTED);
             case PoolEvent.DrivesRetired e -> each(e.drives(), e.host(), Message.DRIVE_RETIRED, who, pen);

@@ -106,6 +106,28 @@ class EventLogsTest {
     }
 
     @Test
+    void failedMediaLogsAnIoErrorAndOnlyAnUnreachableDriveALostConnection() {
+        Scripted end = Scripted.of(
+                """
+                defaults: { host: { drives: 4 } }
+                cluster: { nodes: [N1, N2, N3], storageSpacesDirect: { volumes: [{ name: V, size: 10GB }] } }
+                """,
+                "Invoke-Fault -Drive N2-1",
+                "Invoke-Fault -PowerLoss N3",
+                "settle");
+        var log = EventLogs.of(end.state(), end.run().events());
+
+        assertThat(log)
+                .filteredOn(entry -> entry.text().contains("'N2-1'"))
+                .extracting(entry -> entry.message().id())
+                .containsExactly(203, 206);
+        assertThat(log)
+                .filteredOn(entry -> entry.text().contains("'N3-1'"))
+                .extracting(entry -> entry.message().id())
+                .containsExactly(205);
+    }
+
+    @Test
     void aLiveMigrationIsToldAtBothEnds() {
         story.moves("SQL01", "HV03", MigrationType.LIVE).settle();
 

@@ -28,7 +28,7 @@ final class CauseWords {
                     case ClusterEvent.NodeIsolated e -> e.node() + " is Isolated";
                     case StorageEvent.CsvPaused e -> e.volume() + " lost its coordinator node, " + e.coordinator();
                     case MigrationEvent.LiveMigrationCompleted e -> e.vm() + " live migrated to " + e.to();
-                    case PoolEvent.DrivesLost e -> "the pool lost communication with " + Amounts.list(e.drives());
+                    case PoolEvent.DrivesLost e -> "the pool cannot use " + Amounts.list(e.drives());
                     case PoolEvent.StorageJobCompleted e -> "the storage job for " + e.disk() + " completed";
                     case UpdatingEvent.UpdateRunStarted e ->
                         "Cluster-Aware Updating is updating " + e.cluster() + " node by node";

@@ -36,7 +36,7 @@ final class PoolWords {
             case PoolEvent.DriveReset(var drive) -> drive + " was reset and can be pooled";
             case PoolEvent.DriveConditionChanged(var drive, var condition) -> drive + condition(condition);
             case PoolEvent.DrivesLost(var host, var drives) ->
-                "Lost communication with " + Amounts.list(drives) + " in " + host;
+                "The pool cannot use " + Amounts.list(drives) + " in " + host;
             case PoolEvent.PoolIoPaused e ->
                 "I/O to " + e.volume() + " paused briefly: " + e.host() + " shut down without storage maintenance mode";
             case PoolEvent.DrivesReturned(var host, var drives) ->
