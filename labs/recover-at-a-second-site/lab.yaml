@@ -168,7 +168,7 @@ checks:
     pass: "The last {{int(replications['ERP01'].lost)}} seconds of changes never reached Turin. The RPO is {{rpo.minutes}} minutes."
     fail: "You answered {{answer}}. Count the seconds from the last replication time to the site failure."
     why: "An unplanned failover loses everything that the VM wrote after the last cycle that arrived."
-    ledger: [replica.failover]
+    ledger: [replica.failover, replica.data-loss]
 
   - id: downtime
     step: site

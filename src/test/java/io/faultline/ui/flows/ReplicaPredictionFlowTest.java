@@ -35,6 +35,27 @@ class ReplicaPredictionFlowTest extends BrowserlessFlow {
         assertThat(learner.texts(".replica-withheld")).isEmpty();
     }
 
+    @Test
+    void theViewIsClosedUntilTheLearnerHasMeasuredTheDataLoss() {
+        SimulatedBrowser learner = newLearner("Mia Measure").open("/?lab=recover-at-a-second-site&mode=guided");
+        learner.await(() -> assertThat(position(learner)).isNotEmpty());
+        learner.enterCommand("Set-VMReplicationServer -ComputerName HV11 -ReplicationEnabled $true"
+                + " -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $true"
+                + " -DefaultStorageLocation D:\\Replicas;"
+                + " Enable-NetFirewallRule -CimSession HV11 -DisplayName 'Hyper-V Replica*';"
+                + " Enable-VMReplication ERP01 HV11.contoso.com 80 Kerberos -ComputerName HV01");
+        learner.await(() -> assertThat(learner.texts("fabric-map").getFirst()).contains("ERP01@HV11"));
+        while (!position(learner).equals(List.of("Measure the data loss."))) {
+            skipOrContinue(learner);
+        }
+        learner.press("Replica");
+        learner.await(() -> assertThat(learner.texts(".replica-withheld")).hasSize(1));
+        assertThat(learner.texts("replica-grounds")).isEmpty();
+
+        skipOrContinue(learner);
+        learner.await(() -> assertThat(learner.texts(".replica-withheld")).isEmpty());
+    }
+
     private static void skipOrContinue(SimulatedBrowser learner) {
         List<String> before = position(learner);
         if (!learner.texts(".step-wait").isEmpty()) {

@@ -3,6 +3,7 @@ package io.faultline.ui.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.lab.Mode;
+import io.faultline.ui.fabric.text.EventWords;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.ModeSeat;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Announcements say what has changed, but do not answer a lab's questions.
 @NullMarked
 class AnnouncerTest {
+    private final List<String> logged = new ArrayList<>();
     private final List<String> said = new ArrayList<>();
     private @Nullable Glance last;
 
@@ -65,6 +67,10 @@ class AnnouncerTest {
             assertThat(said)
                     .anyMatch(text -> text.endsWith("failed over to its replica"))
                     .noneMatch(text -> text.contains("writes"));
+            assertThat(logged)
+                    .filteredOn(text -> text.contains("failed over to its replica"))
+                    .isNotEmpty()
+                    .allMatch(text -> text.endsWith("replica: the writes after the recovery point were lost"));
         }
     }
 
@@ -74,6 +80,7 @@ class AnnouncerTest {
         attempt.subscribe(view -> {
             last = Glance.after(last, view);
             said.addAll(announcer.news(last));
+            last.events().forEach(entry -> logged.add(EventWords.of(entry.event())));
         });
         return attempt;
     }

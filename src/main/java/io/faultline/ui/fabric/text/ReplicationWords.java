@@ -81,8 +81,7 @@ final class ReplicationWords {
                 vm + " failed over to its replica: "
                         + (e.lostMillis() == 0
                                 ? "no data was lost"
-                                : Amounts.passed(e.lostMillis() * 1_000) + " of writes were lost, "
-                                        + Units.size(e.lostBytes()));
+                                : "the writes after the recovery point were lost");
             case ReplicaFailoverCancelled e -> "The failover of " + vm + " was canceled" + side(e.vm(), e.side());
             case ReplicaFailoverCompleted e -> "The failover of " + vm + " was completed and can no longer be canceled";
             case TestFailoverStarted e -> e.test().title() + " was created for a test failover on " + e.host();

@@ -27,26 +27,31 @@ public final class Foresight {
                 .isEmpty();
     }
 
-    /// Returns whether the step that the learner has reached still asks for such a prediction.
+    /// Returns whether the step that the learner has reached still asks for such a prediction or, from scoring rules
+    /// 6, for such a measurement.
     public boolean isAskedNow(Glance glance) {
-        return lab.flatMap(
-                        of -> glance.view().sheet().filter(sheet -> isAsked(of, sheet, topics, sheet.open()::contains)))
+        return lab.flatMap(of -> glance.view().sheet().filter(sheet -> isAskedNow(of, sheet)))
                 .isPresent();
     }
 
-    public static boolean isAsked(Lab lab, Sheet sheet, List<String> topics) {
-        return isAsked(lab, sheet, topics, _ -> true);
+    private boolean isAskedNow(Lab of, Sheet sheet) {
+        boolean skippable = of.scoring().rules().allowsSkipping();
+        return isAsked(
+                of, sheet, topics, check -> sheet.open().contains(check.step()) && (check.isPrediction() || skippable));
     }
 
-    private static boolean isAsked(Lab lab, Sheet sheet, List<String> topics, Predicate<String> steps) {
+    public static boolean isAsked(Lab lab, Sheet sheet, List<String> topics) {
+        return isAsked(lab, sheet, topics, Check::isPrediction);
+    }
+
+    private static boolean isAsked(Lab lab, Sheet sheet, List<String> topics, Predicate<Check> included) {
         return !sheet.handedIn()
                 && sheet.answers().stream()
                         .filter(answered -> !answered.isLocked())
                         .map(Answered::checkId)
                         .flatMap(id -> lab.check(id).stream())
-                        .filter(Check::isPrediction)
-                        .filter(check ->
-                                steps.test(check.step()) && !sheet.done().contains(check.step()))
+                        .filter(included)
+                        .filter(check -> !sheet.done().contains(check.step()))
                         .anyMatch(check -> topics.isEmpty()
                                 || check.ledger().stream()
                                         .anyMatch(id -> topics.stream().anyMatch(id::startsWith)));

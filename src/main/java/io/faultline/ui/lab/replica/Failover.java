@@ -58,6 +58,11 @@ record Failover(String who, int others, String note, List<Offer> offers, List<Ou
         });
     }
 
+    /// Returns the same actions without the measured data loss and downtime.
+    Failover withoutOutages() {
+        return new Failover(who, others, note, offers, List.of());
+    }
+
     private static boolean isOpen(Tales tales, Replication r) {
         return tales.of(r.id()).filter(Tale::isOpen).isPresent();
     }

@@ -30,7 +30,7 @@ final class ReplicaPage extends Div implements Pane {
     private final LocalTime startsAt;
     private final Foresight dataLoss;
     private final Paragraph withheld =
-            new Paragraph("This view shows the data loss, so it opens when you have saved or skipped your prediction.");
+            new Paragraph("This view shows the data loss, so it opens when you have answered or skipped that question.");
     private final ReplicaGrounds picture = new ReplicaGrounds();
     private final NativeButton replicate = new NativeButton("Enable Replication…", click -> replicate());
     private final NativeButton protect = new NativeButton("Replicate to Azure…", click -> protect());
@@ -123,7 +123,7 @@ final class ReplicaPage extends Div implements Pane {
         failover.setVisible(next.isPresent());
         toFailover.setVisible(next.filter(one -> !one.offers().isEmpty()).isPresent());
         plans.show(glance);
-        next.ifPresent(one -> failover.show(glance, one));
+        next.ifPresent(one -> failover.show(glance, asked ? one.withoutOutages() : one));
     }
 
     private Optional<VmId> chosen(FabricState state) {
