@@ -29,6 +29,7 @@ public final class ExamBanner extends Div {
     private static final Duration SHOWN_OTHERWISE = Duration.ofMinutes(15);
     private static final String CONNECTION_LOST = "Connection lost. If the server is down, this time is given back. "
             + "If only your connection is down, your time keeps running: tell your supervisor.";
+    private static final String SHORTENED = "Your instructor has shortened the time for this attempt.";
     private static final String COUNT_DOWN = """
             const [time, warning, left, running, shownBelow, lostText] = [$0, $1, $2, $3, $4, $5];
             clearInterval(this.ticker);
@@ -105,8 +106,11 @@ public final class ExamBanner extends Div {
         boolean first = shown == null;
         boolean timedOut =
                 submitted && shown != null && shown.at(clock.instant()).equals(AttemptAccess.TIME_UP);
+        String notice = shown != null && access.endsEarlierThan(shown)
+                ? (access.reason() + " " + SHORTENED).strip()
+                : access.reason();
         shown = access;
-        state.setText(timedOut ? "Time is up. The attempt has been submitted." : access.reason());
+        state.setText(timedOut ? "Time is up. The attempt has been submitted." : notice);
         setClassName("paused", isPaused());
         setClassName("stopped", timedOut || access.refusal().isPresent());
         Optional<Duration> remaining = access.remaining(clock.instant());

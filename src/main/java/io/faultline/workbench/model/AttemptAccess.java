@@ -14,6 +14,8 @@ public record AttemptAccess(State state, String reason, Optional<Instant> endsAt
     public static final AttemptAccess UNRESTRICTED = until(Optional.empty());
     public static final AttemptAccess TIME_UP =
             refused(State.TIME_UP, "Time is up. Your attempt is submitted automatically.");
+    /// The credit for a server's downtime can shrink by a few seconds when the downtime is recorded.
+    private static final Duration TOLERANCE = Duration.ofSeconds(30);
 
     /// In every state but `OPEN`, nothing is accepted and the simulation stands still.
     public enum State {
@@ -46,6 +48,18 @@ public record AttemptAccess(State state, String reason, Optional<Instant> endsAt
     public Optional<Duration> remaining(Instant now) {
         return endsAt.map(end -> now.isBefore(end) ? Duration.between(now, end) : Duration.ZERO)
                 .or(() -> pausedWith);
+    }
+
+    /// Returns whether the deadline is earlier than it was. Pausing and resuming do not count, and neither does a first
+    /// deadline, because an attempt that is not in memory appears to have none.
+    public boolean endsEarlierThan(AttemptAccess previous) {
+        return state == previous.state
+                && (isLower(endsAt.map(end -> end.plus(TOLERANCE)), previous.endsAt)
+                        || isLower(pausedWith.map(TOLERANCE::plus), previous.pausedWith));
+    }
+
+    private static <T extends Comparable<T>> boolean isLower(Optional<T> limit, Optional<T> previous) {
+        return limit.isPresent() && previous.isPresent() && limit.get().compareTo(previous.get()) < 0;
     }
 
     public Optional<String> refusal() {

@@ -22,6 +22,7 @@ import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
@@ -110,6 +111,29 @@ class WhatIfExamFlowTest extends BrowserlessFlow {
         assertThat(learner.open("/advisor/cpu").press("Try it in the simulator").text())
                 .contains("Back to “Final”", "The sandbox is closed until you submit the exam “Final”.");
         assertThat(learner.texts("button")).doesNotContain("Open the sandbox");
+    }
+
+    @Test
+    void theBannerReportsAShorterTimeLimitButNotALongerOne() {
+        AssignmentId exam = assign(LAB, true);
+        setLimit(exam, 60);
+        SimulatedBrowser learner = newLearner("Tim Timed");
+        briefing(learner);
+        learner.press("Start exam").await(() -> assertThat(learner.texts(".bench-map h2")).isNotEmpty());
+        assertThat(learner.text()).doesNotContain("shortened");
+
+        setLimit(exam, 30);
+        learner.await(() -> assertThat(learner.text()).contains("Your instructor has shortened the time"));
+        setLimit(exam, 45);
+        learner.await(() -> assertThat(learner.text()).doesNotContain("shortened"));
+    }
+
+    private void setLimit(AssignmentId exam, int minutes) {
+        var settings = new ExamSettings(Optional.of(minutes), false, false, false, false).withOpenBook(true, LAB);
+        // This thread has the learner's session.
+        var errors = CompletableFuture.supplyAsync(
+                () -> asInstructor(beans, () -> beans.getBean(Exams.class).configure(exam, settings)));
+        assertThat(errors.join()).isEmpty();
     }
 
     private static void assertPagesOpen(SimulatedBrowser browser) {
