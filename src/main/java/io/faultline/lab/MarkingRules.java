@@ -110,4 +110,9 @@ public enum MarkingRules {
     public static MarkingRules of(long number) {
         return values()[(int) number - 1];
     }
+
+    /// Returns whether a prediction earns half of its points just for being made before the event.
+    public boolean rewardsWrongPredictions() {
+        return this != FIRST && !hasFinalPredictions();
+    }
 }

@@ -43,9 +43,9 @@ public record CheckResult(
     }
 
     /// Returns whether a partly correct prediction has only the half of its points that rules 2 to 5 give for making
-    /// it in time, or for a correct answer after the event.
+    /// it in time. A correct answer after the event can have the same points, and nothing else is stored.
     public boolean isWrongOrLatePrediction(MarkingRules rules) {
-        return rules != MarkingRules.FIRST && !rules.hasFinalPredictions() && points <= Math.ceilDiv(possible, 2);
+        return rules.rewardsWrongPredictions() && points == possible / 2;
     }
 
     /// The same check, with all its points.

@@ -3,6 +3,7 @@ package io.faultline.course.live;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.course.live.AnswerChart.Bar;
 import io.faultline.course.live.AnswerChart.Correctness;
+import io.faultline.grading.Verdict;
 import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Numbers;
 import io.faultline.lab.Question;
@@ -31,6 +32,7 @@ final class AnswerTally {
     private final Set<Asked> asked = new HashSet<>();
     private final Map<String, Map<Correctness, Integer>> counts = new HashMap<>();
     private final Map<String, Double> positions = new HashMap<>();
+    private boolean mayIncludeLate;
 
     AnswerTally(Question template) {
         this.template = template;
@@ -52,8 +54,9 @@ final class AnswerTally {
             return; // Free text from another revision of the question could identify its author.
         }
         asked.add(seen);
-        counts.computeIfAbsent(label, _ -> new EnumMap<>(Correctness.class))
-                .merge(classify(seen, result), 1, Integer::sum);
+        Correctness correctness = classify(seen, result);
+        mayIncludeLate |= correctness == Correctness.INCORRECT && result.state() == Verdict.State.PARTLY;
+        counts.computeIfAbsent(label, _ -> new EnumMap<>(Correctness.class)).merge(correctness, 1, Integer::sum);
     }
 
     private static Correctness classify(Asked seen, CheckResult result) {
@@ -98,7 +101,8 @@ final class AnswerTally {
                 asked.stream().map(Asked::variant).distinct().count() > 1,
                 enrolled,
                 bars,
-                false);
+                false,
+                mayIncludeLate);
     }
 
     /// Gives a bar to each option that read the same for everybody, even if nobody chose it.

@@ -124,6 +124,12 @@ class AnswerChartsTest {
                                 "20 s",
                                 Map.of(Correctness.INCORRECT, 1, Correctness.PARTIAL, 1, Correctness.UNGRADED, 1)),
                         new Bar("Other answers", Map.of(Correctness.INCORRECT, 9)));
+        assertThat(tally.toChart(30).mayIncludeLate()).isTrue();
+
+        var late = new AnswerTally(question);
+        late.add(asked, new CheckResult("q", Verdict.State.PARTLY, 3, 5, Optional.empty(), "", "20"));
+        assertThat(late.toChart(30).bars()).containsExactly(new Bar("20 s", Map.of(Correctness.PARTIAL, 1)));
+        assertThat(late.toChart(30).mayIncludeLate()).isFalse();
     }
 
     @Test

@@ -143,6 +143,16 @@ class ClassResultsTest {
     }
 
     @Test
+    void aLateCorrectPredictionIsPartialIfItsPointsDifferFromThoseOfAWrongOne() {
+        assign(5);
+        Stream.of("a", "a").forEach(given -> submit(answer("guess", PARTLY, 3, 5, given)));
+        submit(answer("guess", PARTLY, 2, 5, "b"));
+
+        assertThat(counts("guess")).isEqualTo(new OutcomeCounts(0, 3, 2, 0, 0));
+        assertThat(task("guess").commonest()).contains(new TaskResult.WrongAnswer(List.of("A restart"), 1));
+    }
+
+    @Test
     void anAnswerThatIsCorrectInAnotherVariantIsNotNamed() {
         assign(6);
         Stream.of("b", "b", "c").forEach(given -> submit(answer("guess", FAILED, 0, 10, given)));
