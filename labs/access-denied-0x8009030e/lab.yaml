@@ -247,6 +247,7 @@ checks:
     step: cluster
     points: 4
     happened: { event: NodeDrained, where: "node == role.to" }
+    while: "nodes[role.to].paused"
     pass: "{{seen.node}} was drained at {{seen.at}}."
     fail: "{{role.to}} is {{nodes[role.to].state}}, and its DrainStatus is {{nodes[role.to].drain}}. Roles on it: {{nodes[role.to].roles}}."
     why: "The Cluster service moves the roles, so a drain requires neither a sign-in nor delegation."

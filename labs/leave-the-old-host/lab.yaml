@@ -267,6 +267,7 @@ checks:
     step: leave
     points: 6
     happened: { event: NodeDrained, where: "node == near.to" }
+    while: "nodes[near.to].paused"
     pass: "{{seen.node}} was drained at {{seen.at}}, so all its roles can move."
     fail: "{{near.to}} is {{nodes[near.to].state}}, and its DrainStatus is {{nodes[near.to].drain}}. Roles on it: {{nodes[near.to].roles}}."
     why: "The drain fails if the virtual switch of a VM is missing on the other node."

@@ -85,7 +85,7 @@ checks:
   - id: paused-first
     step: patch
     points: 6
-    needs: [patched]
+    needs: [emptied, patched]
     before:
       - { event: NodePaused, where: "node == plan.patched && byLearner" }
       - { event: NodeRestarted, where: "node == plan.patched" }
@@ -101,8 +101,9 @@ checks:
     happened:
       - { event: NodeDrained, where: "node == plan.patched" }
       - { event: NodeRestarted, where: "node == plan.patched && ownedRoles == 0" }
+    while: "nodes[plan.patched].paused"
     pass: "{{plan.patched}} owned no roles at {{seen.at}}."
-    fail: "{{plan.patched}} has not been drained. Its DrainStatus is {{nodes[plan.patched].drain}} (roles on the node: {{nodes[plan.patched].roles}})."
+    fail: "{{plan.patched}} has not been paused and drained. Its DrainStatus is {{nodes[plan.patched].drain}} (roles on the node: {{nodes[plan.patched].roles}})."
     why: "VMs that have been moved off the host are not affected by its restart."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/suspend-clusternode
     ledger: [drain.move-types]
@@ -139,7 +140,7 @@ checks:
   - id: brought-home
     step: home
     points: 5
-    needs: [paused-first, in-service]
+    needs: [emptied, in-service]
     now: "['DC01', 'APP02'].all(name, vms[name].owner == plan.patched && vms[name].heartbeat && (hosts[plan.patched].updates > 0 || happened('LiveMigrationCompleted', name)))"
     pass: "DC01 and APP02 are back on {{plan.patched}}."
     fail: "DC01 is on {{vms['DC01'].owner}}, and APP02 is on {{vms['APP02'].owner}}. Updates installed on {{plan.patched}}: {{hosts[plan.patched].updates}}."

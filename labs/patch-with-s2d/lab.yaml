@@ -63,6 +63,7 @@ checks:
     step: patch
     points: 2
     happened: { event: NodeDrained, where: "node == plan.one" }
+    while: "nodes[plan.one].paused && updating.state != 'Running'"
     pass: "{{plan.one}} was drained at {{seen.at}}."
     fail: "{{plan.one}} has not been drained. Its DrainStatus is {{nodes[plan.one].drain}}."
     why: "A drained node can restart without affecting its VMs."
@@ -80,7 +81,7 @@ checks:
   - id: paused
     step: patch
     points: 4
-    needs: [updated]
+    needs: [drained, updated]
     before:
       - { event: NodePaused, where: "node == plan.one" }
       - { event: NodeRestarted, where: "node == plan.one" }

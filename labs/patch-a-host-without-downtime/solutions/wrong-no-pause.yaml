@@ -1,11 +1,12 @@
 # Updates at once. DrainOnShutdown moves the VMs away live, and nothing brings them home.
-mustFail: [paused-first, brought-home, seconds-away]
+mustFail: [paused-first, emptied, brought-home, seconds-away]
 script:
   - answer: { stand-still: blink }
   - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Live
   - settle
   - Install-HostUpdate -Name {{plan.patched}}
   - settle
+  - skip: emptied
   - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.patched}} -MigrationType Live
   - settle
   - Suspend-ClusterNode -Name {{plan.third}} -Drain

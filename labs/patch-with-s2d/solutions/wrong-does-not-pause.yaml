@@ -1,7 +1,8 @@
 # Restarts the server without a pause; the shutdown drains it.
-mustFail: [paused]
+mustFail: [drained, paused]
 script:
   - answer: { weak: "{{vol.weak == 'Volume1' ? 'volume1' : 'volume2'}}" }
+  - skip: drained
   - "Get-StorageFaultDomain -Type StorageScaleUnit | Where-Object FriendlyName -eq {{plan.one}} | Enable-StorageMaintenanceMode"
   - "Install-HostUpdate {{plan.one}}"
   - +11m
