@@ -117,7 +117,7 @@ public final class Vocabulary {
 
     /// An expression of our own.
     public Expression sound(String text) {
-        return new Expression(text, () -> program(text));
+        return new Expression(text, this, () -> program(text));
     }
 
     private Program program(String text) {
@@ -154,7 +154,7 @@ public final class Vocabulary {
                 return Optional.empty();
             }
             Program program = cel.createProgram(tree);
-            return Optional.of(new Expression(text, () -> program));
+            return Optional.of(new Expression(text, this, () -> program));
         } catch (CelValidationException | CelEvaluationException failure) {
             at.report(
                     "The expression '" + text + "' cannot be used: " + failure.getMessage(),

@@ -71,6 +71,7 @@ class DamageLevelsTest {
         82 ~ This costs 18 points in total, already lost in tasks and constraints. ~ Stop-VM DC01 -TurnOff
         75 ~ '' ~ Stop-VM WEB01 -TurnOff; Start-VM WEB01; settle; Stop-VM SQL01 -TurnOff
         77 ~ This costs 15 points in total: 10 in a constraint and 5 for the damage. ~ Move-ClusterVirtualMachineRole DC01 -Node HV02; settle; Stop-VM SQL01 -TurnOff
+        77 ~ This costs 15 points in total: 10 in a constraint and 5 for the damage. ~ Move-ClusterVirtualMachineRole DC01 -Node HV02; settle; Stop-VM DC01 -TurnOff
         87 ~ '' ~ Move-ClusterVirtualMachineRole DC01 -Node HV02; settle; Checkpoint-VM DC01
         30 ~ With critical damage, an attempt keeps 30% of its points. The 18 points that the same cause costs in tasks and constraints are added back first. ~ Get-VM | Stop-VM -TurnOff
         """)
@@ -82,6 +83,20 @@ class DamageLevelsTest {
         assertThat(run.sheet().health().deductions())
                 .extracting(damage -> damage.explanation(100))
                 .containsExactly(explanation);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
+        85 ~ `` ~ Stop-VM DC01 -TurnOff
+        77 ~ `` ~ Stop-VM DC01 -TurnOff; Set-VMProcessor DC01 -CompatibilityForMigrationEnabled $true
+        85 ~ || vms['DC01'].state == 'Saved' ~ Stop-VM DC01 -TurnOff; Set-VMProcessor DC01 -CompatibilityForMigrationEnabled $true
+        85 ~ && nodes['HV03'].state == 'Up' ~ Suspend-ClusterNode HV03 -Drain; settle
+        """)
+    void aSecondMistakeInADamagedTaskCostsTheTaskToo(int points, String condition, String script) {
+        String lab = STRICT.replace("GuestInterrupted", "HostUpdated")
+                .replace(".online", ".online && vms['DC01'].compatibility == 'Off' " + condition);
+
+        assertThat(earned(lab, MOVE + SOLUTION + "; " + script)).isEqualTo(points);
     }
 
     @Test

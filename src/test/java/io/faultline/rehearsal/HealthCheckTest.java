@@ -14,6 +14,7 @@ import io.faultline.lab.Sentence;
 import io.faultline.lab.health.HealthFact;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.rehearsal.health.HealthCheck;
+import io.faultline.rehearsal.health.HealthReading;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -127,6 +128,30 @@ class HealthCheckTest {
         assertThat(run.healthLosses())
                 .extracting(Verdict::checkId)
                 .isEqualTo(charged ? List.of("replica-start") : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, ''", "6, DC01 SQL01"})
+    void replicasInAzureAreStartedFromRules6(int rules, String started) {
+        var files = HealthLabs.files(LAB.replace("four-nodes-san", "blueprint.yaml")
+                .replace("rules: 5", "rules: " + rules)
+                .replace("nodes['HV04'].state", "hosts['HV04'].power"));
+        files.put("blueprint.yaml", """
+                sites: [Lyon]
+                azure: yes
+                hosts: [{ name: HV04, site: Lyon }]
+                vms:
+                  - { name: DC01, on: HV04, disk: 10GB, replication: Azure }
+                  - { name: SQL01, on: HV04, disk: 10GB, replication: Azure }
+                  - { name: WEB01, on: HV04, disk: 10GB }
+                """);
+        var starts = play(files, "Checkpoint-VM WEB01").stage().gradeHealth().orElseThrow().comparison().readings().stream()
+                .filter(reading -> reading.fact() == HealthFact.REPLICA_START)
+                .toList();
+
+        assertThat(starts).allMatch(reading -> reading.level() == 1);
+        assertThat(String.join(" ", starts.stream().map(HealthReading::name).toList()))
+                .isEqualTo(started);
     }
 
     @ParameterizedTest

@@ -84,7 +84,7 @@ public final class HealthCheck {
                 tests = new AcceptanceRunner(start, end, variant, console, eventLimit).run(lab);
                 judged = sheet.withTestResults(lab, tests);
             }
-            var grading = new HealthGrading(lab, variant, judged, comparison, tests, outages);
+            var grading = new HealthGrading(lab, variant, judged, comparison, tests, outages, now.state());
             return grading.excusesFailedTests()
                     ? grading.with(comparison.withUnexplained(failingWithAllNodes(before, end)))
                     : grading;

@@ -4,6 +4,7 @@ import static io.faultline.lab.health.HealthFact.REPLICATION_HEALTH;
 import static io.faultline.lab.health.HealthFact.VM_DATA;
 import static io.faultline.lab.health.HealthFact.VM_ONLINE;
 
+import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.HealthResult.Deduction;
 import io.faultline.grading.Sheet;
@@ -31,7 +32,8 @@ public record HealthGrading(
         Sheet sheet,
         HealthComparison comparison,
         List<TestResult> tests,
-        OutageHistory history) {
+        OutageHistory history,
+        FabricState submitted) {
 
     public HealthResult result() {
         boolean complete = tests.stream().noneMatch(test -> test.outcome() == TestResult.Outcome.NOT_CHECKED);
@@ -167,7 +169,7 @@ public record HealthGrading(
     }
 
     HealthGrading with(HealthComparison other) {
-        return new HealthGrading(lab, variant, sheet, other, tests, history);
+        return new HealthGrading(lab, variant, sheet, other, tests, history, submitted);
     }
 
     /// Returns whether a check is a required action that has never passed.

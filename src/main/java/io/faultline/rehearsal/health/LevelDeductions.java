@@ -229,6 +229,7 @@ final class LevelDeductions {
                 .strip();
         List<String> checks =
                 links.withDependents(Stream.concat(cause.tasks().stream(), links.checks(cause.losses()).stream())
+                        .filter(check -> !links.wasUndoneSeparately(check, grading.submitted()))
                         .toList());
         return new Deduction(id, lead + text, level, new DamageOverlap(checks, links.constraints(cause.losses()), 0));
     }
