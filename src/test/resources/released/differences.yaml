@@ -109,6 +109,11 @@
   changes: |
     0b365305 [JSON of advise] has $.designs[].requirements[].reasons[]: lost inputs:array result:string rule:string source:string text:string topic:string
     06b16967 [JSON of advise] has $.designs[].requirements[].reasons[]: lost inputs:array result:string rule:string source:string text:string topic:string
+- reason: "Every stored Site Recovery job has an `Id`. Failovers keep their numbers, and other jobs count from 100001."
+  noticeable: yes
+  changes: |
+    0b365305 [New-AzRecoveryServicesAsrRecoveryPlan -Name Evening -ReplicationProtectedItem SQL01] has rows[]: lost Id:null
+    06b16967 [New-AzRecoveryServicesAsrRecoveryPlan -Name Evening -ReplicationProtectedItem SQL01] has rows[]: lost Id:null
 - reason: "Quorum is `met` instead of `met-if` for new hosts whose witness is advised but not required."
   noticeable: yes
   changes: |
