@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 
-/// Keeps the classes of `dev` and `test NAME` up to date in `target/dev`. No other command reads that folder.
+/// Keeps the classes of `dev`, `screens` and `test NAME` up to date in `target/dev`, which no other command reads.
 ///
 /// Maven builds it at first, and again when a file changes that only Maven can process.
 final class DevBuild {

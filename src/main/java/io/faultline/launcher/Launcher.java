@@ -45,6 +45,7 @@ public final class Launcher {
                   [--classes PATH]                        use compiled classes; PATH is relative to the project
               bench [NAME]      measure against the goals
               bundle            rebuild the frontend bundle after a change in frontend/ or of an npm package
+              screens           regenerate the pictures of the README and the manual, and the sample decision record
               format            format the Java sources
               --version         print the version and the commit
 
@@ -76,7 +77,7 @@ public final class Launcher {
     }
 
     private int run(List<String> args) throws IOException {
-        boolean asksForHelp = args.isEmpty() || String.join(" ", args).matches("(dev|test) (--help|-h)");
+        boolean asksForHelp = args.isEmpty() || String.join(" ", args).matches("(dev|screens|test) (--help|-h)");
         String command = asksForHelp ? "help" : args.getFirst();
         List<String> rest = args.isEmpty() ? args : args.subList(1, args.size());
         switch (command) {
@@ -107,6 +108,9 @@ public final class Launcher {
                 return bench(rest);
             }
             case "bundle" -> new FrontendBundle(project).rebuild();
+            case "screens" -> {
+                return ScreensCommand.run(project, rest);
+            }
             case "format" -> {
                 var maven = new Maven(project);
                 return maven.run(maven.spotless("apply")) ? 0 : 1;

@@ -1,0 +1,135 @@
+package io.faultline.journeys;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+
+/// Follows `src/docs/workshop-example.md` in the browser, and saves its decision record. Roles stand in for names.
+@NullMarked
+final class WorkedWorkshop {
+    private static final Path FOLDER = Path.of("src/docs/examples/workshop");
+
+    private final Page page;
+    private final DesignFlowPage flow;
+
+    /// Starts from the list of workshops, as a visitor who is not signed in.
+    WorkedWorkshop(Page page) {
+        this.page = page;
+        flow = new DesignFlowPage(page);
+    }
+
+    void saveRecord() {
+        importInventory();
+        enterValues();
+        setRequirements();
+        flow.goTo("Decision");
+        flow.awaitSimulation();
+        statePosition();
+        decide();
+        page.waitForDownload(() -> flow.link("Save as Markdown").click()).saveAs(FOLDER.resolve("record.md"));
+    }
+
+    private void importInventory() {
+        flow.button("Continue as a guest").click();
+        flow.field("Workshop name").fill("Server room");
+        flow.button("Create workshop").click();
+        page.waitForFileChooser(() -> flow.button("Upload inventory").click())
+                .setFiles(new Path[] {FOLDER.resolve("inventory/hosts.csv"), FOLDER.resolve("inventory/vms.csv")});
+        flow.button("Import VMs").click();
+        page.getByText("Today, one host failure leaves 2 of 12 VMs offline.").waitFor();
+    }
+
+    private void enterValues() {
+        flow.button("Edit values").click();
+        flow.button("All questions").click();
+        find("Windows Server version").locator("vaadin-select:visible").first().click();
+        page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName("2025")).click();
+        answer("Datacenter edition on every host", "Yes");
+        answer("Hosts are joined to a domain", "Yes");
+        answer("Shared storage (SAN or SMB 3)", "Yes");
+        answer("Quorum witness", "No");
+        enter(find("Network speed between hosts"), "Network speed between hosts", "10 Gbit/s");
+        close("All questions");
+    }
+
+    private void setRequirements() {
+        flow.goTo("Requirements");
+        enter(page.locator("main"), "Host failure RTO", "10 min");
+        flow.button("Set targets per group").click();
+        flow.button("Add group").click();
+        enter(dialog("Group"), "Group name", "Databases");
+        enter(dialog("Group"), "Host failure RTO", "2 min");
+        close("Group");
+        flow.button("Assign VMs").click();
+        flow.field("Filter VMs").fill("SQL*");
+        flow.button("Assign 2 matching VMs").click();
+        close("VMs and scope");
+        close("Targets per group");
+    }
+
+    private void statePosition() {
+        flow.button("Invite").click();
+        var participant = new DesignFlowPage(ScreenCapture.open(page.locator(".invitation-link").textContent()));
+        flow.button("Close").click();
+        participant.field("Your name").fill("Database team");
+        participant.button("Join").click();
+        participant.goTo("Decision");
+        participant.button("State your position").click();
+        participant.page().getByRole(AriaRole.RADIO).first().check();
+        participant.field("Your reason").fill("It meets the RTO of the databases, if the assumed boot time holds.");
+        participant.button("Save position").click();
+        participant.button("Change your position").waitFor();
+        flow.button("Reveal positions").click();
+    }
+
+    private void decide() {
+        flow.button("Actions (0)").click();
+        enter(dialog("Actions"), "Action", "Measure the boot time of SQL01 and SQL02");
+        enter(dialog("Actions"), "Owner", "Database team");
+        flow.button("Add action").click();
+        close("Actions");
+        flow.button("Record the decision").click();
+        flow.field("Rationale").fill("It keeps the existing hosts and SAN, and memory is the only hardware to buy.");
+        enter(dialog("Record the decision"), "Decided by", "Infrastructure team");
+        flow.button("Record").click();
+        page.locator(".signed-part").waitFor(new Locator.WaitForOptions().setTimeout(DesignFlowPage.SIMULATION_MILLIS));
+    }
+
+    /// Searches the dialog of all questions, and returns it.
+    private Locator find(String question) {
+        enter(dialog("All questions"), "Find a question", question);
+        return dialog("All questions");
+    }
+
+    private void answer(String question, String answer) {
+        Locator button = find(question)
+                .getByRole(AriaRole.GROUP, named(question))
+                .getByRole(AriaRole.BUTTON, named(answer));
+        button.click();
+        assertThat(button).hasAttribute("aria-pressed", "true");
+    }
+
+    private static void enter(Locator parent, String label, String value) {
+        Locator field = parent.getByLabel(label).and(parent.page().locator("input")).first();
+        field.fill(value);
+        field.blur();
+    }
+
+    private void close(String title) {
+        Locator button = dialog(title).getByRole(AriaRole.BUTTON, named("Close"));
+        button.click();
+        assertThat(button).isHidden();
+    }
+
+    private Locator dialog(String title) {
+        return page.getByRole(AriaRole.DIALOG, new Page.GetByRoleOptions().setName(title).setExact(true));
+    }
+
+    private static Locator.GetByRoleOptions named(String name) {
+        return new Locator.GetByRoleOptions().setName(name).setExact(true);
+    }
+}
