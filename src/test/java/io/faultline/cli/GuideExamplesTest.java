@@ -68,8 +68,16 @@ class GuideExamplesTest {
     }
 
     @Test
-    void theReadmeQuotesTheRecommendationForItsScenario(@TempDir Path folder) throws IOException {
-        String readme = extract("README.md", folder);
+    void theReadmeQuotesTheAnswerToItsQuestion() throws IOException {
+        String readme = Files.readString(Path.of("README.md"));
+
+        assertThat(readme).contains("./faultline what-if cpu \"Xeon Gold 6130\" \"Xeon Gold 6430\"\n");
+        assertQuotes(readme, Ran.by("what-if", "cpu", "Xeon Gold 6130", "Xeon Gold 6430"));
+    }
+
+    @Test
+    void theScenarioPageQuotesTheRecommendationForItsExample(@TempDir Path folder) throws IOException {
+        String page = extract("src/docs/scenario-files.md", folder);
 
         Ran advise = Ran.by(
                 "advise",
@@ -82,7 +90,7 @@ class GuideExamplesTest {
                 "2026-12-30");
 
         assertThat(advise.out()).startsWith("Recommendation: ");
-        assertThat(readme).contains("```text\n" + advise.out() + "```");
+        assertThat(page).contains("```text\n" + advise.out() + "```");
     }
 
     @Test
