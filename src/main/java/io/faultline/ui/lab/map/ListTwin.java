@@ -71,22 +71,22 @@ public final class ListTwin extends SeenPane {
                                 ListRows.largeRoleColumns(),
                                 glance -> ListRows.largeRoles(glance, filter, bench.expectedReturns(glance)))
                         : page(ROLES, "No roles.", ListRows.roleColumns(), glance -> ListRows.roles(glance, filter)));
-        pages.tab("Nodes", page("Nodes", "No hosts.", ListRows.nodeColumns(large), ListRows::nodes));
-        pages.tab("Storage", page("Storage", "No disks.", ListRows.diskColumns(large), ListRows::disks));
-        pages.tab(DRIVES, page(DRIVES, "No physical disks.", DriveRows.columns(), DriveRows::of));
+        pages.lazyTab("Nodes", () -> page("Nodes", "No hosts.", ListRows.nodeColumns(large), ListRows::nodes));
+        pages.lazyTab("Storage", () -> page("Storage", "No disks.", ListRows.diskColumns(large), ListRows::disks));
+        pages.lazyTab(DRIVES, () -> page(DRIVES, "No physical disks.", DriveRows.columns(), DriveRows::of));
         pages.offer(DRIVES, false);
-        pages.tab(
+        pages.lazyTab(
                 REPLICATION,
-                page(
+                () -> page(
                         REPLICATION,
                         "No VMs are replicated.",
                         ReplicaRows.columns(),
                         glance -> ReplicaRows.of(glance, startsAt)));
         pages.offer(REPLICATION, false);
-        pages.tab(
+        pages.lazyTab(
                 "Networks",
-                new ListPage(bench, "Networks", "No networks.", ListRows.networkColumns(), ListRows::networks));
-        pages.tab("Cluster Events", new LogPage(bench, attempt, why));
+                () -> new ListPage(bench, "Networks", "No networks.", ListRows.networkColumns(), ListRows::networks));
+        pages.lazyTab("Cluster Events", () -> new LogPage(bench, attempt, why));
         return pages;
     }
 

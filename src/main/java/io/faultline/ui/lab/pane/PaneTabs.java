@@ -1,5 +1,7 @@
 package io.faultline.ui.lab.pane;
 
+import org.springframework.util.function.SingletonSupplier;
+import java.util.function.Supplier;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class PaneTabs extends Div implements Pane {
     private final Div list = new Div();
     private final Div panel = new Div();
-    private final Map<NativeButton, Component> tabs = new LinkedHashMap<>();
+    private final Map<NativeButton, Supplier<? extends Component>> tabs = new LinkedHashMap<>();
     private @Nullable Glance last;
     private NativeButton chosen = new NativeButton();
 
@@ -28,17 +30,22 @@ public final class PaneTabs extends Div implements Pane {
     }
 
     public <C extends Component & Pane> C tab(String name, C content) {
+        lazyTab(name, () -> content);
+        return content;
+    }
+
+    /// Adds a tab whose content is created when it is first selected.
+    public <C extends Component & Pane> void lazyTab(String name, Supplier<C> content) {
         NativeButton tab = new NativeButton(name);
         tab.getElement().setAttribute("role", "tab");
         tab.addClickListener(click -> choose(tab));
-        tabs.put(tab, content);
+        tabs.put(tab, SingletonSupplier.of(content));
         list.add(tab);
         if (tabs.size() == 1) {
             choose(tab);
         } else {
             mark(tab, false);
         }
-        return content;
     }
 
     /// Whether there is anything on it to see.
@@ -64,7 +71,7 @@ public final class PaneTabs extends Div implements Pane {
         chosen = tab;
         tabs.keySet().forEach(each -> mark(each, each == tab));
         panel.removeAll();
-        Component content = tabs.get(tab);
+        Component content = selectedContent();
         if (content != null) {
             panel.add(content);
             panel.getElement().setAttribute("aria-label", tab.getText());
@@ -75,6 +82,11 @@ public final class PaneTabs extends Div implements Pane {
         }
     }
 
+    private @Nullable Component selectedContent() {
+        Supplier<? extends Component> content = tabs.get(chosen);
+        return content == null ? null : content.get();
+    }
+
     private static void mark(NativeButton tab, boolean on) {
         tab.getElement().setAttribute("aria-selected", Boolean.toString(on));
         tab.getElement().setAttribute("tabindex", on ? "0" : "-1");
@@ -83,7 +95,7 @@ public final class PaneTabs extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         last = glance;
-        if (tabs.get(chosen) instanceof Pane seen) {
+        if (selectedContent() instanceof Pane seen) {
             seen.show(glance);
         }
     }
@@ -91,7 +103,7 @@ public final class PaneTabs extends Div implements Pane {
     @Override
     public void pass(Glance later) {
         last = later;
-        if (tabs.get(chosen) instanceof Pane seen) {
+        if (selectedContent() instanceof Pane seen) {
             seen.pass(later);
         }
     }
