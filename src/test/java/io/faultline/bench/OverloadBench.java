@@ -66,14 +66,7 @@ final class OverloadBench {
         var exam = new ExamSitting(server);
         try (exam) {
             var flood = new PageFlood(server, exam, floodPages);
-            try (var arrivals = Executors.newVirtualThreadPerTaskExecutor()) {
-                var starts = IntStream.range(0, learners)
-                        .mapToObj(seat -> CompletableFuture.supplyAsync(() -> exam.start(seat), arrivals))
-                        .toList();
-                reportSlowest(
-                        "join and start, all at once on a cold server",
-                        starts.stream().map(CompletableFuture::join).toList());
-            }
+            reportSlowest("join and start, all at once on a cold server", exam.startTogether(learners));
             Goal.report("failed health checks on the cold server", health.takeFailures());
             exam.observe(length.dividedBy(2));
             Observed alone = exam.observe(length);

@@ -1,5 +1,8 @@
 package io.faultline.bench.learners;
 
+import java.util.stream.IntStream;
+import java.util.concurrent.Executors;
+import java.util.concurrent.CompletableFuture;
 import io.faultline.journeys.FaultlineServer;
 import java.io.IOException;
 import java.net.URI;
@@ -43,6 +46,16 @@ public final class ExamSitting implements AutoCloseable {
             typists.fail(failure);
         }
         return Duration.ofNanos(System.nanoTime() - begin);
+    }
+
+    /// Lets the learners of the first seats [start][#start] at once, and returns their times in ascending order.
+    public List<Duration> startTogether(int learners) {
+        try (var arrivals = Executors.newVirtualThreadPerTaskExecutor()) {
+            var starts = IntStream.range(0, learners)
+                    .mapToObj(seat -> CompletableFuture.supplyAsync(() -> start(seat), arrivals))
+                    .toList();
+            return starts.stream().map(CompletableFuture::join).sorted().toList();
+        }
     }
 
     /// Makes a learner reload the exam before their next command.
