@@ -84,9 +84,14 @@ public final class WorkGate implements MeterBinder {
 
     /// Waits for a slot, which the caller must close.
     public WorkPermit enter(WorkRequest request) {
+        return enter(request, WaitListener.NONE);
+    }
+
+    /// Waits for a slot, which the caller must close, and reports the wait.
+    public WorkPermit enter(WorkRequest request, WaitListener listener) {
         WorkPermit permit = enqueue(request);
         try {
-            permit.awaitQuietly();
+            permit.awaitReporting(listener);
             return permit;
         } catch (RuntimeException | Error failure) {
             permit.close();
@@ -97,13 +102,19 @@ public final class WorkGate implements MeterBinder {
     /// Waits for a slot, which the caller must close. Near overload, new work then waits up to a second longer, and so
     /// does the queue behind it. Otherwise the cost of a crowd's arrival would get it refused by a server that has
     /// the capacity for its labs.
-    public WorkPermit enterThrottled(WorkRequest request) {
-        WorkPermit permit = enter(request);
+    public WorkPermit enterThrottled(WorkRequest request, WaitListener listener) {
+        WorkPermit permit = enter(request, listener);
         long left = request.priority() == WorkPriority.NEW_WORK ? LONGEST_THROTTLE_NANOS : 0;
-        for (; left > 0 && load.isNearOverload(); left -= PAUSE_NANOS) {
-            clock.pause(PAUSE_NANOS);
+        try {
+            for (; left > 0 && load.isNearOverload(); left -= PAUSE_NANOS) {
+                listener.beforeWaiting();
+                clock.pause(PAUSE_NANOS);
+            }
+            return permit;
+        } catch (RuntimeException | Error failure) {
+            permit.close();
+            throw failure;
         }
-        return permit;
     }
 
     /// Waits for a slot and runs the work on the calling thread.

@@ -112,9 +112,13 @@ public final class WorkPermit implements AutoCloseable {
         await(POLL_NANOS, () -> positions.accept(position()));
     }
 
-    /// Waits without reporting the position, which would cost more than the work when hundreds of pages wait.
-    void awaitQuietly() {
-        await(10 * POLL_NANOS, () -> {});
+    /// Waits and reports the position once per second. More often would cost more than the work when hundreds of
+    /// pages wait.
+    void awaitReporting(WaitListener listener) {
+        if (started.getCount() > 0) {
+            listener.beforeWaiting();
+        }
+        await(10 * POLL_NANOS, () -> listener.stillWaiting(position()));
     }
 
     private void await(long pollNanos, Runnable waiting) {

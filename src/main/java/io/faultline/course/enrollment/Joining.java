@@ -145,7 +145,7 @@ public class Joining {
     public Optional<Admission> confirmPhrase(FirstSignInResult.Accepted offer) {
         return codes.findByCode(offer.code())
                 .flatMap(this::classToEnter)
-                .flatMap(_ -> codes.redeem(offer.code(), offer.phrase()));
+                .flatMap(into -> queued(into, false, () -> codes.redeem(offer.code(), offer.phrase())));
     }
 
     /// Returns whether a learner who was just shown a phrase may still enter. That page can stay open while the

@@ -84,8 +84,9 @@ final class NavigationAdmission implements VaadinServiceInitListener, VaadinRequ
             admission.admit(request);
         }
         if (state != null && type.needsSlot()) {
-            WorkPermit permit = gate.enter(request);
+            // Before the wait, in which this thread can run updates of the session that navigate too.
             state.admitted = true;
+            WorkPermit permit = PageWait.forSlot(listener -> gate.enter(request, listener));
             var _ = state.ended
                     .completeOnTimeout(false, SLOT_SECONDS, TimeUnit.SECONDS)
                     .thenRun(permit::close);

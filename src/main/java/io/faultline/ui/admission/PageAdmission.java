@@ -107,7 +107,7 @@ public final class PageAdmission implements SignInQueue {
         var request = WorkRequest.of(WorkKind.SIGN_IN, owner())
                 .withPriority(exams.existIn(into) ? WorkPriority.EXAM : ordinary);
         admit(request);
-        try (var _ = gate.enterThrottled(request)) {
+        try (var _ = PageWait.forSlot(listener -> gate.enterThrottled(request, listener))) {
             return signIn.get();
         }
     }

@@ -67,7 +67,7 @@ class RunningWorkTest {
             }
         });
 
-        try (var _ = gate.enterThrottled(REQUEST.withPriority(priority))) {
+        try (var _ = gate.enterThrottled(REQUEST.withPriority(priority), WaitListener.NONE)) {
             assertThat(now).hasValue(waitMillis * SECOND / 1000);
             assertThat(gate.countUnfinished(REQUEST.kind())).isOne();
         }
