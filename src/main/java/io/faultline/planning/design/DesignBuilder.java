@@ -161,7 +161,8 @@ final class DesignBuilder {
                 vms,
                 storage.layout(),
                 Collections.unmodifiableMap(conflicts),
-                ReplicationPlan.NONE);
+                ReplicationPlan.NONE,
+                limits);
     }
 
     private void compareWriteRates() {

@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 /// @param scenario  the scenario with the design's required changes applied
 /// @param vms       largest first; in the current state, in the order of the inventory
 /// @param conflicts stated figures that contradict others, with the reason; the design does not use them
+/// @param limits    those of the rule library that judges the design
 public record InfrastructureDesign(
         Scenario scenario,
         Architecture architecture,
@@ -50,7 +51,8 @@ public record InfrastructureDesign(
         List<DesignVm> vms,
         StorageLayout storage,
         Map<ScenarioField<?>, String> conflicts,
-        ReplicationPlan replication) {
+        ReplicationPlan replication,
+        ProductLimits limits) {
 
     /// Builds the design for an architecture. The result depends only on `changed`; `given` marks the origins.
     ///
@@ -259,7 +261,7 @@ public record InfrastructureDesign(
     private InfrastructureDesign with(DesignHost host, List<VmGroup> otherGroups) {
         List<DesignHost> more = Stream.concat(hosts.stream(), Stream.of(host)).toList();
         return new InfrastructureDesign(
-                scenario, architecture, values, topology, more, otherGroups, vms, storage, conflicts, replication);
+                scenario, architecture, values, topology, more, otherGroups, vms, storage, conflicts, replication, limits);
     }
 
     /// Returns the design with the replication frequencies that another one has chosen for the same groups.
@@ -294,7 +296,13 @@ public record InfrastructureDesign(
 
     public InfrastructureDesign withReplication(ReplicationPlan plan) {
         return new InfrastructureDesign(
-                scenario, architecture, values, topology, hosts, groups, vms, storage, conflicts, plan);
+                scenario, architecture, values, topology, hosts, groups, vms, storage, conflicts, plan, limits);
+    }
+
+    /// Returns the same hosts and VMs with the limits of another rule library.
+    public InfrastructureDesign withLimits(ProductLimits other) {
+        return new InfrastructureDesign(
+                scenario, architecture, values, topology, hosts, groups, vms, storage, conflicts, replication, other);
     }
 
     /// Returns the type of the cluster's witness; empty without a cluster or without a witness.
@@ -333,7 +341,7 @@ public record InfrastructureDesign(
         var marked =
                 new DesignValues(values.given(), values.stated(), values.assumed(), values.read(), chosen, implied);
         return new InfrastructureDesign(
-                scenario, architecture, marked, topology, hosts, groups, vms, storage, conflicts, replication);
+                scenario, architecture, marked, topology, hosts, groups, vms, storage, conflicts, replication, limits);
     }
 
     /// Returns whether the design counts on a SAN or file server that the scenario does not state.

@@ -3,7 +3,6 @@ package io.faultline.planning.design;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Technology;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,7 +67,7 @@ public record ReplicaStorage(InfrastructureDesign design, List<Integer> owners, 
         if (owners.stream().allMatch(host -> stored[host] - shareBytes < TOLERANCE_BYTES)) {
             return Optional.empty();
         }
-        long reserve = design.values().stated().hostReserveBytes(ProductLimits.shipped());
+        long reserve = design.values().stated().hostReserveBytes(design.limits());
         long[] memory = VmPlacement.memoryOf(design.hosts(), design.layout());
         List<Integer> movable = new ArrayList<>();
         for (int vm = 0; vm < placed.length; vm++) {

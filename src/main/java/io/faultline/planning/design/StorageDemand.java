@@ -8,7 +8,6 @@ import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
@@ -144,7 +143,7 @@ public record StorageDemand(InfrastructureDesign design) {
             return 0;
         }
         long cycle = ExistingReplicas.frequency(design, vm)
-                .orElseGet(() -> ProductLimits.shipped().get(ProductLimit.REPLICA_DEFAULT_FREQUENCY))
+                .orElseGet(() -> design.limits().get(ProductLimit.REPLICA_DEFAULT_FREQUENCY))
                 .toSeconds();
         long backlog = design.replication()
                 .load(design, vm)

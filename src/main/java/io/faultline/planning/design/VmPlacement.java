@@ -2,7 +2,6 @@ package io.faultline.planning.design;
 
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.ActualLayout;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Technology;
 import io.faultline.fabric.vm.VmSpec;
 import java.util.ArrayList;
@@ -152,7 +151,7 @@ public final class VmPlacement {
                 vms.stream().mapToLong(DesignVm::restartBytes).toArray(),
                 memoryOf(design.hosts(), design.layout()),
                 design.hostIndexes(host -> !host.primarySite()),
-                existing.isEmpty() ? 0 : design.values().stated().hostReserveBytes(ProductLimits.shipped()));
+                existing.isEmpty() ? 0 : design.values().stated().hostReserveBytes(design.limits()));
         Optional<int[]> byStorage =
                 ReplicaStorage.of(design).flatMap(storage -> storage.rebalance(vms, byMemory, existing.keySet()));
         int[] hosts = byStorage.orElse(byMemory);

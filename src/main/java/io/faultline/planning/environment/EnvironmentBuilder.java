@@ -93,6 +93,7 @@ final class EnvironmentBuilder {
                 cluster, hosts, vms.included, recovery.map(RecoverySite::values).orElse(Holdings.UNKNOWN));
         remarks.assume("In the failure results, VM load balancing is off, and each host of known size keeps "
                 + Units.size(have.hostReserveBytes(ProductLimits.shipped()))
+                + (have.has(ScenarioField.HOST_MEMORY_RESERVE) ? "" : " (by default)")
                 + " of memory for itself, or what its VMs leave if that is less.");
         var actual = new ActualEnvironmentBuilder(
                 cluster,

@@ -2,7 +2,6 @@ package io.faultline.planning.result;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.design.DesignValues;
@@ -62,7 +61,7 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
 
     /// Names the resources with little to spare. The rules already warn about memory.
     private Stream<String> nearlyFull() {
-        int least = ProductLimits.shipped().get(ProductLimit.LOW_MEMORY_PERCENT);
+        int least = design.design().limits().get(ProductLimit.LOW_MEMORY_PERCENT);
         return design.configuration().stream()
                 .flatMap(configuration -> configuration.utilization().stream())
                 .filter(use -> use.percent() > 100 - least && use.percent() <= 100 && !use.isMemory())

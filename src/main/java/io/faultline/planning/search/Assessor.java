@@ -54,7 +54,7 @@ public final class Assessor implements DesignRuleRunner {
     /// Judges a design as it is, such as the current state of an inventory, and applies no remedy.
     public DesignResult assessCurrent(InfrastructureDesign current) {
         var evaluator = new DesignEvaluator(advisor, current.scenario());
-        return resultOf(evaluator.evaluate(current), evaluator, true);
+        return resultOf(evaluator.evaluate(current.withLimits(limits())), evaluator, true);
     }
 
     @Override

@@ -245,7 +245,7 @@ public final class DesignBlueprint {
                 "memory",
                 Quantity.print(
                         reserved && !assumed
-                                ? HostReserve.usable(values.stated(), memory, vms.memoryOn(index))
+                                ? HostReserve.usable(design, memory, vms.memoryOn(index))
                                 : memory),
                 "cpu",
                 design.isCurrent() && !details.processor().isEmpty()

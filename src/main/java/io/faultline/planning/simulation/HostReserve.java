@@ -1,7 +1,6 @@
 package io.faultline.planning.simulation;
 
-import io.faultline.advisor.Holdings;
-import io.faultline.advisor.ProductLimits;
+import io.faultline.planning.design.InfrastructureDesign;
 
 /// The memory that a host keeps for itself. The simulator gives all memory of a host to VMs, so a blueprint
 /// that is to agree with the N+1 calculation declares less. It must also turn off VM load balancing, which
@@ -13,11 +12,11 @@ public final class HostReserve {
     private HostReserve() {}
 
     /// Returns the memory to declare for a host, which is never too little for the VMs that it already has.
-    public static long usable(Holdings values, long memoryBytes, long usedBytes) {
+    public static long usable(InfrastructureDesign design, long memoryBytes, long usedBytes) {
         return Math.min(
                 memoryBytes,
                 Math.max(
-                        memoryBytes - values.hostReserveBytes(ProductLimits.shipped()),
+                        memoryBytes - design.values().stated().hostReserveBytes(design.limits()),
                         Math.max(usedBytes, SMALLEST_HOST)));
     }
 }

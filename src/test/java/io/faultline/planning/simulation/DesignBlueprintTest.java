@@ -56,7 +56,8 @@ class DesignBlueprintTest {
                         vms,
                         uniform.storage(),
                         Map.of(),
-                        uniform.replication()))
+                        uniform.replication(),
+                        uniform.limits()))
                 .blueprint()
                 .state();
 

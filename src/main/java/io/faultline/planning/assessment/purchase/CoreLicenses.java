@@ -10,7 +10,6 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.design.DesignHost;
@@ -32,7 +31,6 @@ public final class CoreLicenses {
     private static final int MINIMUM_CORES = 16;
     private static final int MINIMUM_PER_PROCESSOR = 8;
     static final int CORES_PER_PACK = 2;
-    private static final int VMS_PER_STANDARD_LICENSE = ProductLimits.shipped().get(ProductLimit.STANDARD_EDITION_VMS);
 
     private CoreLicenses() {}
 
@@ -49,7 +47,7 @@ public final class CoreLicenses {
             return Optional.empty();
         }
         ToIntFunction<DesignHost> running = values.isNo(DATACENTER_EDITION) ? site.vmsAfterFailure() : _ -> 0;
-        ToIntFunction<DesignHost> sets = host -> standardSets(running.applyAsInt(host));
+        ToIntFunction<DesignHost> sets = host -> standardSets(site, running.applyAsInt(host));
         long packs = hosts.stream()
                 .mapToLong(host -> sets.applyAsInt(host) * packs(site, host))
                 .sum();
@@ -82,11 +80,15 @@ public final class CoreLicenses {
         }
         boolean standard = values.isNo(DATACENTER_EDITION);
         if (standard) {
+            int covered = vmsPerStandardLicense(site);
             notes.add(
                     vms == 0
-                            ? "The number of VMs is not specified, so this is the minimum. It covers two Windows Server VMs per host; license all cores again for every two more."
+                            ? "The number of VMs is not specified, so this is the minimum. It covers "
+                                    + Plural.of(covered, "Windows Server VM")
+                                    + " per host; license all cores again for every " + covered + " more."
                             : "A host runs up to " + Plural.of(vms, "VM")
-                                    + ", also after a failure, and all cores are licensed once for every two. VMs without Windows Server need no license.");
+                                    + ", also after a failure, and all cores are licensed once for every " + covered
+                                    + ". VMs without Windows Server need no license.");
         } else if (!values.isStated(DATACENTER_EDITION)) {
             notes.add("The edition is not specified, so Datacenter is assumed.");
         }
@@ -126,8 +128,12 @@ public final class CoreLicenses {
     }
 
     /// Returns how often all cores of a Standard host must be licensed for this many VMs.
-    static int standardSets(int vms) {
-        return Math.max(1, Math.ceilDiv(vms, VMS_PER_STANDARD_LICENSE));
+    static int standardSets(SiteHosts site, int vms) {
+        return Math.max(1, Math.ceilDiv(vms, vmsPerStandardLicense(site)));
+    }
+
+    private static int vmsPerStandardLicense(SiteHosts site) {
+        return site.design().limits().get(ProductLimit.STANDARD_EDITION_VMS);
     }
 
     /// The hosts of a second site are known to run ESXi only if the inventory lists them.
@@ -150,7 +156,7 @@ public final class CoreLicenses {
             models.merge(
                     packs(site, host) * CORES_PER_PACK + " core licenses"
                             + (times > 1
-                                    ? " × " + times + " for up to " + times * VMS_PER_STANDARD_LICENSE + " VMs"
+                                    ? " × " + times + " for up to " + times * vmsPerStandardLicense(site) + " VMs"
                                     : ""),
                     1,
                     Integer::sum);

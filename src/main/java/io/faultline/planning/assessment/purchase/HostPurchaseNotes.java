@@ -4,7 +4,6 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.design.InfrastructureDesign;
@@ -56,7 +55,7 @@ public final class HostPurchaseNotes {
             return Optional.empty();
         }
         String assumption =
-                "Hosts sized at " + ProductLimits.shipped().get(ProductLimit.VCPUS_PER_CORE) + " vCPUs per core";
+                "Hosts sized at " + design.limits().get(ProductLimit.VCPUS_PER_CORE) + " vCPUs per core";
         int load = design.layout().readings().cpuLoadPercent();
         return Optional.of(
                 new PurchaseNote(
@@ -73,7 +72,7 @@ public final class HostPurchaseNotes {
     /// Returns whether a site could do with one host fewer, but would then exceed the ratio.
     private static boolean needsLastHost(SiteHosts site) {
         InfrastructureDesign design = site.design();
-        var context = new CheckContext(design, ProductLimits.shipped());
+        var context = new CheckContext(design, design.limits());
         int spare = site.primary() && !design.topology().stretched() ? context.spareHosts() : 0;
         int cores = site.all().stream()
                 .mapToInt(site::cores)

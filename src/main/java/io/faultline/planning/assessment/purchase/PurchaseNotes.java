@@ -144,7 +144,7 @@ final class PurchaseNotes {
             return;
         }
         int vms = site.vmsAfterFailure().applyAsInt(site.owned().getFirst());
-        int sets = CoreLicenses.standardSets(vms);
+        int sets = CoreLicenses.standardSets(site, vms);
         if (sets > 1) {
             long packs = site.owned().stream()
                     .mapToLong(host -> sets * CoreLicenses.packs(site, host))

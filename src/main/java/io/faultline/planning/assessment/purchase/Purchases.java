@@ -13,7 +13,6 @@ import static io.faultline.advisor.ScenarioField.WITNESS;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
@@ -96,7 +95,7 @@ public final class Purchases {
     }
 
     private String demandOn(DesignLink ordered) {
-        var context = new CheckContext(design, ProductLimits.shipped());
+        var context = new CheckContext(design, design.limits());
         return Stream.of(ReplicaTarget.SECONDARY_SITE, ReplicaTarget.AZURE_REGION)
                 .flatMap(target -> ReplicationLink.to(target, design, context.limits).stream())
                 .filter(link -> link.field().equals(ordered.field())

@@ -14,7 +14,6 @@ import static io.faultline.advisor.ScenarioField.VM_COUNT;
 
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ProcessorName;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.planning.assessment.check.CheckContext;
@@ -105,7 +104,7 @@ record SiteHosts(InfrastructureDesign design, boolean primary, List<DesignHost> 
 
     /// Returns the most VMs that a host runs after a failure. If only some VMs are counted, it is their even share.
     ToIntFunction<DesignHost> vmsAfterFailure() {
-        var context = new CheckContext(design, ProductLimits.shipped());
+        var context = new CheckContext(design, design.limits());
         Predicate<VmGroup> here = group -> runsProduction() || group.usesSecondSite();
         if (design.values().isStated(VM_COUNT)
                 || design.groups().stream().filter(here).allMatch(VmGroup::countStated)) {

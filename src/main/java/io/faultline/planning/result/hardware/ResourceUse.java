@@ -45,7 +45,7 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
     }
 
     /// Returns the resources with known figures, the one that is closest to its limit first.
-    public static List<ResourceUse> of(List<DesignFact> facts) {
+    public static List<ResourceUse> of(List<DesignFact> facts, ProductLimits limits) {
         DesignPolicy policy = select(facts, DesignPolicy.class).findFirst().orElseThrow();
         int limit = 100 - policy.headroomPercent();
         List<ResourceUse> uses = new ArrayList<>();
@@ -59,7 +59,7 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
                 .anyMatch(requirement -> requirement.kind() == Workload.Kind.EXCHANGE);
         double ratio = exchange
                 ? Math.min(
-                        ProductLimits.shipped().get(ProductLimit.EXCHANGE_VCPUS_PER_CORE), policy.maximumVcpusPerCore())
+                        limits.get(ProductLimit.EXCHANGE_VCPUS_PER_CORE), policy.maximumVcpusPerCore())
                 : policy.maximumVcpusPerCore();
         select(facts, CpuCapacity.class).filter(cpu -> cpu.cores() > 0).forEach(cpu -> {
             if (cpu.vcpusStated() || cpu.vcpusPerCore() > ratio) {
@@ -74,7 +74,7 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
                 uses.add(new ResourceUse(
                         "CPU load",
                         cpu.loadPercent(),
-                        Math.min(limit, ProductLimits.shipped().get(ProductLimit.CPU_LOAD_PERCENT)),
+                        Math.min(limit, limits.get(ProductLimit.CPU_LOAD_PERCENT)),
                         Math.round(cpu.busyCores()) + " of " + cpu.cores() + " cores" + when(cpu.description())));
             }
         });

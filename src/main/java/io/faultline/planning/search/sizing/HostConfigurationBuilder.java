@@ -18,7 +18,6 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.TargetHardware.Strategy;
@@ -58,7 +57,7 @@ public record HostConfigurationBuilder(
                 .target()
                 .strategy()
                 .filter(_ -> design.values().isStated(HOSTS))
-                .map(_ -> new HostConfigurationBuilder(design, changes, ResourceUse.of(facts)))
+                .map(_ -> new HostConfigurationBuilder(design, changes, ResourceUse.of(facts, design.limits())))
                 .map(hosts -> new HostConfiguration(
                         design.topology().primaryHosts(),
                         hosts.summary(),
@@ -82,7 +81,7 @@ public record HostConfigurationBuilder(
 
     /// Returns a sentence that names the resources which fit with little to spare; empty if there are none.
     private Optional<String> headroomNote() {
-        int least = ProductLimits.shipped().get(ProductLimit.LOW_MEMORY_PERCENT);
+        int least = design.limits().get(ProductLimit.LOW_MEMORY_PERCENT);
         List<String> full = utilization.stream()
                 .filter(use -> use.percent() > 100 - least && use.percent() <= 100)
                 .map(ResourceUse::resource)
