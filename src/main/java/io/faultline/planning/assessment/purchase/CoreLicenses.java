@@ -77,6 +77,8 @@ public final class CoreLicenses {
         }
         if (hosts.stream().anyMatch(host -> site.cores(host) == 0)) {
             notes.add("The cores are not specified, so this is the minimum.");
+        } else if (site.bought().stream().anyMatch(host -> new HostSpecification(site, host).mayHaveMoreCores())) {
+            notes.add("This is a minimum: if the ordered processors have more cores, license those too.");
         }
         boolean standard = values.isNo(DATACENTER_EDITION);
         if (standard) {

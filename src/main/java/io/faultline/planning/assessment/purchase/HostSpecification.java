@@ -50,6 +50,13 @@ record HostSpecification(SiteHosts site, DesignHost host) {
                 && host.sizedLike().filter(old -> !old.equals(host.processor())).isPresent();
     }
 
+    /// Returns whether the processor to order can have more cores than were sized. A model name does not set them.
+    boolean mayHaveMoreCores() {
+        return hasSuccessorProcessor()
+                || (site.ordered(host, NEW_HOSTS).filter(name -> !name.text().isEmpty()).isPresent()
+                        && !site.design().values().chosen().contains(ScenarioField.HOST_CORES));
+    }
+
     /// A model has a fixed number of cores, so that of the owned hosts suits only a host with as many per socket.
     private boolean fits(ProcessorName name, int sockets) {
         InfrastructureDesign design = site.design();

@@ -75,7 +75,7 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
             case HOST ->
                 (sizes.cores() > 0 ? ", " + sizes.sockets() + " × " + sizes.cores() / sizes.sockets() + " cores" : "")
                         + (sizes.bytes() > 0 ? ", " + Phrases.size(sizes.bytes()) : "");
-            case BOOT_DRIVE, CAPACITY_DRIVE, CACHE_DRIVE -> sizes.drive().isEmpty() ? "" : ", " + sizes.drive();
+            case CAPACITY_DRIVE, CACHE_DRIVE -> sizes.drive().isEmpty() ? "" : ", " + sizes.drive();
             default -> sizes.bitsPerSecond() > 0 ? ", " + LinkSizing.format(sizes.bitsPerSecond()) : "";
         };
         return item.kind().title() + detail;

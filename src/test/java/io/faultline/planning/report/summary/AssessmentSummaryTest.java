@@ -107,6 +107,7 @@ class AssessmentSummaryTest {
                 .containsPattern("hosts [(]16 cores, [0-9,–]+ GB[)], [0-9]+ S2D drives");
         assertThat(bootDrives.remarks(true)).matches("8 primary, [0-9]+ second site");
         assertThat(bootDrives.remarks(false)).isEmpty();
+        assertThat(bootDrives.name() + bootDrives.specification()).containsOnlyOnce("480 GB");
     }
 
     @Test

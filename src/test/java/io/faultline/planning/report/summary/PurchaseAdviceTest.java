@@ -129,6 +129,8 @@ class PurchaseAdviceTest {
         BillLine host = PurchaseList.of(design.design(), design.changes()).getFirst();
         assertThat(host.specification()).startsWith("2 sockets × 8 cores or more, Intel Granite Rapids");
         assertThat(host.pricedAs()).doesNotContain("or more");
+        assertThat(design.bill().lines())
+                .anyMatch(line -> line.kind().isLicense() && line.note().contains("This is a minimum"));
         assertThat(design.conditions()).noneMatch(condition -> condition.text().startsWith("Order the new hosts"));
         assertThat(design.bill().lines()).noneMatch(line -> line.note().contains("datacenterEdition"));
 
