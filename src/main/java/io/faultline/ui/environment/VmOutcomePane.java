@@ -13,8 +13,8 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.planning.result.failure.FailureResult;
-import io.faultline.planning.result.failure.FailureSummary;
 import io.faultline.planning.result.failure.VmOutcome;
+import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.simulation.sweep.AnalysisSubject;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.units.Plural;
@@ -150,10 +150,10 @@ final class VmOutcomePane extends Div {
         Stream.of(
                         vm.tier(),
                         vm.simulated()
-                                ? vm.recovery().map(FailureSummary::time).orElse("Does not return")
+                                ? vm.recovery().map(VerdictText::measured).orElse("Does not return")
                                 : "Not simulated",
                         back ? vm.host() : "",
-                        !back ? "" : vm.dataLoss().isZero() ? "None" : FailureSummary.time(vm.dataLoss()),
+                        !back ? "" : vm.dataLoss().isZero() ? "None" : VerdictText.measured(vm.dataLoss()),
                         switch (vm.target()) {
                             case NONE -> vm.simulated() ? "No target" : "Not simulated";
                             case MET -> "Met";

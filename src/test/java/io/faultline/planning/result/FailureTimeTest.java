@@ -2,7 +2,6 @@ package io.faultline.planning.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.planning.result.failure.FailureSummary;
 import io.faultline.planning.result.verdict.VerdictText;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
@@ -13,11 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FailureTimeTest {
 
     @ParameterizedTest
-    @CsvSource({"338000, 5 min 38 s", "338200, 5 min 39 s", "338700, 5 min 39 s"})
-    void aCardAndTheRecordRoundAlike(long millis, String text) {
+    @CsvSource({"338000, 5 min 38 s", "338200, 5 min 39 s", "338700, 5 min 39 s", "36400, 37 s", "3620100, 1 h 21 s"})
+    void measuredTimesAreRoundedUpToSeconds(long millis, String text) {
         Duration time = Duration.ofMillis(millis);
 
-        assertThat(FailureSummary.time(time)).isEqualTo(text);
         assertThat(VerdictText.measured(time)).isEqualTo(text);
     }
 }

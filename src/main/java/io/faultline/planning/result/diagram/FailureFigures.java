@@ -5,7 +5,6 @@ import io.faultline.advisor.Demand;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureImpact.StoppedVm;
-import io.faultline.planning.result.failure.FailureSummary;
 import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -151,7 +150,6 @@ public record FailureFigures(
         }
     }
 
-    /// A simulated time is formatted as in the table of VMs, and a calculated one as in the record.
     private static Measurement measure(List<StoppedVm> vms, Function<StoppedVm, Optional<Duration>> figure) {
         List<StoppedVm> returning = vms.stream().filter(StoppedVm::returns).toList();
         if (returning.isEmpty() || returning.stream().map(figure).anyMatch(Optional::isEmpty)) {
@@ -161,8 +159,7 @@ public record FailureFigures(
                 .flatMap(vm -> figure.apply(vm).stream())
                 .max(Duration::compareTo)
                 .orElseThrow();
-        boolean calculated = longest.isZero() || returning.stream().anyMatch(StoppedVm::calculated);
-        return Measurement.of(longest, calculated ? words(VerdictText.roundUp(longest)) : FailureSummary.time(longest));
+        return Measurement.of(longest, VerdictText.measured(longest));
     }
 
     private static FailureFigures build(

@@ -59,7 +59,6 @@ public record FailureImpact(
     /// @param host       where it runs in the end; empty if it stays down or its recovery is calculated
     /// @param downtime   empty if it stays down, or if a calculation lacks a value
     /// @param dataLoss   empty if it stays down, or if a calculation lacks a value
-    /// @param calculated whether its downtime or its data loss is calculated
     /// @param cause      a sentence that says why it stays down; otherwise empty
     public record StoppedVm(
             String name,
@@ -68,7 +67,6 @@ public record FailureImpact(
             String host,
             Optional<Duration> downtime,
             Optional<Duration> dataLoss,
-            boolean calculated,
             String cause) {
 
         public boolean returns() {

@@ -1,8 +1,8 @@
 package io.faultline.planning.result.failure;
 
 import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.units.Plural;
-import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ public final class FailureSummary {
             Duration time = longest(recovered.stream().flatMap(vm -> vm.recovery().stream()));
             // The loss of one run depends on its moment, so its amount would compete with the worst case of a verdict.
             boolean lossless = recovered.stream().allMatch(vm -> vm.dataLoss().isZero());
-            String times = " within " + time(time) + (lossless ? "" : " with data loss");
+            String times = " within " + VerdictText.measured(time) + (lossless ? "" : " with data loss");
             phrases.add(Plural.grouped(recovered.size(), "VM")
                     + (recovered.size() == 1 ? " returns" : " return")
                     + (withTimes ? times : ""));
@@ -74,14 +74,6 @@ public final class FailureSummary {
     static String sentence(FailureResult result) {
         return String.join(", and ", phrases(result))
                 + targets(result).map(targets -> "; " + targets).orElse("") + ".";
-    }
-
-    /// Formats a simulated time like its target: `36.4 s`, `1 min 55 s`, `1 h 12 min`.
-    /// Whole seconds are rounded up, as in a verdict.
-    public static String time(Duration time) {
-        return time.toMinutes() < 1 || time.toHours() >= 1
-                ? Units.elapsed(time)
-                : Units.duration(Duration.ofSeconds(Math.ceilDiv(time.toNanos(), 1_000_000_000L)));
     }
 
     private static Duration longest(Stream<Duration> times) {

@@ -56,7 +56,6 @@ public final class WorstImpact {
                         vm.host(),
                         vm.downtime(),
                         vm.dataLoss().map(own -> losses.getOrDefault(vm.name(), own)),
-                        vm.calculated(),
                         vm.cause()))
                 .toList();
         return new FailureImpact(

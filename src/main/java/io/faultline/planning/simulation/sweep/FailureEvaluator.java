@@ -18,11 +18,11 @@ import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureResult;
-import io.faultline.planning.result.failure.FailureSummary;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.SingleFailure.Kind;
 import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.planning.result.failure.VmOutcome.Target;
+import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.simulation.FailureRun;
 import io.faultline.planning.simulation.Interruption;
 import io.faultline.planning.simulation.SimulationCoverage;
@@ -221,8 +221,8 @@ final class FailureEvaluator {
 
     private static String describe(UnsimulatedRecovery recovery) {
         String figures = Stream.concat(
-                        recovery.rto().map(time -> "recovery in " + FailureSummary.time(time)).stream(),
-                        recovery.rpo().map(time -> "data loss up to " + FailureSummary.time(time)).stream())
+                        recovery.rto().map(time -> "recovery in " + VerdictText.measured(time)).stream(),
+                        recovery.rpo().map(time -> "data loss up to " + VerdictText.measured(time)).stream())
                 .collect(Collectors.joining(", "));
         return recovery.means() + " is not simulated" + (figures.isEmpty() ? "." : " (calculated: " + figures + ").");
     }

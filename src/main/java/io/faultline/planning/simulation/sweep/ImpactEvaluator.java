@@ -116,14 +116,12 @@ final class ImpactEvaluator {
                 Location.NOWHERE,
                 "",
                 Optional.empty(),
-                Optional.empty(),
-                false,
-                cause);
+                Optional.empty(), cause);
     }
 
     private StoppedVm calculated(
             DesignVm vm, Location location, Optional<Duration> downtime, Optional<Duration> dataLoss) {
-        return new StoppedVm(vm.name(), design.group(vm).name(), location, "", downtime, dataLoss, true, "");
+        return new StoppedVm(vm.name(), design.group(vm).name(), location, "", downtime, dataLoss, "");
     }
 
     private Location locationOf(String host) {
@@ -224,7 +222,6 @@ final class ImpactEvaluator {
                     measured.host(),
                     Optional.of(downtime),
                     dataLoss,
-                    changesStorage,
                     "");
         }
 

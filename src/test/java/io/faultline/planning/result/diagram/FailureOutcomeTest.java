@@ -79,7 +79,7 @@ class FailureOutcomeTest {
     @Test
     void vmsThatStayDownComeFirstAndHaveNoTime() {
         var down = new StoppedVm(
-                "VM2", "", Location.NOWHERE, "", Optional.empty(), Optional.empty(), false, "No host has the memory.");
+                "VM2", "", Location.NOWHERE, "", Optional.empty(), Optional.empty(), "No host has the memory.");
         FailureOutcome partly = hostFailure(restarted(Duration.ofMinutes(1)), down);
 
         assertThat(partly.severity()).isEqualTo(Severity.FAILED);
@@ -88,13 +88,20 @@ class FailureOutcomeTest {
         assertThat(downtime(hostFailure(down)).text()).isEqualTo("Until repair");
     }
 
+    @Test
+    void aCardRoundsUpLikeTheRecord() {
+        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(36_400)))).text()).isEqualTo("37 s");
+        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(338_200)))).text()).isEqualTo("5 min 39 s");
+        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(3_620_100)))).text()).isEqualTo("1 h 21 s");
+    }
+
     private static Figure downtime(FailureOutcome outcome) {
         return outcome.figures().orElseThrow().downtime();
     }
 
     private static StoppedVm restarted(Duration downtime) {
         return new StoppedVm(
-                "VM1", "", Location.PRIMARY_SITE, "HV02", Optional.of(downtime), Optional.of(Duration.ZERO), false, "");
+                "VM1", "", Location.PRIMARY_SITE, "HV02", Optional.of(downtime), Optional.of(Duration.ZERO), "");
     }
 
     private static FailureOutcome hostFailure(StoppedVm... stopped) {

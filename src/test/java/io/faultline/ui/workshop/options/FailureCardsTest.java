@@ -14,7 +14,6 @@ import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureImpact.Basis;
 import io.faultline.planning.result.failure.FailureImpact.Location;
 import io.faultline.planning.result.failure.FailureImpact.Quorum;
-import io.faultline.planning.result.failure.FailureSummary;
 import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.testing.Screens;
@@ -315,7 +314,7 @@ class FailureCardsTest extends FlowFixture {
     }
 
     private static List<String> spellings(Optional<Duration> time) {
-        return List.of(FailureSummary.time(time.orElseThrow()), VerdictText.measured(time.orElseThrow()));
+        return List.of(VerdictText.measured(time.orElseThrow()));
     }
 
     private static void assertDiagram(DesignResult design, Card card, String where) {
