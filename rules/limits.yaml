@@ -41,7 +41,7 @@ limits:
   guestShutdown: { value: 1m, chosen: Time for a guest to shut down. }
   failoverDecision: { value: 15m, chosen: Time for operators to detect a disaster and decide to fail over. }
   fastestFailoverDecision: { value: 2m, chosen: The shortest time in which operators can do so. }
-  replicaFailover: { value: 1m, chosen: Time to run an unplanned failover of Hyper-V replicas and start them. }
+  replicaFailover: { value: 1m, chosen: Time to run an unplanned failover with Hyper-V Replica or Storage Replica. }
   quickMigrationPause: { value: 10s, chosen: The shortest time to save and restore a VM. }
   liveMigrationPause: { value: 5s, chosen: The longest blackout that counts as no interruption; well below a TCP timeout. }
   fastestApplicationFailover: { value: 10s, chosen: The default session timeout of an availability group. }

@@ -314,7 +314,7 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Duration> FAILOVER_TIME = field(
             "failoverTime",
             Group.RECOVERY,
-            "Time to fail over Hyper-V replicas",
+            "Time to fail over replicas",
             FieldType.DURATION,
             "30 s, 1 min, 5 min, 15 min");
     public static final ScenarioField<Duration> REPLICATION_FREQUENCY = field(

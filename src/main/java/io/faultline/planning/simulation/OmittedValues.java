@@ -317,7 +317,7 @@ public final class OmittedValues {
                 DECISION);
         omit(
                 !design.technologies().contains(Technology.HYPER_V_REPLICA),
-                "The design does not use Hyper-V Replica.",
+                "This value is simulated only with Hyper-V Replica.",
                 ScenarioField.FAILOVER_TIME);
         omit(
                 design.replication().loads().values().stream()

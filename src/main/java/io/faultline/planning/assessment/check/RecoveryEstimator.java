@@ -181,7 +181,7 @@ public final class RecoveryEstimator {
         if (requirement.uses(Technology.STORAGE_REPLICA)) {
             return requirement.need() == Need.PLANNED_SITE_MOVE
                     ? of(Duration.ZERO, shutdown(), boot())
-                    : of(loss, decision(), boot());
+                    : of(loss, decision(), replicaFailover(), boot());
         }
         Part failover = new Part(Phase.APPLICATION_FAILOVER, context.limit(ProductLimit.APPLICATION_FAILOVER), true);
         if (requirement.need() == Need.PLANNED_SITE_MOVE) {

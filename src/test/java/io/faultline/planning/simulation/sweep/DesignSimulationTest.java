@@ -70,7 +70,7 @@ class DesignSimulationTest {
             azure,   WAN_LINK, 0, ,             ,         ,        false, PRIMARY_SITE, SIMULATED
             campus,  STORAGE,  0, ,             ,         ,        false, BOTH_SITES,   CALCULATED
             campus,  SITE,     4, SECOND_SITE,  PT5M5S,   PT0S,    false, SECOND_SITE,  CALCULATED
-            volumes, SITE,     8, SECOND_SITE,  PT15M45S, PT0S,    true,  LOST,         CALCULATED
+            volumes, SITE,     8, SECOND_SITE,  PT16M45S, PT0S,    true,  LOST,         CALCULATED
             stretch, STORAGE,  4, SECOND_SITE,  PT5M5S,   PT0S,    false, BOTH_SITES,   CALCULATED
             stretch, WITNESS,  0, ,             ,         ,        false, BOTH_SITES,   SIMULATED
             stretch, WAN_LINK, 4, PRIMARY_SITE, PT4M45S,  PT0S,    false, PRIMARY_SITE, CALCULATED
