@@ -137,11 +137,12 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
         List<Architecture.WorkloadNeed> shared = failures(plans.getFirst())
                 .map(result -> result.requirement().key())
                 .toList();
+        DesignPlanner planner = DesignPlanner.withinBudget(evaluator, evaluator.scenario());
         return failures(other)
                 .min(Comparator.comparing((RequirementResult result) ->
                                 shared.contains(result.requirement().key()))
                         .thenComparing(result -> result.requirement().need() != Need.SITE_DISASTER))
-                .flatMap(result -> result.hardestObstacle())
+                .flatMap(result -> result.decidingObstacle(planner::permits))
                 .map(check -> check.withText(check.text(), ""))
                 .map(check -> StretchClusterLimit.explain(check, other.outline(), evaluator.limits()));
     }

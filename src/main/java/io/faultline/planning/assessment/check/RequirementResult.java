@@ -3,6 +3,8 @@ package io.faultline.planning.assessment.check;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,10 +64,15 @@ public record RequirementResult(
                 .toList();
     }
 
-    /// Returns the first of the obstacles, in the words of its rule.
-    public Optional<Check> hardestObstacle() {
+    /// Returns the obstacle that decided, in the words of its rule: one that no permitted change resolves. That the
+    /// sites are not joined yet counts last, because it is true of every new stretch cluster.
+    public Optional<Check> decidingObstacle(Predicate<Change> permitted) {
         return all().filter(check -> check.is(CheckOutcome.FAILED))
-                .max(Comparator.comparingInt(this::hardness))
+                .max(Comparator.comparing((RemediableCheck check) ->
+                                hardness(check) > 0 && check.remedies().stream().noneMatch(permitted))
+                        .thenComparing(check ->
+                                check.remedies().stream().noneMatch(change -> change.kind() == ChangeKind.JOIN_SITES))
+                        .thenComparingInt(this::hardness))
                 .map(RemediableCheck::check);
     }
 
