@@ -1,9 +1,11 @@
 package io.faultline.planning.environment;
 
+import io.faultline.advisor.Need;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.inventory.InventoryCluster;
@@ -11,6 +13,8 @@ import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.result.current.MigrationMatrix;
 import io.faultline.planning.result.current.PlacedVm;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,6 +78,18 @@ public record Environment(
         return new MigrationMatrix(groups.entrySet().stream()
                 .map(entry -> new MigrationMatrix.ProcessorGroup(entry.getKey(), List.copyOf(entry.getValue())))
                 .toList());
+    }
+
+    /// Returns whether a verdict on the current state assumes that nothing is replicated. Only the collector can show
+    /// that.
+    public boolean assumesNoReplication(RequirementVerdict today) {
+        return today.need() == Need.SITE_DISASTER
+                && today.finalState() == VerdictState.NOT_MET
+                && today.technology().isEmpty()
+                && source != InventorySource.COLLECTOR
+                && placedVms.stream().allMatch(vm -> vm.source().replication() == null)
+                && scenario.have().secondSite() != Told.NO
+                && scenario.have().told(ScenarioField.COPIED_DISKS) == Told.UNKNOWN;
     }
 
     public boolean isClustered() {

@@ -1,11 +1,6 @@
 package io.faultline.planning.report;
 
-import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
-import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.Told;
-import io.faultline.planning.environment.Environment;
-import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
@@ -104,17 +99,8 @@ record WorstCaseTable(DesignResult design, Optional<EnvironmentFindings> finding
         return assumed.isEmpty() ? "" : " The RTO includes assumed times: " + assumed + ".";
     }
 
-    /// Returns whether today's verdict assumes that nothing is replicated. Only the collector can show that.
     private boolean assumesNoReplication(RequirementVerdict today) {
-        Environment environment = findings.orElseThrow().environment();
-        Holdings have = environment.scenario().have();
-        return today.need() == Need.SITE_DISASTER
-                && today.finalState() == VerdictState.NOT_MET
-                && today.technology().isEmpty()
-                && environment.source() != InventorySource.COLLECTOR
-                && environment.placedVms().stream().allMatch(vm -> vm.source().replication() == null)
-                && have.secondSite() != Told.NO
-                && have.told(ScenarioField.COPIED_DISKS) == Told.UNKNOWN;
+        return findings.orElseThrow().environment().assumesNoReplication(today);
     }
 
     private Optional<DesignResult> current() {

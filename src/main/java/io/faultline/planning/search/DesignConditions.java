@@ -59,6 +59,9 @@ final class DesignConditions {
                         facts.stream().flatMap(DesignConditions::assumedBackupLink),
                         longerFrequencies(design),
                         design.activeTransfers().map(DesignConditions::activeTransfers).stream(),
+                        design.replication().transferQueueWarning(design).stream()
+                                .map(text -> new DesignCondition(
+                                        Kind.SETTING, "Check MaximumActiveTransfers.", text, "", List.of())),
                         quorum.trace().stream()
                                 .filter(Check::advisesWitness)
                                 .map(advice -> new DesignCondition(

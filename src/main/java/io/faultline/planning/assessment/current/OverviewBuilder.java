@@ -159,11 +159,27 @@ public final class OverviewBuilder {
         }
         unmet.stream()
                 .filter(requirement -> !isExplained(requirement))
-                .forEach(requirement -> found.add(new EnvironmentFinding(
-                        Severity.PROBLEM, "Not met: " + requirement.title(), requirement.problem(), Map.of())));
+                .forEach(requirement -> found.add(notMet(requirement)));
+        facts.design.replication().transferQueueWarning(facts.design).ifPresent(text ->
+                found.add(new EnvironmentFinding(Severity.CAUTION, "The RPO can be longer than shown", text, Map.of())));
         return found.stream()
                 .sorted(Comparator.comparing(EnvironmentFinding::severity))
                 .toList();
+    }
+
+    private EnvironmentFinding notMet(RequirementSummary requirement) {
+        boolean assumed = isAssumed(requirement);
+        return new EnvironmentFinding(
+                Severity.PROBLEM,
+                (assumed ? "Not met (assumed): " : "Not met: ") + requirement.title(),
+                assumed ? "Existing replication is unknown, so none is assumed." : requirement.problem(),
+                Map.of());
+    }
+
+    private boolean isAssumed(RequirementSummary requirement) {
+        return facts.imported
+                .filter(environment -> environment.assumesNoReplication(requirement.verdicts().getFirst()))
+                .isPresent();
     }
 
     /// Returns whether the first reason why a requirement is not met is a finding of its own.

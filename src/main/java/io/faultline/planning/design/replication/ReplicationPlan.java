@@ -98,7 +98,21 @@ public record ReplicationPlan(Map<Integer, Duration> longerFrequencies, Map<Repl
     /// Returns how many VMs a host must send at a time, if that is more than its default. On a link without headroom
     /// for the peak, a VM that waits for its turn loses more than is calculated.
     public Optional<Integer> activeTransfers(InfrastructureDesign design) {
-        if (design.isCurrent() || loads.values().stream().noneMatch(ReplicationLoad::lacksHeadroomForPeak)) {
+        return design.isCurrent() ? Optional.empty() : requiredTransfers(design, 1);
+    }
+
+    /// Returns a warning if the current state needs more transfers than the default. No inventory has that setting, so
+    /// it is simulated with the default, and can lose more than is calculated.
+    public Optional<String> transferQueueWarning(InfrastructureDesign design) {
+        return design.isCurrent()
+                ? requiredTransfers(design, 0)
+                        .map(count -> "VMs wait to replicate during a write peak, and lose more than is calculated, "
+                                + "unless MaximumActiveTransfers is at least " + count + " on each host.")
+                : Optional.empty();
+    }
+
+    private Optional<Integer> requiredTransfers(InfrastructureDesign design, int hostsDown) {
+        if (loads.values().stream().noneMatch(ReplicationLoad::lacksHeadroomForPeak)) {
             return Optional.empty();
         }
         int[] perHost = new int[design.hosts().size()];
@@ -107,7 +121,7 @@ public record ReplicationPlan(Map<Integer, Duration> longerFrequencies, Map<Repl
                 .forEach(vm -> perHost[vm.host()]++);
         IntSummaryStatistics vms = Arrays.stream(perHost).summaryStatistics();
         int afterFailure =
-                (int) Math.ceilDiv(vms.getSum(), Math.max(1, design.topology().primaryHosts() - 1));
+                (int) Math.ceilDiv(vms.getSum(), Math.max(1, design.topology().primaryHosts() - hostsDown));
         return Optional.of(Math.min(ReplicaGround.MOST_ACTIVE_TRANSFERS, Math.max(vms.getMax(), afterFailure)))
                 .filter(needed -> needed > ReplicaGround.defaultTransfers(design.get(WINDOWS)));
     }

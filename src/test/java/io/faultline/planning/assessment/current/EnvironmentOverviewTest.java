@@ -159,6 +159,15 @@ class EnvironmentOverviewTest {
     }
 
     @Test
+    void aVerdictThatAssumesNoReplicationSaysSoAsInTheRecord() {
+        String yaml = "needs: {siteDisaster: {rpo: 15m}}\nhave: {sharedStorage: yes%s}";
+
+        assertThat(titles(judged(cluster(3, 9), yaml.formatted("")))).contains("Not met (assumed): Site failure");
+        assertThat(titles(judged(cluster(3, 9), yaml.formatted(", secondSite: no"))))
+                .contains("Not met: Site failure");
+    }
+
+    @Test
     void aRequirementThatOnlyThePolicyFailsIsExplainedOnce() {
         var overview = judged(
                 cluster(4, 66),

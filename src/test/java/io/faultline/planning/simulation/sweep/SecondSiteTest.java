@@ -12,6 +12,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.planning.assessment.current.OverviewBuilder;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.InventoryClusters;
@@ -21,6 +22,7 @@ import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVm.Replication;
 import io.faultline.planning.inventory.InventoryVm.Status;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.SingleFailure.Kind;
@@ -34,9 +36,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Four VMs of 48 GB replicate from the cluster PROD to the cluster DR.
 class SecondSiteTest {
@@ -123,6 +130,27 @@ class SecondSiteTest {
 
         assertThat(sweep.run(new SingleFailure(Kind.SITE, "Secondary")).summary())
                 .isEqualTo("1 VM does not return.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 30Mbit/s, true", "6, 30Mbit/s, false", "7, 1Gbit/s, false"})
+    void todayWarnsIfVmsWaitForTheirTransfer(int vmsOnOneHost, String link, boolean warns) {
+        var settings = new InventoryVm.Settings(true, null, null, List.of(), List.of(), "broker.example.org", 300);
+        InventoryVm[] more = IntStream.range(2, vmsOnOneHost)
+                .boxed()
+                .flatMap(i -> Stream.of(
+                        TestInventories.vm("web" + i, "HV1", GB, Status.RUNNING, settings),
+                        TestInventories.vm("web" + i, "DR1", GB, Status.REPLICA, InventoryVm.Settings.UNKNOWN)))
+                .toArray(InventoryVm[]::new);
+        Environment environment = production(
+                inventory(256, NORMAL, more), ANSWERS.replace("1Gbit/s", link + ", averageWrites: 1MB/s"));
+        DesignResult today = AnalysisSubject.current(environment).assessed();
+        var overview = OverviewBuilder.of(environment, Optional.empty(), new Assessor(Advisor.shipped()))
+                .build(Optional.of(today), List.of());
+        String warning = "MaximumActiveTransfers is at least " + vmsOnOneHost;
+
+        assertThat(overview.findings()).filteredOn(found -> found.detail().contains(warning)).hasSize(warns ? 1 : 0);
+        assertThat(today.conditions()).filteredOn(found -> found.detail().contains(warning)).hasSize(warns ? 1 : 0);
     }
 
     @Test
