@@ -47,21 +47,17 @@ final class DomainControllerProcedure {
         return applies(context) ? Optional.of(check()) : Optional.empty();
     }
 
-    /// Returns the advice for a failover of VMs whose names suggest domain controllers; empty without any.
+    /// Returns the note for a failover that includes domain controllers; empty without any.
     static String startFirst(RunbookContext context, List<Vm> vms) {
         List<String> names = vms.stream()
-                .filter(vm -> context.designVm(vm)
-                        .settings()
-                        .traits()
-                        .suspectedKind()
-                        .equals(Optional.of(Workload.Kind.DOMAIN_CONTROLLER)))
+                .filter(context::isDomainController)
                 .map(vm -> vm.id().title())
                 .sorted()
                 .toList();
         return names.isEmpty()
                 ? ""
-                : "Domain controllers should start first. If Active Directory runs on " + Phrases.shortList(names)
-                        + ", fail over and start each such VM by hand before this step.";
+                : "Domain controllers, recognized by their group or name, start before all tiers: "
+                        + Phrases.shortList(names) + ". The script does not wait for them to boot.";
     }
 
     private static boolean applies(RunbookContext context) {

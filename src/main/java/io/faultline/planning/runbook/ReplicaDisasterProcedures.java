@@ -39,7 +39,7 @@ final class ReplicaDisasterProcedures {
 
     private ProcedurePlan failover(Kind kind) {
         List<StepPlan> steps = common.perBatch(this::failOverToLatest);
-        steps.getFirst().note(DomainControllerProcedure.startFirst(context, set.vms()));
+        steps.getFirst().note(DomainControllerProcedure.startFirst(context, common.listedVms()));
         context.afterDecision(
                 steps.getFirst(),
                 "Power fails at " + (set.local() ? set.primaryHosts().getFirst() : common.origin()) + ".",

@@ -10,6 +10,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
+import io.faultline.advisor.Workload;
 import io.faultline.console.ScriptArguments;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.VolumeId;
@@ -218,12 +219,24 @@ public record RunbookContext(Scenario given, DesignResult assessed, FabricState 
                                 == 1);
     }
 
-    /// Returns VMs by tier, priority and name.
+    /// Returns VMs in their start order: domain controllers first, and then by tier, priority and name.
     public List<Vm> sorted(List<Vm> vms) {
-        return inTierOrder(vms).stream().flatMap(batch -> batch.vms().stream()).toList();
+        return inTierOrder(vms).stream()
+                .flatMap(batch -> batch.vms().stream())
+                .sorted(Comparator.comparing(vm -> !isDomainController(vm)))
+                .toList();
     }
 
-    /// Returns VMs in tier order, in as few batches as possible.
+    /// Returns whether a VM is a domain controller by the type of its group or, without one, by its name.
+    boolean isDomainController(Vm vm) {
+        Workload.Kind stated = design().group(designVm(vm)).kind();
+        Workload.Kind kind = stated == Workload.Kind.OTHER
+                ? designVm(vm).settings().traits().suspectedKind().orElse(stated)
+                : stated;
+        return kind == Workload.Kind.DOMAIN_CONTROLLER;
+    }
+
+    /// Returns VMs in their start order, in as few batches as possible.
     public List<VmBatch> batches(List<Vm> vms) {
         List<List<Vm>> parts =
                 sorted(vms).stream().gather(Gatherers.windowFixed(VMS_PER_STEP)).toList();

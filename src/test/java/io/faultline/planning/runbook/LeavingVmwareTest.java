@@ -164,17 +164,23 @@ class LeavingVmwareTest {
 
     @ParameterizedTest
     @CsvSource({"wsptstdc01, true", "wsptstapp01, false"})
-    void aFailoverNamesLikelyDomainControllers(String name, boolean named) {
+    void aFailoverStartsLikelyDomainControllersFirst(String name, boolean named) {
         Inventory inventory = TestInventories.of(
-                TestInventories.cluster(2, 1).hosts(), List.of(TestInventories.vm(name, "esx0.example.org", 8)));
+                TestInventories.cluster(2, 1).hosts(), List.of(TestInventories.vm("erp", "esx0.example.org", 8), TestInventories.vm(name, "esx0.example.org", 8)));
         Scenario scenario = TestInventories.environment(inventory, """
                 needs: {siteDisaster: {rpo: 15m, rto: 4h}}
                 have: {secondSite: yes, secondSiteHosts: 1, secondSiteHostMemory: 256GB, betweenSites: 1Gbit/s,
                        roundTrip: 30ms, writes: 1MB/s, azure: no}
+                workloads: [{name: Urgent, match: [erp], needs: {siteDisaster: {rpo: 15m, rto: 1h}}}]
                 """).scenario();
+        String text = RunbookMarkdown.write(ExampleRunbook.run(scenario));
 
-        assertThat(RunbookMarkdown.write(ExampleRunbook.run(scenario))
-                        .contains("should start first. If Active Directory runs on " + name))
-                .isEqualTo(named);
+        assertThat(text.contains("start before all tiers: " + name)).isEqualTo(named);
+        assertThat(text)
+                .containsSubsequence(
+                        "## 1. Failover to",
+                        "$vmNames = " + PowerShellText.array(named ? List.of(name, "erp") : List.of("erp", name)),
+                        "Start-VMFailover",
+                        "## 2.");
     }
 }
