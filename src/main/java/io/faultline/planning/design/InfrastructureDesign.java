@@ -305,6 +305,16 @@ public record InfrastructureDesign(
                 scenario, architecture, values, topology, hosts, groups, vms, storage, conflicts, replication, other);
     }
 
+    /// Returns whether the design enables dynamic processor compatibility mode, which needs a cluster on Windows
+    /// Server 2025. A mode that is on already counts as the minimum feature set.
+    public boolean enablesDynamicCompatibility() {
+        return values.isProposed(ScenarioField.COMPATIBILITY_MODE)
+                && topology.clustered()
+                && hosts.stream()
+                        .filter(DesignHost::runsProduction)
+                        .allMatch(host -> host.windows().hasCommonFeatureSet());
+    }
+
     /// Returns the type of the cluster's witness; empty without a cluster or without a witness.
     public Optional<Witness.Kind> witness() {
         return topology.clustered() && get(WITNESS) ? Optional.of(get(WITNESS_KIND)) : Optional.empty();

@@ -11,6 +11,7 @@ import io.faultline.advisor.ActualEnvironment.FailoverRestriction;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.VmSettings;
 import io.faultline.advisor.VmSettings.ReplicaHealth;
+import io.faultline.fabric.vm.CompatibilityMode;
 import io.faultline.fabric.vm.DynamicMemory;
 import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.DesignValues;
@@ -67,13 +68,14 @@ final class VmBlueprint {
     }
 
     String defaults() {
+        String mode = design.enablesDynamicCompatibility() ? CompatibilityMode.COMMON.toString() : COMPATIBLE;
         return Page.map(
                 "boot", Quantity.print(design.get(GUEST_BOOT)),
                 "dirtyRate",
                         values.find(MEMORY_WRITES)
                                 .map(busiest -> rate(Math.min(busiest, QUIET_DIRTY_RATE)))
                                 .orElse(""),
-                "processorCompatibility", values.isYes(COMPATIBILITY_MODE) ? COMPATIBLE : "");
+                "processorCompatibility", values.isYes(COMPATIBILITY_MODE) ? mode : "");
     }
 
     /// Returns the least memory that a host must declare. A blueprint refuses even a VM that is off if it is
@@ -160,8 +162,17 @@ final class VmBlueprint {
                                 .orElse(""),
                 "possibleOwners", role ? owners(vm) : "",
                 "antiAffinityClassNames", role ? entries.names(settings.antiAffinityClasses()) : "",
-                "processorCompatibility", settings.processorCompatibility() ? COMPATIBLE : "",
-                "replication", replication);
+                "processorCompatibility", compatibility(vm),
+                "replication",
+                replication);
+    }
+
+    /// The own VMs of a recovery host do not inherit the dynamic mode, which its version may lack.
+    private String compatibility(DesignVm vm) {
+        if (vm.settings().processorCompatibility()) {
+            return COMPATIBLE;
+        }
+        return !design.hosts().get(vm.host()).runsProduction() && design.enablesDynamicCompatibility() ? "'Off'" : "";
     }
 
     /// The simulator assigns the demand plus a buffer of 20%.

@@ -125,6 +125,14 @@ final class SettingSteps {
                 .toList();
     }
 
+    /// Returns the parameters of `Set-VMProcessor` that enable the compatibility mode of the design.
+    static String compatibilityParameters(RunbookContext context) {
+        return "-CompatibilityForMigrationEnabled $true"
+                + (context.design().enablesDynamicCompatibility()
+                        ? " -CompatibilityForMigrationMode CommonClusterFeatureSet"
+                        : "");
+    }
+
     private List<StepPlan> compatibilityMode() {
         start.at("defaults").at("vm").remove("processorCompatibility");
         List<StepPlan> steps = new ArrayList<>();
@@ -133,6 +141,9 @@ final class SettingSteps {
             steps.add(new StepPlan("Enable processor compatibility mode on " + batch.title(), location)
                     .note(
                             "Each VM that lacks the setting is shut down, changed and started. The next waits for its heartbeat.")
+                    .note(context.design().enablesDynamicCompatibility()
+                            ? "A VM with a configuration version below 10.0 gets the minimum feature set."
+                            : "")
                     .hosts(hosts)
                     .confirm()
                     .forEach(VmLoop.planned(batch.vms())
@@ -140,7 +151,7 @@ final class SettingSteps {
                             .run("if ((Get-VMProcessor -VM $vm).CompatibilityForMigrationEnabled) { return }")
                             .whileOff(
                                     context.startLimit(),
-                                    "Set-VMProcessor -VM $vm -CompatibilityForMigrationEnabled $true"))
+                                    "Set-VMProcessor -VM $vm " + compatibilityParameters(context)))
                     .expect(
                             "Each VM has processor compatibility mode.",
                             "VMs",
