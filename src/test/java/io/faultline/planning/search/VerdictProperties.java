@@ -25,11 +25,13 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.ScenarioText;
+import io.faultline.planning.assessment.architecture.HostReplacement;
 import io.faultline.planning.assessment.check.RemediableCheck;
 import io.faultline.planning.assessment.check.RequirementResult;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.DesignTitle;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -163,12 +165,16 @@ public final class VerdictProperties {
 
     private void checkStillOffered(String context, Scenario scenario, DesignResult design) {
         applied++;
+        // The changes of a replacement start from the values that remain without the old hosts.
+        Scenario before = HostReplacement.replacesHosts(scenario)
+                ? scenario.withHoldings(design.design().values().given())
+                : scenario;
         Assessment after = ASSESSOR.assess(
-                Scenario.of("changed.yaml", ScenarioText.of(Change.applyAll(scenario, design.changes()))));
+                Scenario.of("changed.yaml", ScenarioText.of(Change.applyAll(before, design.changes()))));
         List<DesignResult> ready = after.allDesigns().stream()
                 .filter(other -> other.changes().isEmpty())
                 .toList();
-        if (ready.stream().noneMatch(other -> other.title().equals(design.title()))) {
+        if (ready.stream().noneMatch(other -> DesignTitle.of(other.design()).equals(DesignTitle.of(design.design())))) {
             boolean asGood = ready.stream()
                     .anyMatch(other -> other.count(VerdictState.NOT_MET) <= design.count(VerdictState.NOT_MET));
             (asGood ? displaced : violations)

@@ -38,8 +38,9 @@ class VerdictPropertiesTest {
     /// Seed 163 extends a single-node cluster with a pool. In seed 300, a cheaper design needs one more setting.
     /// In seed 402, more drives would exceed the raw capacity that Windows Server 2016 supports.
     /// Seed 135 has a stretch cluster that needs both a planned move and protection from a site failure.
+    /// Seeds 16 and 44 replace their hosts, and seed 16 also its SAN.
     @ParameterizedTest
-    @ValueSource(longs = {135, 163, 300, 402})
+    @ValueSource(longs = {16, 44, 135, 163, 300, 402})
     void aDesignIsStillOfferedAfterItsChanges(long seed) {
         VerdictProperties properties = new VerdictProperties();
         properties.check(seed, RandomScenarios.small(seed));
