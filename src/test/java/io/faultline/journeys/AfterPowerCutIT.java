@@ -9,6 +9,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import io.faultline.lab.Lab;
 import io.faultline.rehearsal.Way;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The power of the server is cut while four people are at their benches, and each comes back.
+/// The power of the server is cut while four people are at their benches and two in a workshop, and each comes back.
 class AfterPowerCutIT extends Journey {
     private static final String HALF = "Three sites, and an hour that may be lost: so";
     private static final String WITNESS = "Set-ClusterQuorum -CloudWitness -AccountName clu1witness -AccessKey k";
@@ -31,6 +32,7 @@ class AfterPowerCutIT extends Journey {
     private static Left writing;
     private static Left remembered;
     private static Left retrying;
+    private static InterruptedWorkshop.Progress workshopProgress;
     private static String browser;
     private static Path folder;
 
@@ -38,9 +40,11 @@ class AfterPowerCutIT extends Journey {
     private record Left(String name, String key, String bench) {}
 
     @BeforeAll
-    static void thePowerIsCut(@TempDir Path data) {
+    static void thePowerIsCut(@TempDir Path data, @TempDir Path uploads) throws IOException {
         Chromium.assumeInstalled();
         try (FaultlineServer first = FaultlineServer.on(data)) {
+            var workshop = new InterruptedWorkshop(anotherVisitor(), anotherVisitor());
+            workshopProgress = workshop.begin(first, SampleWorkbook.write(uploads));
             Page watching = anotherVisitor();
             atABench = breaksAHost(first, watching);
             second = watching.locator("time-controls time").textContent();
@@ -48,10 +52,16 @@ class AfterPowerCutIT extends Journey {
             Page own = anotherVisitor();
             remembered = isRemembered(first, own);
             browser = withoutSessions(own.context());
-            retrying = retriesAStep(first, anotherVisitor());
+            Page retry = anotherVisitor();
+            retrying = retriesAStep(first, retry);
+            // The kill follows these changes at once, so that one that is confirmed before it is stored gets lost.
+            workshop.compare();
+            LabByConsoleIT.type(retry, WITNESS);
+            assertThat(retry.locator(STORED_LINE)).hasCount(1);
             first.kill();
             assertThat(watching.getByText("The server is not responding"))
                     .isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(3_000));
+            InterruptedWorkshop.assertLogHasNoVmNameOrError(first);
         }
         Chromium.shared().contexts().forEach(BrowserContext::close);
         server = FaultlineServer.on(data);
@@ -98,7 +108,7 @@ class AfterPowerCutIT extends Journey {
         return new Left("Ada Stays", key, bench(page));
     }
 
-    /// Fails a site without a witness, retries the step, and adds one.
+    /// Fails a site without a witness, and retries the step.
     private static Left retriesAStep(FaultlineServer server, Page page) {
         String key = joins(server, page, "Ada Again", "&lab=compare-quorum-designs");
         JoinIT.button(page, "I have written it down").click();
@@ -114,8 +124,6 @@ class AfterPowerCutIT extends Journey {
         JoinIT.button(page, "Retry step").click();
         page.waitForURL(url -> !url.endsWith(first));
         assertThat(page.locator(STORED_LINE)).hasCount(0);
-        LabByConsoleIT.type(page, WITNESS);
-        assertThat(page.locator(STORED_LINE)).hasCount(1);
         return new Left("Ada Again", key, bench(page));
     }
 
@@ -151,6 +159,13 @@ class AfterPowerCutIT extends Journey {
         assertThat(page.locator("command-line .line").first()).containsText("Invoke-Fault -PowerLoss HV02");
         page.getByLabel("Command line").press("ArrowUp");
         assertThat(page.getByLabel("Command line")).hasValue("Invoke-Fault -PowerLoss HV02");
+    }
+
+    @Test
+    void aGroupGoesFromAWorkbookToAPrintedRecord() throws IOException {
+        page = returningVisitor(workshopProgress.architectStorage());
+        new InterruptedWorkshop(page, returningVisitor(workshopProgress.guestStorage()))
+                .finish(server, workshopProgress);
     }
 
     @Test

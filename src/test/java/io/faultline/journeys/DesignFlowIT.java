@@ -3,14 +3,11 @@ package io.faultline.journeys;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.ui.advisor.AnswerFixture;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,16 +15,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/// The four steps in a browser: as the Advisor, and as a workshop whose server is killed in between.
+/// The four steps of the Advisor in a browser. [InterruptedWorkshop] takes them as a workshop.
 @NullMarked
 class DesignFlowIT extends Journey {
-
-    private static final String REASON = "Our <b>second site</b> is ready";
 
     @Test
     void aQuestionIsAnsweredByKeyboardAndKeptInTheAddress() {
@@ -143,100 +136,5 @@ class DesignFlowIT extends Journey {
         Path saved = page.waitForDownload(() -> flow.link("Save scenario file").click())
                 .path();
         assertEquals(Scenario.of("opened", yaml), Scenario.of("saved", Files.readString(saved)));
-    }
-
-    @Test
-    void aGroupGoesFromAWorkbookToAPrintedRecord(@TempDir Path folder) throws IOException {
-        var flow = new DesignFlowPage(page);
-        var guest = new DesignFlowPage(anotherVisitor());
-        guest.page().setViewportSize(390, 800);
-        Hands mouse = Hands.withMouse(page);
-        String decision;
-        try (FaultlineServer first = FaultlineServer.on(folder.resolve("data"))) {
-            page.navigate(first.url());
-            importAndPrice(flow, mouse, SampleWorkbook.write(folder));
-            decision = URI.create(page.url()).getPath();
-            inviteAndCompare(flow, guest);
-            first.kill();
-            Assertions.assertThat(first.log()).noneMatch(line -> line.contains("Payroll") || line.contains("ERROR"));
-        }
-        try (FaultlineServer second = FaultlineServer.on(folder.resolve("data"))) {
-            page.navigate(second.url() + decision);
-            guest.page().navigate(second.url() + decision);
-            guest.goTo("Options");
-            assertThat(guest.button("Host")).hasAttribute("aria-pressed", "true");
-            recordAndPrint(flow, mouse);
-            Assertions.assertThat(mouse.acts())
-                    .as("clicks from the home page to the PDF")
-                    .isLessThanOrEqualTo(18);
-
-            page.navigate(second.url() + decision.replace("decision", "people"));
-            flow.button("Revoke all access").click();
-            page.getByRole(AriaRole.ALERTDIALOG)
-                    .getByText(Pattern.compile("^Revoke all access$"))
-                    .click();
-            assertThat(guest.page().getByText("You do not have access to this workshop"))
-                    .isVisible();
-            Assertions.assertThat(second.log()).noneMatch(line -> line.contains("Payroll") || line.contains("ERROR"));
-        }
-    }
-
-    private void importAndPrice(DesignFlowPage flow, Hands mouse, Path workbook) {
-        mouse.act(flow.link("Advisor").first());
-        mouse.act(flow.checkbox("Host failure"));
-        mouse.act(flow.field("Site failure RPO"));
-        page.keyboard().type("15");
-        mouse.act(flow.link("Today"));
-        mouse.act(flow.button("Import inventory"));
-        mouse.act(flow.button("Continue as a guest"));
-        flow.field("Workshop name").fill("Data center refresh");
-        mouse.act(flow.button("Create workshop"));
-        page.waitForFileChooser(() -> mouse.act(flow.button("Upload inventory")))
-                .setFiles(workbook);
-        assertThat(page.locator("main")).containsText("VMs in scope");
-        mouse.act(flow.link("Requirements"));
-        assertThat(flow.field("Site failure RPO")).hasValue("15");
-        mouse.act(flow.button("Replace"));
-        mouse.act(flow.link("Options"));
-        mouse.act(flow.button("Review decision"));
-        flow.checkAllSteps("workbook");
-        mouse.act(flow.field("Unit price"));
-        page.keyboard().type("12345\n");
-    }
-
-    private void inviteAndCompare(DesignFlowPage flow, DesignFlowPage guest) {
-        flow.button("Invite").click();
-        guest.page().navigate(page.locator(".invitation-link").textContent());
-        guest.field("Your name").fill("Bø");
-        guest.button("Join").click();
-        guest.goTo("Decision");
-        guest.button("State your position").click();
-        guest.page().getByRole(AriaRole.RADIO).first().check();
-        guest.field("Your reason").fill(REASON);
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Bø");
-        assertEquals(List.of(), Axe.serious(page, "the invitation"));
-        flow.button("Close").click();
-        flow.goTo("Options");
-        flow.button("Host").click();
-        guest.button("Save position").click();
-        guest.button("Show in Options").click();
-        assertThat(guest.button("Host")).hasAttribute("aria-pressed", "true");
-    }
-
-    private void recordAndPrint(DesignFlowPage flow, Hands mouse) throws IOException {
-        mouse.act(flow.button("Record the decision"));
-        flow.field("Rationale").fill("It meets our targets.");
-        mouse.act(flow.button("Record"));
-        page.locator(".signed-part").waitFor(new Locator.WaitForOptions().setTimeout(DesignFlowPage.SIMULATION_MILLIS));
-        for (String text : List.of("version 1", "It meets our targets.", REASON, "12,345", "export.xlsx")) {
-            assertThat(page.locator(".paper")).containsText(text);
-        }
-        page.evaluate("() => { window.print = () => document.body.dataset.printed = 'yes' }");
-        mouse.act(flow.button("Print or save as PDF"));
-        assertThat(page.locator("body")).hasAttribute("data-printed", "yes");
-        SignedRecordIT.assertTwoPages(page, "workshop-record");
-        Path markdown = page.waitForDownload(() -> flow.link("Save as Markdown").click())
-                .path();
-        Assertions.assertThat(Files.readString(markdown)).contains("Bø").doesNotContain("?s=");
     }
 }

@@ -72,6 +72,13 @@ public abstract class Journey {
         return Chromium.shared().newContext(desk()).newPage();
     }
 
+    /// Returns a visitor with the cookies and local storage that [BrowserContext#storageState()] has saved.
+    protected static Page returningVisitor(String storageState) {
+        return Chromium.shared()
+                .newContext(desk().setStorageState(storageState))
+                .newPage();
+    }
+
     /// One whose browser speaks another language, such as `de-DE`.
     protected Page visitorFrom(String place) {
         return Chromium.shared().newContext(desk().setLocale(place)).newPage();
