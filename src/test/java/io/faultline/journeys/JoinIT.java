@@ -138,9 +138,10 @@ class JoinIT extends Journey {
         return visitor.locator(".identity");
     }
 
-    /// Starts a sandbox from a template on the Environments page.
-    static void startTemplate(Page page, String title) {
-        page.navigate(URI.create(page.url()).resolve("/environments").toString());
+    /// Starts a sandbox from a template as a new learner, without loading the start page.
+    static void joinAndStartTemplate(Page page, String name, String title) {
+        signUp(page, server().url(), name, classCode());
+        page.navigate(server().url() + "/environments");
         button(page, "Use template " + title).click();
         button(page, "Start environment").click();
     }

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 class PoolIT extends Journey {
 
     private void openABenchWithoutASan(String name) {
-        JoinIT.join(page, name);
-        JoinIT.startTemplate(page, "Four nodes without a SAN");
+        JoinIT.joinAndStartTemplate(page, name, "Four nodes without a SAN");
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
         assertThat(page.locator("fabric-map")).containsText("HV04");
     }

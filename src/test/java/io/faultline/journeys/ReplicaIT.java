@@ -13,8 +13,7 @@ class ReplicaIT extends Journey {
 
     @Test
     void aSiteBurnsAndSomebodyDecides() {
-        JoinIT.join(page, "Rita Replica");
-        JoinIT.startTemplate(page, "A second site");
+        JoinIT.joinAndStartTemplate(page, "Rita Replica", "A second site");
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
         JoinIT.button(page, "Replica").click();
         assertThat(grounds()).containsText("If Lyon failed now, you would lose");
@@ -37,8 +36,7 @@ class ReplicaIT extends Journey {
 
     @Test
     void aPrerequisiteIsFixedFromTheWizardByKeyboard() {
-        JoinIT.join(page, "Paula Planned");
-        JoinIT.startTemplate(page, "A second site");
+        JoinIT.joinAndStartTemplate(page, "Paula Planned", "A second site");
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
         JoinIT.button(page, "Replica").click();
         LabByConsoleIT.type(

@@ -31,8 +31,7 @@ class ReplicaWizardsIT extends Journey {
 
     @Test
     void aVmIsReplicatedToABrokerAndFailsOverAndBack(@TempDir Path folder) throws IOException {
-        JoinIT.join(page, "Wanda Wizard");
-        JoinIT.startTemplate(page, "A second site");
+        JoinIT.joinAndStartTemplate(page, "Wanda Wizard", "A second site");
         page.waitForURL(Pattern.compile("/bench/\\d+$"));
         answerConfirmations();
         String first = page.url();

@@ -33,8 +33,7 @@ class WizardDialogIT extends Journey {
 
     @Test
     void pagesKeepTheirInputAndFitAPhone() {
-        JoinIT.join(page, "Walter Wizard");
-        JoinIT.startTemplate(page, "A second site");
+        JoinIT.joinAndStartTemplate(page, "Walter Wizard", "A second site");
         page.getByLabel("Command line")
                 .fill(
                         "Set-VMHost -ComputerName HV01 -VirtualMachineMigrationAuthenticationType Kerberos; mstsc /v:HV01; 6 * 707");
