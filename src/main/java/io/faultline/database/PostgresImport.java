@@ -99,6 +99,8 @@ public final class PostgresImport {
                         "Add --replace to save that data as a backup file and replace it, or use an empty database.");
             }
             progress.accept("Checking the data and updating a temporary copy to this version...");
+            progress.accept("If this command is interrupted, delete "
+                    + scratch.folder().path() + ", which contains personal data.");
             source.writeTo(scratch.folder());
             Optional<Path> replaced = hasData ? Optional.of(saveReplacedData(session)) : Optional.empty();
             try (Connection h2 = scratch.folder().scratchDatabase().getConnection()) {

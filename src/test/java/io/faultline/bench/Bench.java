@@ -97,6 +97,7 @@ public final class Bench {
                         bench lab [--incidents]            opening an incident; replay, heap and cost of attempts, journal size
                         bench learners [--pages N]         a class of 1,000 open lab pages compared with one of 20
                         bench learners --costly N          200 pages, with and without N of them running costly scripts
+                        bench learners --join              200 learners join a new server at once and start an exam
                         bench learners --overload          an exam of 200 while 3,000 more pages and 20 assessments are requested
                         bench learners --postgresql        the same on H2 and on PostgreSQL, and the database load per learner
                         bench learners --baseline DIR      the same on this and on another built checkout
