@@ -26,13 +26,15 @@
   <properties>
     <java.version>25</java.version>
     <vaadin.version>25.2.3</vaadin.version>
+    <!-- A newer patch of the server side, with the same browser client. Remove it with the next change of vaadin.version. -->
+    <flow.version>25.2.5</flow.version>
     <modulith.version>2.1.1</modulith.version>
     <!-- Patch releases that are newer than those of Spring Boot; remove them when it has caught up. -->
     <tomcat.version>11.0.30</tomcat.version>
     <postgresql.version>42.7.15</postgresql.version>
     <!-- Pinned, because PendingHeader writes the private file format of H2. -->
-        <h2.version>2.4.240</h2.version>
-        <drools.version>10.2.0</drools.version>
+    <h2.version>2.4.240</h2.version>
+    <drools.version>10.2.0</drools.version>
     <cel.version>0.14.0</cel.version>
     <antlr.version>4.13.2</antlr.version>
     <picocli.version>4.7.7</picocli.version>
@@ -67,12 +69,19 @@
     <faultline.target>target</faultline.target>
     <!-- The launcher passes the commit that it builds. -->
     <faultline.commit>unknown</faultline.commit>
-        <!-- The launcher passes one for each core, as far as the memory allows. -->
-        <faultline.forks>2</faultline.forks>
+    <!-- The launcher passes one for each core, as far as the memory allows. -->
+    <faultline.forks>2</faultline.forks>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>com.vaadin</groupId>
+        <artifactId>flow-bom</artifactId>
+        <version>${flow.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>com.vaadin</groupId>
         <artifactId>vaadin-bom</artifactId>
@@ -426,19 +435,10 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
-            <version>${license.version}</version>
             <executions>
               <execution>
+                <id>free-licenses</id>
                 <phase>validate</phase>
-                <goals>
-                  <goal>add-third-party</goal>
-                </goals>
-                <configuration>
-                  <excludedScopes>test,provided,system</excludedScopes>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                  <force>true</force>
-                  <failOnMissing>true</failOnMissing>
-                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -645,6 +645,36 @@
               <arguments>
                 <argument>${project.build.outputDirectory}</argument>
               </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Fails the build on a library without one of these licenses. A patch release can change to a commercial one. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>${license.version}</version>
+        <executions>
+          <execution>
+            <id>free-licenses</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <excludedScopes>test,provided,system</excludedScopes>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <force>true</force>
+              <failOnMissing>true</failOnMissing>
+              <failOnBlacklist>true</failOnBlacklist>
+              <includedLicenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|BSD licence|EPL-2.0|Go License|MIT|MIT-0|MPL 2.0</includedLicenses>
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License Version 2.0|Apache License, Version 2.0|Apache License, version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                <licenseMerge>BSD-2-Clause|The BSD 2-Clause License</licenseMerge>
+                <licenseMerge>BSD-3-Clause|BSD 3-clause</licenseMerge>
+                <licenseMerge>EPL-2.0|EPL 2.0</licenseMerge>
+                <licenseMerge>MIT|The MIT License</licenseMerge>
+              </licenseMerges>
             </configuration>
           </execution>
         </executions>
