@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-nodes-one-missing-vote
-revision: 10
+revision: 11
 title: "Configure a quorum witness for two nodes"
 about: "See how a two-node cluster without a witness can lose quorum when one node fails. Then add a disk, file share or cloud witness and test it."
 language: en
@@ -144,8 +144,8 @@ checks:
     needs: [returned]
     now: "cluster.witness.kind != 'None' && cluster.witness.online && (cluster.votes.total == 3 || nodes.exists(name, nodes[name].state != 'Up'))"
     lasts:
-      condition: "cluster.witness.kind != 'None' && (cluster.witness.name == at('third-vote').cluster.witness.name || !cluster.witness.name.matches('(?i)(FILE01|HV0[12]|CLU1|SQL01|WEB01|DC01|CSV1|ClusterStorage)'))"
-      fail: "The witness was removed, or now depends on this cluster."
+      condition: "cluster.witness.kind != 'None'"
+      fail: "The witness was removed."
     pass: "{{cluster.witness.name}} is the witness ({{cluster.witness.kind}}). Total quorum votes: {{cluster.votes.total}}."
     fail: "The witness type is {{cluster.witness.kind}}. Total quorum votes: {{cluster.votes.total}}."
     why: "Microsoft requires a witness for a cluster with two nodes."
@@ -156,10 +156,12 @@ checks:
     step: third-vote
     points: 8
     needs: [witness-set]
-    metric: "cluster.witness.name.matches('(?i)(FILE01|HV0[12]|CLU1|SQL01|WEB01|DC01|CSV1|ClusterStorage)') ? 1.0 : 0.0"
-    score: { full: 0, zero: 1 }
+    now: "cluster.witness.kind != 'None' && !cluster.witness.name.matches('(?i)(FILE01|HV0[12]|CLU1|SQL01|WEB01|DC01|CSV1|ClusterStorage)')"
+    lasts:
+      condition: "!cluster.witness.name.matches('(?i)(FILE01|HV0[12]|CLU1|SQL01|WEB01|DC01|CSV1|ClusterStorage)')"
+      fail: "The witness now depends on this cluster."
     pass: "{{cluster.witness.name}} does not depend on this cluster."
-    fail: "The witness is {{cluster.witness.name}}, which depends on this cluster and would fail with it."
+    fail: "{{cluster.witness.kind == 'None' ? 'No witness is configured' : 'The witness is ' + cluster.witness.name + ', which depends on this cluster and would fail with it'}}."
     why: "If the witness fails together with a node, two of three votes are lost."
     read: https://learn.microsoft.com/windows-server/failover-clustering/file-share-witness
 
@@ -190,7 +192,7 @@ checks:
     now: "nodes.all(name, happened('HostPowerLost', name) && since('NodeDown', name) < since('HostPowerLost', name))"
     lasts: false
     pass: "HV01 and HV02 have each failed once and been declared Down."
-    fail: "Lost power during this step: HV01: {{happened('HostPowerLost', 'HV01')}}, HV02: {{happened('HostPowerLost', 'HV02')}}. HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}. Each node must be Up when it loses power, and the two outages must not overlap."
+    fail: "Lost power during this step: HV01: {{happened('HostPowerLost', 'HV01')}}, HV02: {{happened('HostPowerLost', 'HV02')}}. HV01 is {{nodes['HV01'].state}}, and HV02 is {{nodes['HV02'].state}}. Each node must be Up when it loses power, and stay off until it is Down. The two outages must not overlap."
     why: "Without the witness, losing the node with the vote stopped the cluster."
 
   - id: stood

@@ -11,6 +11,7 @@ script:
   - answer: { event: quorum }
   - answer: { where: vm }
   - Set-ClusterQuorum -FileShareWitness '\\FILE01\Witness'
+  - skip: outside
   - answer: { who-may-fail: either }
   - Invoke-Fault -PowerLoss HV01
   - settle

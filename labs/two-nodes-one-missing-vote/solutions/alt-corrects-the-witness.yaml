@@ -1,0 +1,21 @@
+# Puts the witness on the cluster's own file server, and then corrects that.
+- answer: { total: 1 }
+- answer: { chance: "{{many / 2}}" }
+- answer: { worst: "{{nodes['HV01'].vote == 1 ? 'hv01-stop' : 'hv02-stop'}}" }
+- $voter = (Get-ClusterNode | Where-Object DynamicWeight -eq 1).Name; Invoke-Fault -PowerLoss $voter
+- settle
+- Repair-Fault -PowerLoss $voter
+- settle
+- answer: { event: quorum }
+- answer: { where: third }
+- Set-ClusterQuorum -FileShareWitness '\\FILE01\Witness'
+- Set-ClusterQuorum -DiskWitness 'Cluster Disk 1'
+- answer: { who-may-fail: either }
+- Invoke-Fault -PowerLoss HV01
+- settle
+- Repair-Fault -PowerLoss HV01
+- settle
+- Invoke-Fault -PowerLoss HV02
+- settle
+- Repair-Fault -PowerLoss HV02
+- settle
