@@ -64,6 +64,9 @@
   definition: A two-node Storage Spaces Direct layout that keeps redundancy within each server as well as between the servers.
 - term: Parity
   definition: A resiliency type that stores data with error-correction information. It uses less capacity than a mirror and writes more slowly.
+- term: Partitioned
+  exact: yes
+  definition: The state of a cluster network over which some active nodes can communicate and others cannot. A node that is Down does not count.
 - term: Planned failover
   definition: A Hyper-V Replica failover that starts from the shut-down primary VM and sends its remaining changes first.
 - term: Pool quorum

@@ -52,6 +52,15 @@ class ManualSearchTest {
     }
 
     @Test
+    void aNetworkStateIsDefined() {
+        assertThat(ServedManual.search("what does Partitioned mean")
+                        .select(".manual-results a")
+                        .eachText()
+                        .getFirst())
+                .contains("Partitioned");
+    }
+
+    @Test
     void thePageSaysWhenWordsWereNotFound() {
         assertThat(ServedManual.search("RVTools zebra").text()).contains("No section has all of these words");
         assertThat(ServedManual.search("zebra").text()).contains("No section matches");

@@ -12,6 +12,7 @@ import io.faultline.replica.ReplicationMode;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.lab.incident.StatusTable.Item;
+import io.faultline.ui.lab.words.ClusterStatus;
 import io.faultline.ui.lab.words.PoolStates;
 import io.faultline.ui.lab.words.ReplicaWords;
 import io.faultline.ui.lab.words.States;
@@ -59,13 +60,16 @@ final class ResourceTables {
 
     private static Item disk(FabricState state, Volume volume) {
         StateView status;
-        if (volume.coordinator() == null || volume.trouble().lost()) {
+        if (volume.coordinator() == null
+                || volume.trouble().lost()
+                || ClusterStatus.ofInactiveDisk(state, volume).isPresent()) {
             status = States.of(state, volume);
         } else {
             status = StateView.of(Mark.UP, volume.trouble().redirected() ? "Online (Redirected access)" : "Online");
         }
         String name = volume.id().name();
-        return new Item(name, status, Objects.toString(volume.coordinator(), ""), Optional.of(Things.volume(name)));
+        String owner = Objects.toString(ClusterStatus.owner(state, volume), "");
+        return new Item(name, status, owner, Optional.of(Things.volume(name)));
     }
 
     static List<StatusTable> networks(BenchView view) {
@@ -87,14 +91,9 @@ final class ResourceTables {
 
     private static Item network(FabricState state, Cluster cluster, Network network) {
         NetworkState status = NetworkHealth.of(state, network.id(), state.members(cluster));
-        Mark mark = switch (status) {
-            case UP -> Mark.UP;
-            case PARTITIONED -> Mark.ISOLATED;
-            case DOWN, UNAVAILABLE -> Mark.DOWN;
-        };
         return new Item(
                 network.clusterName(),
-                StateView.of(mark, status.toString()),
+                ClusterStatus.of(status),
                 NetworkRole.of(state, network).label());
     }
 

@@ -9,6 +9,11 @@ record ListColumn(String name, int width, int grow) {
         return new ListColumn(name, width, 0);
     }
 
+    /// Returns a column that wraps its text at this width, and widens if there is room.
+    static ListColumn atLeast(String name, int width) {
+        return new ListColumn(name, width, 1);
+    }
+
     static ListColumn wide(String name) {
         return new ListColumn(name, 0, 1);
     }

@@ -21,11 +21,11 @@ import io.faultline.fabric.vm.VmPort;
 import io.faultline.precondition.DiskPreconditions;
 import io.faultline.precondition.VolumeSpace;
 import io.faultline.ui.fabric.text.Amounts;
-import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.lab.migration.MigrationViews;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.words.BrokerFacts;
+import io.faultline.ui.lab.words.ClusterStatus;
 import io.faultline.ui.lab.words.Facts;
 import io.faultline.ui.lab.words.ReplicaWords;
 import io.faultline.ui.lab.words.Sites;
@@ -44,16 +44,18 @@ import org.jspecify.annotations.Nullable;
 /// What the pages of the list twin say, in the columns of Failover Cluster Manager.
 public final class ListRows {
 
+    private static final ListColumn INFORMATION = new ListColumn("Information", 92, 4);
+
     private ListRows() {}
 
     static List<ListColumn> roleColumns() {
         return List.of(
-                ListColumn.fixed("Name", 96),
-                ListColumn.fixed("Status", 136),
-                ListColumn.fixed("Owner Node", 100),
-                ListColumn.fixed("Priority", 84),
+                ListColumn.atLeast("Name", 84),
+                ListColumn.atLeast("Status", 120),
+                ListColumn.atLeast("Owner Node", 76),
+                ListColumn.fixed("Priority", 80),
                 ListColumn.fixed("Memory", 76),
-                ListColumn.wide("Information"));
+                INFORMATION);
     }
 
     /// Columns for long names, in which what changes during a failover stays in view.
@@ -171,12 +173,13 @@ public final class ListRows {
 
     static List<ListColumn> nodeColumns(boolean large) {
         return List.of(
-                ListColumn.fixed("Name", large ? 126 : 84),
-                ListColumn.fixed("Status", 136),
-                ListColumn.fixed("Assigned Vote", 108),
-                ListColumn.fixed("Roles", 60),
-                ListColumn.fixed("Memory", large ? 150 : 108),
-                ListColumn.wide("Information"));
+                ListColumn.atLeast("Name", large ? 126 : 64),
+                ListColumn.atLeast("Status", 112),
+                ListColumn.fixed("Assigned Vote", 74),
+                ListColumn.fixed("Current Vote", 66),
+                ListColumn.fixed("Roles", 52),
+                ListColumn.atLeast("Memory", large ? 150 : 68),
+                INFORMATION);
     }
 
     static List<ListRow> nodes(Glance glance) {
@@ -191,6 +194,7 @@ public final class ListRows {
                     text(host.id().name()),
                     state(States.belief(host)),
                     figure(node == null ? "none" : Integer.toString(node.weight())),
+                    figure(node == null ? "none" : Integer.toString(node.vote())),
                     figure(Integer.toString(state.vmsOn(host.id()).size())),
                     figure(of(Units.size(state.memoryUsed(host.id())), Units.size(host.memoryBytes()))),
                     text(information(
@@ -221,19 +225,19 @@ public final class ListRows {
 
     static List<ListColumn> diskColumns(boolean large) {
         return List.of(
-                ListColumn.fixed("Name", large ? 170 : 84),
-                ListColumn.fixed("Status", 100),
-                ListColumn.fixed("Assigned To", 132),
-                ListColumn.fixed("Owner Node", large ? 126 : 96),
+                ListColumn.atLeast("Name", large ? 170 : 76),
+                ListColumn.atLeast("Status", 92),
+                ListColumn.atLeast("Assigned To", 96),
+                ListColumn.atLeast("Owner Node", large ? 126 : 76),
                 ListColumn.fixed("Disk", 76),
-                ListColumn.wide("Information"));
+                INFORMATION);
     }
 
     static List<ListRow> disks(Glance glance) {
         FabricState state = glance.view().state();
         List<ListRow> rows = new ArrayList<>();
         for (Volume volume : state.volumes()) {
-            HostId owner = volume.coordinator();
+            HostId owner = ClusterStatus.owner(state, volume);
             double used = VolumeSpace.diskFiles(state, volume.id());
             rows.add(ListRow.of(
                     Things.volume(volume.id().name()),
@@ -273,7 +277,7 @@ public final class ListRows {
     static List<ListColumn> networkColumns() {
         return List.of(
                 ListColumn.fixed("Name", 128),
-                ListColumn.fixed("Status", 92),
+                ListColumn.fixed("Status", 112),
                 ListColumn.fixed("Cluster Use", 132),
                 ListColumn.fixed("Live Migration", 112),
                 ListColumn.wide("Information"));
@@ -289,7 +293,7 @@ public final class ListRows {
             rows.add(ListRow.of(
                     network.id().name(),
                     text(network.clusterName()),
-                    state(silent == 0 ? StateView.of(Mark.UP, "Up") : StateView.of(Mark.UNMONITORED, "Partitioned")),
+                    state(ClusterStatus.of(state, network)),
                     text(NetworkRole.of(state, network).label()),
                     text(MigrationNetworks.isUsed(state, network) ? "Yes" : "No"),
                     text(network.subnet()

@@ -17,6 +17,7 @@ import io.faultline.ui.fabric.text.Amounts;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.VolumeView;
 import io.faultline.ui.lab.migration.CopyView;
+import io.faultline.ui.lab.words.ClusterStatus;
 import io.faultline.ui.lab.words.States;
 import io.faultline.ui.lab.words.VolumeTroubles;
 import io.faultline.workbench.model.BenchView;
@@ -129,8 +130,9 @@ final class VolumeViews {
 
     private static SortedMap<String, VolumeView.Path> paths(FabricState state, Volume volume, Cluster cluster) {
         SortedMap<String, VolumeView.Path> paths = new TreeMap<>();
+        HostId owner = ClusterStatus.owner(state, volume);
         for (HostId node : cluster.nodes()) {
-            if (volume.hasOneOwner() && volume.coordinator() != null && !node.equals(volume.coordinator())) {
+            if (volume.hasOneOwner() && volume.coordinator() != null && !node.equals(owner)) {
                 continue; // it is not theirs to reach
             }
             paths.put(node.name(), path(state, volume, cluster, node));
@@ -143,7 +145,8 @@ final class VolumeViews {
             return VolumeView.Path.NONE;
         }
         if (volume.hasOneOwner()) {
-            return StorageAccess.has(state, volume, node) ? VolumeView.Path.DIRECT : VolumeView.Path.NONE;
+            Volume owned = volume.coordinator() == null ? volume : volume.withCoordinator(node);
+            return StorageAccess.has(state, owned, node) ? VolumeView.Path.DIRECT : VolumeView.Path.NONE;
         }
         CsvAccess access = CsvAccess.of(state, volume, node);
         boolean normal = access.fileSystem() == RedirectionReason.FILE_SYSTEM_REFS

@@ -129,7 +129,7 @@ public final class Facts {
 
     public static SequencedMap<String, String> of(FabricState state, Volume volume) {
         SequencedMap<String, String> facts = new LinkedHashMap<>();
-        HostId coordinator = volume.coordinator();
+        HostId coordinator = ClusterStatus.owner(state, volume);
         facts.put("Owner node", coordinator == null ? "none" : coordinator.name());
         facts.put(
                 volume.share() ? "Share" : "Disk",

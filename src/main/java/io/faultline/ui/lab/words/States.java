@@ -113,6 +113,10 @@ public final class States {
         if (volume.cluster() == null && volume.isOnSharedStorage()) {
             return StateView.of(Mark.OFF, "Not in a cluster");
         }
+        Optional<StateView> inactive = ClusterStatus.ofInactiveDisk(state, volume);
+        if (inactive.isPresent()) {
+            return inactive.get();
+        }
         if (volume.coordinator() == null) {
             return volume.next() == null
                     ? StateView.cut(Mark.DOWN, up ? "Offline" : withoutQuorum)

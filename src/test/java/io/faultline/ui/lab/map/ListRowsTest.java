@@ -59,7 +59,7 @@ class ListRowsTest {
         story.failsPower("HV01").advance(Duration.ofSeconds(30));
 
         assertThat(texts(ListRows.nodes(Glances.of(story)).getFirst()))
-                .containsExactly("HV01", "Isolated", "1", "1", "0 B of 64 GB", "Actual state: No power");
+                .containsExactly("HV01", "Isolated", "1", "0", "1", "0 B of 64 GB", "Actual state: No power");
         assertThat(texts(ListRows.roles(Glances.of(story)).getFirst()))
                 .containsExactly(
                         "SQL01",
