@@ -25,6 +25,11 @@ import java.util.SequencedMap;
 final class LostVotes extends UnorderedList {
     private static final int MOST = 6;
 
+    /// What the voters in one line have in common.
+    ///
+    /// @param inTotal whether their votes are still part of the total, although they cannot be cast
+    private record Reason(VoteLosses.Loss loss, boolean inTotal) {}
+
     LostVotes(
             Glance glance, Cluster cluster, QuorumCoins coins, LocalTime startsAt, Optional<FabricState> initialState) {
         addClassName("lost-votes");
@@ -40,9 +45,9 @@ final class LostVotes extends UnorderedList {
                 .or(() -> initialState)
                 .orElse(state);
         VoteLosses losses = VoteLosses.of(start, state, cluster, glance.events());
-        SequencedMap<VoteLosses.Loss, List<String>> together = new LinkedHashMap<>();
+        SequencedMap<Reason, List<String>> together = new LinkedHashMap<>();
         for (Coin coin : lost) {
-            together.computeIfAbsent(loss(cluster, losses, coin), loss -> new ArrayList<>())
+            together.computeIfAbsent(new Reason(loss(cluster, losses, coin), coin.votes() > 0), _ -> new ArrayList<>())
                     .add(coin.node());
         }
         together.entrySet().stream().limit(MOST).forEach(entry -> add(line(entry, startsAt)));
@@ -69,13 +74,16 @@ final class LostVotes extends UnorderedList {
         return losses.of(id);
     }
 
-    private static ListItem line(Map.Entry<VoteLosses.Loss, List<String>> lost, LocalTime startsAt) {
-        VoteLosses.Loss loss = lost.getKey();
+    private static ListItem line(Map.Entry<Reason, List<String>> lost, LocalTime startsAt) {
+        VoteLosses.Loss loss = lost.getKey().loss();
         Span who = new Span(Amounts.names(lost.getValue()));
         who.addClassName("lost-who");
-        Span when = new Span(loss.since()
-                .map(at -> "no vote since " + Moments.timeOfDay(new SimTime(at), startsAt))
-                .orElse("has had no vote since the lab started"));
+        Optional<String> time = loss.since().map(at -> Moments.timeOfDay(new SimTime(at), startsAt));
+        Span when = new Span(
+                lost.getKey().inTotal()
+                        ? "vote unavailable" + time.map(at -> " since " + at).orElse("")
+                        : time.map(at -> "vote removed from the total at " + at)
+                                .orElse("has had no vote since the lab started"));
         when.addClassName("lost-when");
         Span why = new Span(loss.because());
         why.addClassName("lost-why");

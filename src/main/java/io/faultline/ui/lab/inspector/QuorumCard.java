@@ -40,7 +40,7 @@ final class QuorumCard extends Section {
     ///
     /// @param alone     there is no other cluster
     /// @param whole     with all that is known, else one line
-    /// @param foretells what may still be lost is told
+    /// @param askingStep the step whose prediction hides the failure tolerance; 0 if it is shown
     private record Shown(
             String cluster,
             boolean alone,
@@ -49,7 +49,12 @@ final class QuorumCard extends Section {
             SimTime since,
             QuorumArithmetic votes,
             QuorumCoins coins,
-            boolean foretells) {}
+            int askingStep) {
+
+        boolean foretells() {
+            return askingStep == 0;
+        }
+    }
 
     /// @param ask what follows when somebody wants to see all of it
     QuorumCard(Bench bench, Attempt attempt, Runnable ask, Runnable close) {
@@ -77,7 +82,7 @@ final class QuorumCard extends Section {
                 is.since(),
                 votes,
                 QuorumCoins.of(state, is),
-                foresight.mayTell(glance));
+                foresight.lastAskingStep(glance));
         if (!now.equals(shown)) {
             shown = now;
             removeAll();
@@ -97,7 +102,8 @@ final class QuorumCard extends Section {
                     new Paragraph(stands(now)
                             + (now.foretells()
                                     ? words(now.up(), votes)
-                                    : "Failure tolerance is hidden until you answer the lab's question.")),
+                                    : "Failure tolerance is hidden until you save the prediction in step "
+                                            + now.askingStep() + ".")),
                     new LostVotes(glance, is, now.coins(), startsAt, initialState));
             if (now.coins().setsOneAside() && bench.showsExplanations()) {
                 add(NoteBlock.chip("quorum.voteless-node"));

@@ -27,6 +27,22 @@ public final class Foresight {
                 .isEmpty();
     }
 
+    /// Returns the number of the last step that still asks for such a prediction, from 1; 0 if none does.
+    public int lastAskingStep(Glance glance) {
+        return lab.flatMap(of -> glance.view().sheet().map(sheet -> lastAskingStep(of, sheet, topics)))
+                .orElse(0);
+    }
+
+    public static int lastAskingStep(Lab lab, Sheet sheet, List<String> topics) {
+        for (int number = lab.steps().size(); number > 0; number--) {
+            String step = lab.steps().get(number - 1).id();
+            if (isAsked(lab, sheet, topics, check -> check.isPrediction() && step.equals(check.step()))) {
+                return number;
+            }
+        }
+        return 0;
+    }
+
     /// Returns whether the step that the learner has reached still asks for such a prediction or, from scoring rules
     /// 6, for such a measurement.
     public boolean isAskedNow(Glance glance) {

@@ -13,13 +13,17 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.testing.Fabrics;
 import io.faultline.testing.PlayedLab;
+import io.faultline.testing.QuorumLab;
+import io.faultline.testing.Screens;
 import io.faultline.testing.Story;
 import io.faultline.testing.VmPlan;
 import io.faultline.ui.lab.pane.Foresight;
 import io.faultline.ui.lab.pane.Glances;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Who votes, who lost a vote, and what becomes of the cluster if one more is lost.
@@ -30,6 +34,27 @@ class VotesTest {
             Fabrics.cluster(5, VmPlan.vm("SQL01").on("HV01"), VmPlan.vm("APP01").on("HV04")));
 
     private final FabricState start = story.state();
+
+    @Test
+    void anUnavailableVoteIsToldApartFromARemovedOne() {
+        story.fails("HV01").settle();
+        assertThat(lostVotes()).contains("vote removed from the total at 10:00:10");
+        assertThat(lostVotes()).doesNotContain("unavailable");
+
+        story.fails("HV02", "HV03", "HV04").settle();
+        assertThat(lostVotes()).contains("vote unavailable since");
+    }
+
+    @Test
+    void theStepThatHidesTheFailureToleranceIsKnown() {
+        PlayedLab before = QuorumLab.beforeWitness();
+        PlayedLab after = QuorumLab.withWitness();
+
+        assertThat(Foresight.lastAskingStep(before.lab(), before.sheet(), List.of("quorum.")))
+                .isEqualTo(4);
+        assertThat(Foresight.lastAskingStep(after.lab(), after.sheet(), List.of("quorum.")))
+                .isZero();
+    }
 
     @Test
     void theMajorityAndWhatMayStillFailAreSaid() {
@@ -144,6 +169,12 @@ class VotesTest {
         assertThat(Foresight.isAsked(
                         pool, Grader.of(pool, pool.variant(1), Mode.GUIDED).sheet(), List.of()))
                 .isTrue();
+    }
+
+    private String lostVotes() {
+        QuorumCoins coins = QuorumCoins.of(story.state(), cluster());
+        return Screens.text(
+                new LostVotes(Glances.of(story), cluster(), coins, LocalTime.of(10, 0), Optional.of(start)));
     }
 
     private Cluster cluster() {
