@@ -50,6 +50,8 @@ final class SubmitSummary extends Div {
                 "These tasks no longer hold and earn no points",
                 undone);
         addList("This task is not complete", "These tasks are not complete", incomplete);
+        List<String> failed = failedTasks();
+        addList("This task has lost points", "These tasks have lost points", failed);
         List<String> skipped = skippedActions();
         addList(
                 "You skipped this task, and can still do it",
@@ -62,7 +64,7 @@ final class SubmitSummary extends Div {
             addTests(health.tests());
         } else if (open.isNothing() && undone.isEmpty() && incomplete.isEmpty()) {
             add(new Paragraph(
-                    sheet.skipped().isEmpty()
+                    sheet.skipped().isEmpty() && failed.isEmpty()
                             ? "All steps are complete and all questions are answered."
                             : "No step or question is open."));
         }
@@ -115,6 +117,21 @@ final class SubmitSummary extends Div {
         return explanation.isEmpty()
                 ? "Cost: " + (damage.isCritical() ? "all points" : Points.of(damage.points(lab.points()))) + "."
                 : explanation;
+    }
+
+    /// Returns the tasks, other than questions, that have lost points for good. An exam does not reveal them.
+    private List<String> failedTasks() {
+        return lab.checks().stream()
+                .filter(check -> telling.ticks() && check.question().isEmpty() && !check.isAcceptance())
+                .filter(check -> !sheet.skipped().contains(check.id()) && !TaskWords.isHidden(lab, check))
+                .filter(check -> sheet.verdict(check.id())
+                        .filter(verdict -> !verdict.wasUndone() && verdict.points() < check.points())
+                        .map(Verdict::state)
+                        .filter(state -> state == Verdict.State.FAILED || state == Verdict.State.PARTLY)
+                        .isPresent())
+                .map(check -> TaskWords.plain(TaskWords.html(lab, check)))
+                .distinct()
+                .toList();
     }
 
     /// An exam does not reveal which of them were done after all.

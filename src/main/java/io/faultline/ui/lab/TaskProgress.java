@@ -4,6 +4,7 @@ import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
+import io.faultline.lab.Tense;
 import io.faultline.units.Plural;
 import java.util.List;
 
@@ -28,7 +29,7 @@ record TaskProgress(int finished, int total, String unit) {
                     .toList();
             if (!checks.isEmpty()) {
                 total++;
-                finished += isFinished(checks, sheet) ? 1 : 0;
+                finished += isFinished(checks, sheet) && !isPremature(lab, checks, sheet) ? 1 : 0;
             }
         }
         List<Check> lastStep = lab.checksOf(lab.steps().getLast());
@@ -42,6 +43,17 @@ record TaskProgress(int finished, int total, String unit) {
         return total == 0
                 ? new TaskProgress(sheet.done().size(), lab.steps().size(), "step")
                 : new TaskProgress(finished, total, "task");
+    }
+
+    /// Returns whether a task's state holds before an action that it needs, which can then undo it.
+    private static boolean isPremature(Lab lab, List<Check> checks, Sheet sheet) {
+        return checks.stream()
+                .filter(check ->
+                        check.tense() instanceof Tense.Now && !sheet.skipped().contains(check.id()))
+                .filter(check -> !sheet.done().contains(check.step()))
+                .anyMatch(check -> check.needs().stream()
+                        .flatMap(id -> lab.check(id).stream())
+                        .anyMatch(needed -> needed.step().equals(check.step()) && !isFinished(needed, sheet)));
     }
 
     /// A task that only forbids something holds from the start, so it is finished with its step.

@@ -8,6 +8,7 @@ import io.faultline.lab.Mode;
 import io.faultline.lab.health.DamageLevel;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
+import io.faultline.testing.QuorumLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.verdict.Telling;
 import java.util.List;
@@ -21,6 +22,18 @@ class SubmitSummaryTest {
     private static final String REASON = "The cluster has no online witness.";
 
     private final PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.GUIDED);
+
+    @Test
+    void aFailedTaskIsNamedExceptInAnExam() {
+        PlayedLab quorum = QuorumLab.withWitness();
+        assertThat(text(quorum, Mode.GUIDED, HealthResult.NONE)).doesNotContain("lost points");
+
+        quorum.type("Invoke-Fault -PowerLoss HV01,HV02").settle();
+
+        assertThat(text(quorum, Mode.GUIDED, HealthResult.NONE))
+                .containsSubsequence("This task has lost points", "Cut power to each node in turn");
+        assertThat(text(quorum, Mode.EXAM, HealthResult.NONE)).doesNotContain("lost points");
+    }
 
     @Test
     void openTasksAreNamedAsFarAsTheModeRevealsThem() {
@@ -75,6 +88,10 @@ class SubmitSummaryTest {
     }
 
     private String text(Mode mode, HealthResult health) {
+        return text(played, mode, health);
+    }
+
+    private static String text(PlayedLab played, Mode mode, HealthResult health) {
         return Screens.text(new SubmitSummary(played.lab(), played.sheet(), health, Telling.of(mode, false), false));
     }
 }

@@ -3,15 +3,56 @@ package io.faultline.ui.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.lab.Mode;
+import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
+import io.faultline.testing.QuorumLab;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @NullMarked
 class TaskProgressTest {
+    static Stream<String> labs() {
+        return LabLibrary.shipped().ids().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void followingTheInstructionsNeverLowersTheCount(String id) {
+        PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab(id), Mode.GUIDED);
+        for (Step step : played.lab().steps()) {
+            for (TextBlock block : step.text()) {
+                if (block instanceof TextBlock.Run run) {
+                    int before = progress(played).finished();
+                    int typed = progress(played.type(run.line())).finished();
+                    int settled = progress(played.settle()).finished();
+
+                    assertThat(List.of(before, typed, settled))
+                            .as("%s, %s: %s", id, step.id(), run.line())
+                            .isSorted();
+                }
+            }
+        }
+    }
+
+    @Test
+    void aRecoveryCountsOnlyAfterTheFailuresThatItNeeds() {
+        PlayedLab played = QuorumLab.withWitness();
+
+        assertThat(Stream.of(
+                                "Invoke-Fault -PowerLoss HV01",
+                                "Repair-Fault -PowerLoss HV01",
+                                "Invoke-Fault -PowerLoss HV02",
+                                "Repair-Fault -PowerLoss HV02")
+                        .map(line -> progress(played.type(line).settle()).finished()))
+                .containsExactly(9, 9, 11, 12);
+    }
+
     @Test
     void noShippedLabStartsWithAFinishedTask() {
         LabLibrary library = LabLibrary.shipped();

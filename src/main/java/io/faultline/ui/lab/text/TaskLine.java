@@ -363,7 +363,8 @@ final class TaskLine extends ListItem {
         if (telling.ticks()) {
             CheckState state = CheckState.of(verdicts);
             boolean saved = answered && checks.stream().allMatch(Check::isPrediction);
-            return state == CheckState.OPEN && saved ? CheckState.DONE : state;
+            boolean awaitsGrading = saved || TaskStatus.hasPassedActions(checks, sheet);
+            return state == CheckState.OPEN && awaitsGrading ? CheckState.DONE : state;
         }
         boolean done = (onlyAsks() && lab.scoring().rules().allowsSkipping()) || isStepDone(sheet);
         return done && answered && !skipped ? CheckState.DONE : CheckState.OPEN;

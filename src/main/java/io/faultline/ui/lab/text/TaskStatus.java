@@ -43,6 +43,15 @@ enum TaskStatus {
         return ACTION;
     }
 
+    /// Returns whether a task's actions have passed, so that at most a condition waits for the end of the step.
+    static boolean hasPassedActions(List<Check> checks, Sheet sheet) {
+        List<Verdict> work = checks.stream()
+                .filter(check -> check.question().isPresent() || check.tense().isDeed())
+                .flatMap(check -> sheet.verdict(check.id()).stream())
+                .toList();
+        return !work.isEmpty() && work.stream().allMatch(verdict -> verdict.state() == Verdict.State.PASSED);
+    }
+
     /// Returns whether a check is a question that waits for its first answer, or for a better one.
     static boolean awaitsAnswer(Check check, Sheet sheet, Telling telling) {
         return isOpen(check, sheet)

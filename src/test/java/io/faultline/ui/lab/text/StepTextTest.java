@@ -12,6 +12,7 @@ import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
+import io.faultline.testing.QuorumLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.glossary.TermMarker;
 import io.faultline.ui.lab.pane.CommandCode;
@@ -27,6 +28,21 @@ import org.junit.jupiter.api.Test;
 
 class StepTextTest {
     private final QuietBench bench = new QuietBench();
+
+    @Test
+    void aTaskIsDoneWhileOnlyItsConditionWaitsForTheEndOfTheStep() {
+        PlayedLab quorum = QuorumLab.withWitness();
+        var checks = List.of(quorum.check("each-lost"), quorum.check("stood"));
+        quorum.type("Invoke-Fault -PowerLoss HV01").settle();
+        quorum.type("Repair-Fault -PowerLoss HV01").settle();
+        assertThat(TaskStatus.hasPassedActions(checks, quorum.sheet())).isFalse();
+
+        quorum.type("Invoke-Fault -PowerLoss HV02").settle();
+
+        assertThat(TaskStatus.hasPassedActions(checks, quorum.sheet())).isTrue();
+        assertThat(TaskStatus.hasPassedActions(List.of(quorum.check("stood")), quorum.sheet()))
+                .isFalse();
+    }
 
     @Test
     void aTaskTicksWithTheTimeAtWhichItBecameTrue() {
