@@ -5,8 +5,11 @@ import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Aside;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import io.faultline.course.grades.GradeInputs;
 import io.faultline.course.grades.GradeSheet;
 import io.faultline.lab.Step;
 import io.faultline.lab.course.WhatIfLink;
@@ -66,16 +69,26 @@ final class ResultPage extends Div {
         side.getElement().setAttribute("aria-label", incident ? "Deductions" : "Deductions and variant");
         Div body = new Div(rows, side);
         body.addClassName("result-body");
-        var health = result.graded()
-                .map(GradeSheet::inputs)
-                .map(inputs -> HealthFindings.readOnly(inputs.health(), inputs.overrides()))
-                .orElseGet(() -> HealthFindings.readOnly(result.health(), List.of()));
+        Optional<GradeInputs> inputs = result.graded().map(GradeSheet::inputs);
+        var health = new HealthFindings(
+                new H2("Health check"),
+                inputs.map(GradeInputs::health).orElseGet(result::health),
+                inputs.map(GradeInputs::overrides).orElse(List.of()),
+                _ -> submissionLink(result));
         ways = ways(result, again, next, assigned);
         add(new ResultHead(result, ways), health);
         if (!incident) {
             add(new StepStrip(result, sections));
         }
         add(body);
+    }
+
+    /// Damage can be repaired until submission, so that is the moment that decides a deduction.
+    private static List<Component> submissionLink(Result result) {
+        return result.receipt().stream()
+                .map(receipt -> result.at(receipt.time()).link())
+                .<Component>map(link -> new Paragraph(new Span("Found at submission: "), link))
+                .toList();
     }
 
     /// Links to a what-if page with the values of this attempt, once the lab's answers may be shown.

@@ -70,7 +70,7 @@ record Row(
                 && (result.isOver() || !result.own() || !check.isPrediction() || verdict.state() != Verdict.State.OPEN);
         SimTime at = result.sheet().isCarried(verdict) ? null : verdict.at();
         Row automatic = new Row(
-                TaskWords.html(result.lab(), check) + TaskWords.part(result.lab(), check),
+                TaskWords.resultTitle(result.lab(), check, id -> isShownAsPassed(result, id)),
                 telling.ticks() ? CheckState.of(verdict.state()) : done ? CheckState.DONE : CheckState.OPEN,
                 telling.ticks(),
                 telling.ticks() ? verdict.points() : 0,
@@ -94,6 +94,14 @@ record Row(
                         .map(line -> automatic.graded(result, line))
                         .orElseGet(automatic::excluded))
                 .orElse(automatic);
+    }
+
+    private static boolean isShownAsPassed(Result result, String check) {
+        Optional<Verdict.State> state = result.graded()
+                .flatMap(sheet -> sheet.check(check))
+                .map(line -> line.result().state())
+                .or(() -> result.sheet().verdict(check).map(Verdict::state));
+        return result.telling().ticks() && state.equals(Optional.of(Verdict.State.PASSED));
     }
 
     private Row graded(Result result, CheckLine line) {

@@ -34,7 +34,7 @@ final class RowWords extends Div {
                         row.grade().filter(grade -> grade.line().isByHand()).isEmpty())
                 .ifPresent(asked -> add(labeled(
                         "Points lost",
-                        "This was answer " + asked.tries() + ". Each wrong answer before it lowers the points.")));
+                        "You needed " + asked.tries() + " tries. Each wrong answer lowers the points.")));
         if (row.isRegraded()) {
             say("row-seen", "A regrade changed the automatic result of this check.");
         }

@@ -7,6 +7,7 @@ import io.faultline.lab.Question;
 import io.faultline.lab.TextBlock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jsoup.Jsoup;
 
 /// What a check is called on the screen: what it asks, or the task in which it stands.
@@ -32,6 +33,22 @@ public final class TaskWords {
                 .map(TaskWords::escaped)
                 .or(() -> task(lab, check))
                 .orElseGet(() -> escaped(check.isAcceptance() ? String.join(" ", check.testTitles()) : check.id()));
+    }
+
+    /// Returns the title of a check's result as safe HTML. A passed part of a task that has not passed as a whole is
+    /// named by the task's number, because the task's text would claim too much.
+    public static String resultTitle(Lab lab, Check check, Predicate<String> hasPassed) {
+        String part = part(lab, check);
+        if (!part.isEmpty() && hasPassed.test(check.id())) {
+            List<TextBlock.Task> tasks = lab.step(check.step()).orElseThrow().tasks();
+            for (int i = 0; i < tasks.size(); i++) {
+                List<String> ids = tasks.get(i).checks();
+                if (ids.contains(check.id()) && !ids.stream().allMatch(hasPassed)) {
+                    return "Task " + (i + 1) + part;
+                }
+            }
+        }
+        return html(lab, check) + part;
     }
 
     /// Returns a suffix such as " (part 1 of 2)" for a check that shares its title with others, or else nothing.

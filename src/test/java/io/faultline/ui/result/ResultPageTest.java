@@ -12,6 +12,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
+import io.faultline.testing.QuorumLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.shell.progress.NextStep;
 import io.faultline.ui.verdict.CheckState;
@@ -31,6 +32,38 @@ import org.junit.jupiter.api.Test;
 class ResultPageTest {
     private final PlayedLab done =
             PlayedLab.in(Mode.ASSISTED).hint("pause", 1).throughEverything().answer("essay", "Long enough to be read.");
+
+    @Test
+    void aCorrectedWitnessEarnsItsPoints() {
+        PlayedLab played = QuorumLab.beforeWitness().type(QuorumLab.DEPENDENT_WITNESS);
+        assertThat(played.sheet().done()).doesNotContain("third-vote");
+        assertThat(row(played, "outside").points()).isZero();
+
+        assertThat(row(played.type(QuorumLab.DISK_WITNESS), "outside").points()).isEqualTo(8);
+        assertThat(row(played.type(QuorumLab.DEPENDENT_WITNESS), "outside").points())
+                .isZero();
+    }
+
+    @Test
+    void aPassedPartHasTheTitleOfItsTaskOnlyIfAllPartsPassed() {
+        PlayedLab played = QuorumLab.beforeWitness().type(QuorumLab.DEPENDENT_WITNESS);
+
+        assertThat(row(played, "witness-set").name()).isEqualTo("Task 2 (part 1 of 2)");
+        assertThat(row(played, "outside").name()).startsWith("Configure a witness");
+        assertThat(row(played.type(QuorumLab.DISK_WITNESS), "witness-set").name())
+                .startsWith("Configure a witness");
+    }
+
+    @Test
+    void aDeductionHasItsReasonAndItsMoment() {
+        PlayedLab played = QuorumLab.withWitness()
+                .type("Checkpoint-VM SQL01 -ComputerName (Get-ClusterGroup SQL01).OwnerNode")
+                .settle()
+                .handIn();
+
+        assertThat(text(result(played, Mode.GUIDED)))
+                .containsSubsequence("left behind.", "Why it matters: A checkpoint", "Found at submission:", "10:15:00");
+    }
 
     @Test
     void checksThatShareATaskAreNumbered() {
@@ -181,7 +214,7 @@ class ResultPageTest {
 
         Row row = Row.of(result(played, Mode.GUIDED), played.check("turin-votes"));
 
-        assertThat(Screens.text(new RowWords(row))).contains("This was answer 2.");
+        assertThat(Screens.text(new RowWords(row))).contains("You needed 2 tries.");
     }
 
     @Test
@@ -236,6 +269,10 @@ class ResultPageTest {
         assertThat(Row.of(result(played, Mode.ASSISTED, Purpose.GIVEN), played.check("essay"))
                         .rubric())
                 .isNotEmpty();
+    }
+
+    private static Row row(PlayedLab played, String check) {
+        return Row.of(result(played, Mode.GUIDED), played.check(check));
     }
 
     private static Result result(PlayedLab played, Mode mode) {

@@ -13,6 +13,7 @@ import io.faultline.course.grades.HealthGrade.Damage;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.grading.HealthResult;
 import io.faultline.lab.health.DamageLevel;
+import io.faultline.lab.health.HealthFact;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Points;
 import java.util.List;
@@ -71,6 +72,9 @@ public final class HealthFindings extends Section {
     private static ListItem item(Damage damage, List<Component> actions) {
         boolean waived = damage.waiver().isPresent();
         var text = new Div(new Div(damage.text()));
+        HealthFact.find(HealthResult.Deduction.kindOf(damage.id()))
+                .filter(_ -> !waived)
+                .ifPresent(fact -> text.add(new Paragraph("Why it matters: " + DamageReasons.of(fact))));
         damage.waiver().ifPresent(waiver -> text.add(decision("Waived", waiver)));
         if (damage.needsReview()) {
             text.add(new Paragraph("A regrade changed its cost to "
