@@ -29,7 +29,7 @@ public final class Standings {
     private static final String COLUMNS = """
             select a.id, a.owner_id, a.title, a.mode, s.lab_hash, a.opened_at, a.last_seen_at, a.handed_in_at,
             a.handed_in_micros, a.receipt, s.earned, s.possible, s.waiting, s.penalty, s.voided, s.steps_done, s.steps,
-            s.step_title, s.moved_at, s.health
+            s.step_title, coalesce(s.step_number, s.steps_done + 1) as step_number, s.moved_at, s.health
             from attempt a join attempt_sheet s on s.attempt_id = a.id
             """;
 
@@ -114,6 +114,7 @@ public final class Standings {
                 row.getInt("steps_done"),
                 row.getInt("steps"),
                 row.getString("step_title"),
+                row.getInt("step_number"),
                 row.getObject("moved_at", OffsetDateTime.class).toInstant(),
                 HealthJson.read(row.getString("health")));
     }

@@ -14,6 +14,7 @@ import java.util.Optional;
 /// @param waiting   points of texts that a person has yet to read
 /// @param stepsDone steps that are done
 /// @param step      title of the first step that is not done; the last one when all are
+/// @param stepNumber position of the first step that is not done, from 1; `steps + 1` when all are
 /// @param movedAt   when a check last changed
 /// @param health    the result of the health check; `penalty` includes its deductions
 public record Standing(
@@ -34,5 +35,6 @@ public record Standing(
         int stepsDone,
         int steps,
         String step,
+        int stepNumber,
         Instant movedAt,
         HealthResult health) {}

@@ -72,6 +72,7 @@ public final class SheetTables {
                 sheet.score().voided(),
                 sheet.done().size(),
                 stepTitle(save.lab(), sheet),
+                stepNumber(save.lab(), sheet),
                 save.moved().atOffset(ZoneOffset.UTC),
                 HealthJson.write(sheet.health()),
                 id
@@ -89,7 +90,7 @@ public final class SheetTables {
         }
         batches.batchUpdate("""
                 update attempt_sheet set at_micros = ?, earned = ?, waiting = ?, penalty = ?, voided = ?, steps_done = ?,
-                step_title = ?, moved_at = ?, health = ? where attempt_id = ?""", sheets);
+                step_title = ?, step_number = ?, moved_at = ?, health = ? where attempt_id = ?""", sheets);
         batches.batchUpdate("""
                 update attempt_check set state = ?, points = ?, at_micros = ?, seen = ?, answer = ?
                 where attempt_id = ? and check_no = ?
@@ -143,6 +144,13 @@ public final class SheetTables {
                 at,
                 row.getString("seen"),
                 row.getString("answer"));
+    }
+
+    private static long stepNumber(Lab lab, Sheet sheet) {
+        return 1
+                + lab.steps().stream()
+                        .takeWhile(step -> sheet.done().contains(step.id()))
+                        .count();
     }
 
     private static String stepTitle(Lab lab, Sheet sheet) {

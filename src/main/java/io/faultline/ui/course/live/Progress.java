@@ -13,7 +13,8 @@ import java.util.Optional;
 /// @param idle  since a check last changed, counted only while they are in front of it: a lunch break is no
 ///     trouble
 /// @param usual minutes that this lab takes for a step
-record Progress(int done, int steps, String step, BigDecimal points, int possible, Duration idle, Duration usual) {
+record Progress(
+        int done, int steps, String step, int stepNumber, BigDecimal points, int possible, Duration idle, Duration usual) {
 
     /// So many times the usual length of a step.
     private static final int PATIENCE = 2;
@@ -31,6 +32,7 @@ record Progress(int done, int steps, String step, BigDecimal points, int possibl
                 standing.stepsDone(),
                 standing.steps(),
                 standing.step(),
+                standing.stepNumber(),
                 BigDecimal.valueOf(standing.earned()),
                 standing.possible(),
                 Duration.ofMinutes(Math.max(0, Duration.between(since, now).toMinutes())),
@@ -38,7 +40,7 @@ record Progress(int done, int steps, String step, BigDecimal points, int possibl
     }
 
     Progress withGrade(GradeRow row) {
-        return new Progress(done, steps, step, row.points().orElse(points), row.possible(), idle, usual);
+        return new Progress(done, steps, step, stepNumber, row.points().orElse(points), row.possible(), idle, usual);
     }
 
     boolean isDone() {

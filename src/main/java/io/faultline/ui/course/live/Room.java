@@ -73,7 +73,7 @@ record Room(List<Seat> seats, int joined, int here, int stuck, int handedIn) {
         return new Room(flagged, joined, here, stuck, handedIn);
     }
 
-    /// How many have how many steps behind them: 0, 1, 2 …; nothing where they are not all at the same.
+    /// Counts the learners by their first open step, and then those who are done; empty if their labs differ.
     List<Integer> bySteps() {
         long labs = seats.stream()
                 .filter(seat -> seat.progress().isPresent())
@@ -90,10 +90,10 @@ record Room(List<Seat> seats, int joined, int here, int stuck, int handedIn) {
                 .orElse(0);
         var counts = new Integer[steps == 0 ? 0 : steps + 1];
         for (int i = 0; i < counts.length; i++) {
-            int done = i;
+            int number = i + 1;
             counts[i] = (int) seats.stream()
                     .flatMap(seat -> seat.progress().stream())
-                    .filter(progress -> progress.done() == done)
+                    .filter(progress -> progress.stepNumber() == number)
                     .count();
         }
         return List.of(counts);

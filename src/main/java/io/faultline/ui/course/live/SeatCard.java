@@ -86,7 +86,7 @@ final class SeatCard extends Article {
         }
         return seat.progress()
                 .filter(progress -> !progress.isDone() && seat.state() != Seat.State.HANDED_IN)
-                .map(progress -> progress.done() + 1 + " · " + progress.step())
+                .map(progress -> progress.stepNumber() + " · " + progress.step())
                 .orElse(
                         seat.progress().isPresent() || seat.context().purpose().endsWith(seat.doing())
                                 ? ""

@@ -16,7 +16,7 @@ final class StepChart extends OrderedList {
         setVisible(false);
     }
 
-    /// @param counts of those who have 0, 1, 2 … steps behind them
+    /// @param counts of those at step 1, 2 …, and then of those who are done
     void show(List<Integer> counts) {
         if (counts.equals(shown)) {
             return;

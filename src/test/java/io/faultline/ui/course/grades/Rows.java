@@ -96,6 +96,7 @@ final class Rows {
                 2,
                 4,
                 "Drain",
+                3,
                 NOON,
                 HealthResult.NONE);
         return new AttemptGrade(

@@ -29,11 +29,15 @@ final class Learners {
 
     /// Here since so many minutes, with no check changed for as many as are said.
     static Presence here(Person who, int sinceMinutes, int idleMinutes, int stepsDone) {
-        return at(who, Optional.of(ago(sinceMinutes)), NOW, idleMinutes, stepsDone);
+        return at(who, Optional.of(ago(sinceMinutes)), NOW, idleMinutes, stepsDone, stepsDone + 1);
+    }
+
+    static Presence withFirstStepOpen(Person who, int stepsDone) {
+        return at(who, Optional.of(ago(1)), NOW, 1, stepsDone, 1);
     }
 
     static Presence away(Person who, int minutes) {
-        return at(who, Optional.empty(), ago(minutes), minutes, 1);
+        return at(who, Optional.empty(), ago(minutes), minutes, 1, 2);
     }
 
     static Presence free(Person who) {
@@ -57,7 +61,7 @@ final class Learners {
     }
 
     private static Presence at(
-            Person who, Optional<Instant> hereSince, Instant lastSeen, int idleMinutes, int stepsDone) {
+            Person who, Optional<Instant> hereSince, Instant lastSeen, int idleMinutes, int stepsDone, int stepNumber) {
         var id = new AttemptId(who.id().value());
         var standing = new Standing(
                 id,
@@ -77,6 +81,7 @@ final class Learners {
                 stepsDone,
                 4,
                 "Pause and drain",
+                stepNumber,
                 ago(idleMinutes),
                 HealthResult.NONE);
         return new Presence(who.id(), id, "Patch a host", "patch", ago(60), lastSeen, hereSince, Optional.of(standing));

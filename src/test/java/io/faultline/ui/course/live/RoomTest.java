@@ -106,6 +106,14 @@ class RoomTest {
     }
 
     @Test
+    void aLearnerWhoWorkedAheadIsAtTheFirstOpenStep() {
+        Room room = room(Learners.withFirstStepOpen(ADA, 1));
+
+        assertThat(room.bySteps()).containsExactly(1, 0, 0, 0, 0);
+        assertThat(SeatCard.doing(room.seats().getFirst())).startsWith("1 · ");
+    }
+
+    @Test
     void attemptsAtDifferentLabsMakeNoChart() {
         assertThat(room(free(ADA), free(BO)).bySteps()).isEmpty();
     }

@@ -118,6 +118,7 @@ class LabProgressTest {
                 2,
                 5,
                 "Step",
+                3,
                 NOON,
                 HealthResult.NONE);
     }
