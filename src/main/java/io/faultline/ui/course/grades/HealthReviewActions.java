@@ -46,7 +46,7 @@ record HealthReviewActions(HealthReviews reviews, AttemptId attempt, Runnable ch
                 verb + "…",
                 () -> new ReasonQuestion(
                         verb + " this deduction?",
-                        damage.text(),
+                        describe(damage),
                         "Cancel",
                         verb + " deduction",
                         reason -> waived
@@ -54,6 +54,14 @@ record HealthReviewActions(HealthReviews reviews, AttemptId attempt, Runnable ch
                                 : report(reviews.waive(attempt, damage.id(), reason), "The deduction was waived.")));
         button.setAriaLabel(verb + ": " + damage.text());
         return button;
+    }
+
+    /// Returns the text of the confirmation, with a warning if a waiver cannot raise the grade.
+    static String describe(Damage damage) {
+        return damage.waiver().isEmpty() && damage.points() == 0 && !damage.limitsGrade()
+                ? damage.text() + " Waiving it returns no points, because its cost is already counted elsewhere."
+                        + " To return those points, override the total."
+                : damage.text();
     }
 
     private static NativeButton button(String label, Supplier<ReasonQuestion> dialog) {

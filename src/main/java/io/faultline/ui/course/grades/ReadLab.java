@@ -5,6 +5,7 @@ import com.vaadin.flow.component.html.AnchorTarget;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
+import io.faultline.lab.Question;
 import io.faultline.lab.Situation;
 import io.faultline.lab.Variant;
 import io.faultline.ui.verdict.Said;
@@ -32,6 +33,21 @@ public record ReadLab(AttemptId attempt, Optional<Lab> lab, Variant variant, Loc
                 .flatMap(Check::question)
                 .map(question -> Said.shown(question, given))
                 .orElse(given);
+    }
+
+    /// Returns the position of a check's step in the lab; 0 if it is unknown.
+    int stepIndex(String check) {
+        return lab.flatMap(of ->
+                        of.check(check).flatMap(one -> of.step(one.step())).map(of.steps()::indexOf))
+                .orElse(0);
+    }
+
+    /// Returns whether partial credit implies a further try. A number can also be close, and a prediction late.
+    boolean losesPointsOnlyByRetry(String check) {
+        return lab.flatMap(of -> of.check(check))
+                .flatMap(Check::question)
+                .filter(question -> question.kind() == Question.Kind.CHOICE && !question.isPrediction())
+                .isPresent();
     }
 
     /// Without a fabric no time passes, and there is no moment to look back at.

@@ -19,6 +19,7 @@ import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.verdict.CheckState;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -42,7 +43,9 @@ public final class SheetTable extends NativeTable {
         getElement().setAttribute("aria-label", "Score sheet");
         getHead().add(heads());
         var body = addBody();
-        sheet.checks().forEach(line -> body.add(row(line, acts.apply(line))));
+        sheet.checks().stream()
+                .sorted(Comparator.comparingInt(line -> lab.stepIndex(line.result().check())))
+                .forEach(line -> body.add(row(line, acts.apply(line))));
         addSteps(this, sheet);
     }
 
@@ -74,6 +77,9 @@ public final class SheetTable extends NativeTable {
         }
         if (!result.answer().isBlank()) {
             cell.add(paragraph("sheet-answer", lab.answer(result.check(), result.answer())));
+        }
+        if (result.state() == Verdict.State.PARTLY && lab.losesPointsOnlyByRetry(result.check())) {
+            cell.add(paragraph("sheet-seen", "Correct, but not at the first try."));
         }
         line.mark().ifPresent(mark -> cell.add(marked(line, mark)));
         line.override().ifPresent(one -> cell.add(paragraph("sheet-given", by(one))));
