@@ -7,7 +7,6 @@ import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
-import io.faultline.lab.Question;
 import io.faultline.lab.Step;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -21,12 +20,14 @@ final class CheckOutcomes {
     private final Lab lab;
     private final GradeSheet sheet;
     private final SimTime lastCommand;
+    private final StepActivity activity;
     private final Map<String, Boolean> finishedSteps = new HashMap<>();
 
     CheckOutcomes(Lab lab, Submission submission) {
         this.lab = lab;
         this.sheet = submission.sheet();
-        this.lastCommand = submission.lastCommand();
+        this.lastCommand = submission.activity().lastCommand();
+        this.activity = new StepActivity(lab, submission);
     }
 
     /// Returns the outcome after manual scores and overrides; empty if the attempt has no such check.
@@ -49,7 +50,10 @@ final class CheckOutcomes {
     private TaskOutcome automatic(Check check, CheckResult result) {
         return switch (result.state()) {
             case PASSED, NOT_GRADABLE, NOT_MODELLED -> TaskOutcome.CORRECT;
-            case FAILED -> TaskOutcome.WRONG;
+            case FAILED ->
+                lab.scoring().rules().allowsSkipping() && !check.isAcceptance() && activity.failedBeforeWorkBegan(check)
+                        ? TaskOutcome.NOT_REACHED
+                        : TaskOutcome.WRONG;
             case WAITING -> TaskOutcome.TO_GRADE;
             case PARTLY ->
                 check.isPrediction()
@@ -68,7 +72,10 @@ final class CheckOutcomes {
             // Any other question stays open after a wrong answer with tries left.
             return result.answer().isEmpty() || check.isPrediction() ? TaskOutcome.NOT_REACHED : TaskOutcome.WRONG;
         }
-        // Before rules 6, an action that the learner faced and did not accomplish stays open too.
+        if (check.tense().isDeed() && activity.wasPossible(check) && activity.wasWorkedOn(check.step())) {
+            return TaskOutcome.WRONG;
+        }
+        // Before rules 6, work counts before its step opens, and an action that was tried in vain stays open too.
         boolean missed = !lab.scoring().rules().allowsSkipping()
                 && check.tense().isDeed()
                 && hasBegun(check.step())
@@ -82,8 +89,9 @@ final class CheckOutcomes {
                 || resultsOf(step)
                         .anyMatch(result -> result.state() != Verdict.State.OPEN
                                 || !result.answer().isEmpty())
-                || needsOf(step).stream()
-                        .flatMap(this::resultsOf)
+                || activity.checksBefore(step)
+                        .flatMap(check -> sheet.check(check.id()).stream())
+                        .map(CheckLine::result)
                         .filter(result -> result.answer().isEmpty())
                         .flatMap(result -> result.at().stream())
                         .allMatch(lastCommand::isAfter);
@@ -117,11 +125,7 @@ final class CheckOutcomes {
     }
 
     private boolean blocksLaterSteps(Check check) {
-        boolean blockingQuestion = !lab.scoring().rules().creditsEarlyWork()
-                && !check.isPrediction()
-                && check.question()
-                        .filter(question -> question.kind() != Question.Kind.TEXT)
-                        .isPresent();
+        boolean blockingQuestion = !lab.scoring().rules().creditsEarlyWork() && StepActivity.isBlockingQuestion(check);
         return (check.tense().isDeed() || blockingQuestion)
                 && sheet.check(check.id())
                         .filter(line -> line.result().state() == Verdict.State.OPEN)

@@ -5,15 +5,33 @@ import io.faultline.course.grades.GradeSheet;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// The submitted attempt that a learner's grade comes from.
 ///
-/// @param lastCommand when the last command that changes something was run; zero without one
 /// @param hints the hints that were read, each as `step#number`
 /// @param firstAnswers the first answer to each question in this try, by check ID
+/// @param responses the last answer to each check, or its skip, by check ID
 record Submission(
-        AttemptGrade grade, long seed, SimTime lastCommand, Set<String> hints, Map<String, String> firstAnswers) {
+        AttemptGrade grade,
+        long seed,
+        Activity activity,
+        Set<String> hints,
+        Map<String, String> firstAnswers,
+        Map<String, Response> responses) {
+
+    /// When the work on an attempt ended.
+    ///
+    /// @param lastCommand when the last command that changes something was run; zero without one
+    /// @param lastCommandSequence its position in the journal
+    /// @param lastTyped when the last command of any kind was run, including queries
+    record Activity(SimTime lastCommand, long lastCommandSequence, Optional<SimTime> lastTyped, SimTime submitted) {
+        static final Activity NONE = new Activity(SimTime.ZERO, 0, Optional.empty(), SimTime.ZERO);
+    }
+
+    /// The journal position and time of an answer or a skip.
+    record Response(long sequence, SimTime at) {}
 
     AttemptId id() {
         return grade.attempt().id();

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -31,29 +32,46 @@ final class Submissions {
                 .flatMap(row -> row.counting().filter(AttemptGrade::isHandedIn).stream())
                 .toList();
         Map<Long, Long> seeds = new HashMap<>();
-        Map<Long, SimTime> lastCommands = new HashMap<>();
+        Map<Long, Submission.Activity> activities = new HashMap<>();
+        Map<Long, Map<String, Submission.Response>> responses = new HashMap<>();
         Map<Long, Set<String>> hints = new HashMap<>();
         Map<Long, Map<String, String>> answers = new HashMap<>();
         for (List<AttemptGrade> chunk : Chunks.of(counted)) {
             Long[] ids =
                     chunk.stream().map(grade -> grade.attempt().id().value()).toArray(Long[]::new);
             sql.sql("""
-                            select p.id, p.seed, (select max(l.at_micros) from attempt_line l
-                              where l.attempt_id = p.id and l.kind = 'COMMAND') as last_command
+                            select p.id, p.seed, p.handed_in_micros, (select max(l.at_micros) from attempt_line l
+                              where l.attempt_id = p.id and l.kind = 'COMMAND') as last_command,
+                              (select max(l.seq) from attempt_line l
+                              where l.attempt_id = p.id and l.kind = 'COMMAND') as last_command_seq,
+                              (select max(t.at_micros) from attempt_typed t where t.attempt_id = p.id
+                              and t.at_micros <= p.handed_in_micros and trim(t.typed) <> '') as last_typed
                             from attempt p where p.id = any(:ids)""").param("ids", ids).query(row -> {
                 seeds.put(row.getLong("id"), row.getLong("seed"));
-                lastCommands.put(row.getLong("id"), new SimTime(row.getLong("last_command")));
+                activities.put(
+                        row.getLong("id"),
+                        new Submission.Activity(
+                                new SimTime(row.getLong("last_command")),
+                                row.getLong("last_command_seq"),
+                                Optional.ofNullable(row.getObject("last_typed", Long.class))
+                                        .map(SimTime::new),
+                                new SimTime(row.getLong("handed_in_micros"))));
             });
             // Only choices and numbers are compared, so written answers are cut.
             sql.sql("""
-                            select attempt_id, kind, left(line, 300) as line from attempt_line
-                            where attempt_id = any(:ids) and kind in ('HINT', 'ANSWER') order by attempt_id, seq""").param("ids", ids).query(row -> {
+                            select attempt_id, seq, at_micros, kind, left(line, 300) as line from attempt_line
+                            where attempt_id = any(:ids) and kind in ('HINT', 'ANSWER', 'SKIP')
+                            order by attempt_id, seq""").param("ids", ids).query(row -> {
                 long id = row.getLong("attempt_id");
                 String line = row.getString("line");
                 if (row.getString("kind").equals(JournalLine.Kind.HINT.name())) {
                     hints.computeIfAbsent(id, _ -> new HashSet<>()).add(line);
-                } else {
-                    String[] parts = line.split("=", 2);
+                    return;
+                }
+                String[] parts = line.split("=", 2);
+                var response = new Submission.Response(row.getLong("seq"), new SimTime(row.getLong("at_micros")));
+                responses.computeIfAbsent(id, _ -> new HashMap<>()).put(parts[0], response);
+                if (row.getString("kind").equals(JournalLine.Kind.ANSWER.name())) {
                     answers.computeIfAbsent(id, _ -> new HashMap<>())
                             .putIfAbsent(parts[0], parts[parts.length - 1].strip());
                 }
@@ -65,9 +83,10 @@ final class Submissions {
                     return new Submission(
                             grade,
                             seeds.getOrDefault(id, 0L),
-                            lastCommands.getOrDefault(id, SimTime.ZERO),
+                            activities.getOrDefault(id, Submission.Activity.NONE),
                             hints.getOrDefault(id, Set.of()),
-                            answers.getOrDefault(id, Map.of()));
+                            answers.getOrDefault(id, Map.of()),
+                            responses.getOrDefault(id, Map.of()));
                 })
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.faultline.course.results;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
+import io.faultline.lab.Question;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.Variant;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Counts the outcomes of the tasks of a lab. A task is a question, or all checks of one task line.
@@ -41,24 +43,54 @@ final class TaskTally {
     /// Returns the tasks that most learners got wrong first, and otherwise in the order of the lab.
     List<TaskResult> ranked() {
         Map<Long, Variant> drawn = new HashMap<>();
-        List<Variant> variants = submissions.stream()
-                .map(submission -> drawn.computeIfAbsent(submission.seed(), lab::variant))
-                .toList();
+        Map<Long, Lab> worded = new HashMap<>();
+        Function<Submission, Variant> variantOf = one -> drawn.computeIfAbsent(one.seed(), lab::variant);
+        Function<Submission, Lab> labOf =
+                one -> worded.computeIfAbsent(one.seed(), _ -> lab.filled(variantOf.apply(one)));
         List<TaskResult> results = new ArrayList<>();
         for (List<Check> task : tasks()) {
-            OutcomeCounts counts = count(task);
-            if (counts.total() > 0) {
-                var commonest = findCommonest(task.getFirst(), variants);
-                results.add(new TaskResult(
-                        task.getFirst().id(),
-                        commonest.map(WrongAnswerTally.Found::variant).orElse(variants.getFirst()),
-                        counts,
-                        commonest.map(WrongAnswerTally.Found::answer),
-                        countSkipped(task.getFirst())));
+            Map<List<String>, List<Submission>> groups = submissions.stream()
+                    .collect(Collectors.groupingBy(
+                            one -> drawnWording(task.getFirst(), labOf.apply(one)),
+                            LinkedHashMap::new,
+                            Collectors.toList()));
+            for (List<Submission> group : groups.values()) {
+                results.add(new TaskTally(lab, group)
+                        .summarize(task, group.stream().map(variantOf).toList()));
             }
         }
+        results.removeIf(task -> task.counts().total() == 0);
         results.sort(Comparator.comparingInt(task -> -task.counts().wrong()));
         return results;
+    }
+
+    /// Returns what makes a check a different task in a variant: its text and its step's title, if they are mostly
+    /// drawn. Another name or number in the same sentence does not.
+    private List<String> drawnWording(Check check, Lab filled) {
+        return List.of(
+                ifMostlyDrawn(textOf(lab, check.id()), textOf(filled, check.id())),
+                ifMostlyDrawn(
+                        lab.step(check.step()).orElseThrow().title(),
+                        filled.step(check.step()).orElseThrow().title()));
+    }
+
+    private static String textOf(Lab source, String id) {
+        Check check = source.check(id).orElseThrow();
+        return check.question().map(Question::ask).orElseGet(() -> source.taskText(check));
+    }
+
+    private static String ifMostlyDrawn(String template, String filled) {
+        return filled.split(" ", -1).length >= 2 * template.split(" ", -1).length ? filled : "";
+    }
+
+    private TaskResult summarize(List<Check> task, List<Variant> variants) {
+        var commonest = findCommonest(task.getFirst(), variants);
+        return new TaskResult(
+                task.getFirst().id(),
+                commonest.map(WrongAnswerTally.Found::variant).orElse(variants.getFirst()),
+                count(task),
+                commonest.map(WrongAnswerTally.Found::answer),
+                countSkipped(task.getFirst()));
     }
 
     /// Returns how many learners gave up a question without an answer.
@@ -105,7 +137,8 @@ final class TaskTally {
                 }
             }
         }
-        return lab.checks().stream()
+        return lab.steps().stream()
+                .flatMap(step -> lab.checksOf(step).stream())
                 .collect(Collectors.groupingBy(
                         check -> check.question().isPresent()
                                 ? check.id()

@@ -51,7 +51,7 @@ class ReleasedResultsTest {
                 String overview =
                         Screens.text(new TechnologyPane(courseClass, results.byTechnology(courseClass.id()), true));
                 assertThat(pages.getFirst())
-                        .contains("Wrong answer: “They are live migrated” (1 learner)")
+                        .contains("Wrong first answer: “They are live migrated” (1 learner)")
                         .containsPattern("Cut power to the node whose DynamicWeight is 1\\.Step 2\\D*110")
                         .containsPattern("Which node has the vote\\?Step 2\\D*101")
                         .containsPattern("Simulate a power loss on each node, one at a time\\.Step 5\\D*002");
