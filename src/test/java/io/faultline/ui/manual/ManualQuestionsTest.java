@@ -18,6 +18,8 @@ class ManualQuestionsTest {
         "how do I keep my progress, learner#keep-your-work",
         "give a student extra time, exams#extra-time",
         "export grades to Excel, gradebook#exports",
+        "change the pass mark, /help/grading",
+        "drop the lowest grade, grading#weighted-total",
         "does growth apply to write rate, capacity#capacity",
         "seed initial replication, runbook-reference#setup",
         "change IP address after failover, vmnetworkadapterfailoverconfiguration",
