@@ -21,7 +21,8 @@ record DesignStatus(DesignResult assessed) {
                         ? "No requirements"
                         : all + " met" + assessed.coverage().qualifier();
             case MET_IF ->
-                all + " met" + assessed.coverage().qualifier() + " with "
+                (affected == results.size() ? all : "All " + results.size()) + " met" + assessed.coverage().qualifier()
+                        + (affected == results.size() ? "" : ", " + affected) + " with "
                         + (dependsOnlyOnPurchases() ? "purchases" : "conditions");
             case UNKNOWN -> some + " unknown";
             case NOT_MET -> some + " not met";

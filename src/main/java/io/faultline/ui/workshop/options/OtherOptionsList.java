@@ -58,7 +58,7 @@ final class OtherOptionsList extends UnorderedList {
                         other.name().text(),
                         () -> added.add(other.name().type(), compared.nextReplaced())));
             } else if (state.canEdit()) {
-                line.add(Pieces.span("dim", "Ruled out, so there is no design to assess."));
+                line.add(Pieces.span("dim", "Ruled out."));
             }
         }
         if (state.canEdit() && others.stream().anyMatch(other -> other.best().isPresent())) {

@@ -5,6 +5,7 @@ import static io.faultline.advisor.ScenarioField.GROWTH_YEARS;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
+import io.faultline.advisor.Told;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ final class SettingsText {
         if (scenario.policy().spareHosts().isEmpty()) {
             limits.addFirst("N+1");
         }
-        if (scenario.policy().allowCloudServices() && limits.size() < 3) {
+        if (scenario.policy().allowCloudServices() && scenario.have().azure() != Told.NO && limits.size() < 3) {
             // This is the default, and it does not answer whether replicas may be stored in Azure.
             limits.add("cloud services not excluded");
         }

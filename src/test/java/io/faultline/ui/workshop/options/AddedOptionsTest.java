@@ -110,7 +110,7 @@ class AddedOptionsTest extends FlowFixture {
 
     @Test
     void anArchitectureWithoutAssessSaysWhy() {
-        String ruledOut = "Ruled out, so there is no design to assess.";
+        String ruledOut = "Ruled out.";
         SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
                         needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
                         have: {hosts: 3, sharedStorage: yes, secondSite: yes, roundTrip: 12ms, azure: no}

@@ -69,6 +69,13 @@ class SettingsDialogsTest extends RequirementsFixture {
     }
 
     @Test
+    void thePolicyDoesNotMentionCloudServicesIfAzureIsRuledOut() {
+        assertThat(awaitDesigns(open("needs: { unplannedHostFailure: yes }\nhave: { azure: no }")).text())
+                .contains("N+1")
+                .doesNotContain("cloud services not excluded");
+    }
+
+    @Test
     void keepingUnknownHostsGivesAWarning() {
         assertThat(awaitDesigns(open("needs: { unplannedHostFailure: yes }").press("Keep"))
                         .text())
