@@ -17,6 +17,7 @@ import io.faultline.planning.report.ReportText;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.report.json.ProofJson;
 import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.Assessor;
@@ -223,7 +224,17 @@ final class AdviseCommand implements Callable<Integer> {
                             ? " They need only the purchases that you asked for."
                             : ""));
             verdictCode = REQUIREMENT_NOT_MET;
+        } else if (failing.isPresent()) {
+            ignoredFailureWarning(assessment.recommended()).ifPresent(Answers::warn);
         }
+    }
+
+    /// Returns a warning if only a single failure of the inventory misses a target, which `--fail-on` does not count.
+    static Optional<String> ignoredFailureWarning(DesignResult design) {
+        return design.finalState() == VerdictState.NOT_MET && design.state() != VerdictState.NOT_MET
+                ? Optional.of("The recommended design is Not met, because VMs missed a target in the failure of one "
+                        + "host or site. --fail-on does not count these failures; check displayedVerdict in the JSON.")
+                : Optional.empty();
     }
 
     private ObjectNode json(Assessment assessment, List<DesignProof> proofs, Assessor assessor) {
