@@ -8,6 +8,11 @@ reports:
     facts:
       - ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 299, hostRtoSeconds: 3600 }
     state: failed
+  - case: a short RTO without an RPO
+    facts:
+      - ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 0, hostRtoSeconds: 120 }
+    state: failed
+    says: 'RTO of 2 min'
   - case: a shorter RTO
     facts:
       - ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 300, hostRtoSeconds: 3599 }

@@ -308,7 +308,7 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Duration> DECISION = field(
             "decision",
             Group.RECOVERY,
-            "Time to detect and decide on failover",
+            "Time to detect and decide on a manual failover",
             FieldType.DURATION,
             "5 min, 10 min, 15 min, 30 min, 1 h");
     public static final ScenarioField<Duration> FAILOVER_TIME = field(

@@ -125,7 +125,7 @@ public final class BillOfMaterialsText {
                 .orElse(
                         bill.hasPrices()
                                 ? "No " + name + ". It would lack every item: " + lacking + "."
-                                : "No " + name + ": no unit prices were entered for these items.");
+                                : "No " + name + ": no unit prices were entered.");
     }
 
     /// Marks the label of a total that leaves out items.

@@ -1,6 +1,7 @@
 package io.faultline.planning.report;
 
 import io.faultline.advisor.Need;
+import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.RequirementVerdict;
@@ -76,7 +77,10 @@ final class RequirementRows {
 
     private static TableRow results(RequirementVerdict verdict, boolean simulated, List<String> details) {
         VerdictState state = verdict.finalState();
-        List<String> cells = new ArrayList<>(List.of(VerdictText.target(verdict), VerdictText.expected(verdict)));
+        // A recovery time would promise the return of VMs for which memory is lacking.
+        boolean lacksMemory = verdict.reasons().stream().anyMatch(reason -> reason.topic() == DesignTopic.MEMORY);
+        List<String> cells =
+                new ArrayList<>(List.of(VerdictText.target(verdict), lacksMemory ? "–" : VerdictText.expected(verdict)));
         if (simulated) {
             String runs = VerdictText.runs(verdict);
             cells.add(VerdictText.simulated(verdict) + (runs.isEmpty() ? "" : ". " + runs));

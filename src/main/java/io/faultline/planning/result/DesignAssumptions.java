@@ -107,7 +107,7 @@ public record DesignAssumptions(DesignResult design) {
                         .map(step -> StorageChain.binary(step.bytes(), chain.sum()))
                         .filter(size ->
                                 !size.equals(StorageChain.binary(chain.sum().total(), chain.sum()))))
-                .map(size -> " The volumes are rounded up to " + size + ".")
+                .map(size -> " Rounding up each volume gives " + size + ".")
                 .findFirst()
                 .orElse("");
     }

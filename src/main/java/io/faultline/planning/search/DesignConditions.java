@@ -7,6 +7,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.BackupTransfer;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.fabric.Witness;
 import io.faultline.planning.assessment.check.NewSiteHosts;
@@ -20,6 +21,7 @@ import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.DesignCondition.Kind;
 import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.TopicVerdict;
 import io.faultline.units.Units;
 import java.util.LinkedHashMap;
@@ -40,6 +42,7 @@ final class DesignConditions {
     static List<DesignCondition> of(
             InfrastructureDesign design,
             List<Change> changes,
+            List<RequirementVerdict> requirements,
             Bill bill,
             TopicVerdict quorum,
             List<DesignFact> facts,
@@ -52,10 +55,10 @@ final class DesignConditions {
                                         limit.text(),
                                         limit.rule(),
                                         limit.fields())),
-                        ofChanges(design, changes, Change::isUncertain),
+                        ofChanges(design, changes, requirements, Change::isUncertain),
                         secondSiteProcessors(design),
                         bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
-                        ofChanges(design, changes, change -> !change.isUncertain()),
+                        ofChanges(design, changes, requirements, change -> !change.isUncertain()),
                         facts.stream().flatMap(DesignConditions::assumedBackupLink),
                         longerFrequencies(design),
                         design.activeTransfers().map(DesignConditions::activeTransfers).stream(),
@@ -84,14 +87,24 @@ final class DesignConditions {
     }
 
     private static Stream<DesignCondition> ofChanges(
-            InfrastructureDesign design, List<Change> changes, Predicate<Change> selected) {
+            InfrastructureDesign design, List<Change> changes, List<RequirementVerdict> requirements, Predicate<Change> selected) {
         return changes.stream()
                 .filter(selected)
                 .sorted(Change.IN_SETUP_ORDER)
                 .flatMap(change -> DesignCondition.of(change).stream()
                         .map(condition -> change.kind() == ChangeKind.WITNESS
-                                ? condition.withReason(witnessReason(design))
+                                ? markIfOptional(condition.withReason(witnessReason(design)), change, requirements)
                                 : condition));
+    }
+
+    private static DesignCondition markIfOptional(
+            DesignCondition condition, Change witness, List<RequirementVerdict> requirements) {
+        boolean optional = witness.causes().stream().noneMatch(cause -> cause.result() == CheckOutcome.FAILED || cause.result() == CheckOutcome.OPEN)
+                && requirements.stream()
+                        .flatMap(verdict -> verdict.conditions().stream())
+                        .noneMatch(change -> change.kind() == ChangeKind.WITNESS);
+        String detail = condition.detail() + (optional ? " Recommended; no verdict depends on it." : "");
+        return new DesignCondition(condition.kind(), condition.text(), detail, condition.rule(), condition.fields());
     }
 
     private static String witnessReason(InfrastructureDesign design) {

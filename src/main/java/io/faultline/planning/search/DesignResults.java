@@ -78,6 +78,7 @@ public final class DesignResults {
                 DesignConditions.of(
                         design,
                         changes,
+                        requirements,
                         bill,
                         quorum,
                         facts,

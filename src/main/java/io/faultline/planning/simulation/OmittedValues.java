@@ -49,6 +49,7 @@ import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.Workload;
 import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.DesignVm;
@@ -97,10 +98,12 @@ public final class OmittedValues {
             }
         }
         if (!design.scenario().workloads().isEmpty()) {
+            List<Workload> groups = design.scenario().workloads();
+            long typed = groups.stream().filter(group -> group.kind() != Workload.Kind.OTHER).count();
             omissions.add(new Omission(
                     "workloads",
-                    "Workload types and application-level replication",
-                    "set for " + Plural.of(design.scenario().workloads().size(), "VM group"),
+                    typed == 0 ? "VM groups" : "Workload types and application-level replication",
+                    typed == 0 ? groups.size() + ", without a workload type" : "set for " + Plural.of(typed, "VM group"),
                     "Applications are not simulated; only their VM count, memory and write rate are."));
         }
         return omissions;

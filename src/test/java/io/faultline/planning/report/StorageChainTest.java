@@ -54,7 +54,7 @@ class StorageChainTest {
                 .flatMap(StorageChain::rows)
                 .allMatch(row -> record.contains(String.join(" | ", row)));
         assertThat(record)
-                .contains("Memory: 700 GB + 140 GB growth", "= 49.2 TiB. The volumes are rounded up to 49.5 TiB.");
+                .contains("Memory: 700 GB + 140 GB growth", "= 49.2 TiB. Rounding up each volume gives 49.5 TiB.");
     }
 
     @Test

@@ -103,7 +103,7 @@ final class HostPurchases {
                         PurchaseKind.MEMORY,
                         gigabytes,
                         Sizes.NONE,
-                        change.text(),
+                        change.text() + (gigabytes > 0 && owned > 1 ? "; the quantity is the total to add" : ""),
                         "Assumes that the present modules stay in use.");
             } else if (change.piece() == Piece.PROCESSORS
                     && change.values().has(site.primary() ? HOST_CORES : SECOND_SITE_HOST_CORES)) {

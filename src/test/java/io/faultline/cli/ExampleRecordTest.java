@@ -1,0 +1,73 @@
+package io.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.SimulatedResult;
+import io.faultline.planning.search.Assessor;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/// The statements of a record must not contradict each other.
+@NullMarked
+class ExampleRecordTest {
+
+    private static final String FOLDER = "src/docs/examples/workshop/";
+
+    @Test
+    void theWorkedExampleExplainsItsFigures() {
+        String text = Ran.by("advise", FOLDER + "requirements.yaml", "--format", "markdown",
+                        "--inventory", FOLDER + "inventory/hosts.csv", "--inventory", FOLDER + "inventory/vms.csv")
+                .out();
+
+        assertThat(text)
+                .contains(
+                        "(Failover Clustering) | RTO 2 min | – | Not met",
+                        "(Failover Clustering) | RTO 2 min | RPO 0 s, RTO 1 min 55 s |",
+                        "Recommended; no verdict depends on it.",
+                        "| VM groups | 2, without a workload type |",
+                        "does not suit the host RTO of 2 min",
+                        "the quantity is the total to add | Primary site | 192 GB |");
+    }
+
+    @Test
+    void aWitnessThatTwoNodesNeedIsNotCalledOptional() {
+        DesignResult design = twoNodes();
+
+        assertThat(design.conditions())
+                .anyMatch(condition -> condition.text().contains("witness"))
+                .noneMatch(condition -> condition.detail().contains("no verdict depends"));
+        assertThat(new Assessor(Advisor.shipped()).assess(Scenario.of("new.yaml", """
+                        format: faultline/scenario/1
+                        needs: { unplannedHostFailure: yes }
+                        have: { vmCount: 4, vmMemory: 32GB, vmStorage: 1TB }
+                        target: { hosts: 2 }
+                        """)).recommended().conditions())
+                .anyMatch(condition -> condition.text().contains("witness"))
+                .noneMatch(condition -> condition.detail().contains("no verdict depends"));
+        assertThat(design.status()).isEqualTo("All 2 met, 1 with conditions");
+    }
+
+    @Test
+    void failOnWarnsOfATargetThatOnlyASingleFailureMisses() {
+        DesignResult design = twoNodes();
+        var missed = Optional.of(new SimulatedResult(2, 1, Optional.empty(), Optional.empty(), ""));
+        DesignResult swept = design.withVerdicts(
+                design.requirements().stream().map(verdict -> verdict.withSweep(missed)).toList());
+
+        assertThat(AdviseCommand.ignoredFailureWarning(design)).isEmpty();
+        assertThat(AdviseCommand.ignoredFailureWarning(swept).orElseThrow()).contains("displayedVerdict");
+    }
+
+    private static DesignResult twoNodes() {
+        return new Assessor(Advisor.shipped()).assess(Scenario.of("test.yaml", """
+                format: faultline/scenario/1
+                needs: { unplannedHostFailure: yes, storageMoveWithoutDowntime: yes }
+                have: { windows: 2025, hosts: 2, oneCluster: yes, sharedStorage: yes, witness: no, domain: yes,
+                  hostMemory: 128GB, vmMemory: 16GB, vmCount: 2, secondVolume: yes }
+                """)).recommended();
+    }
+}
