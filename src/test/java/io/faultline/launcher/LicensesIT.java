@@ -1,5 +1,7 @@
 package io.faultline.launcher;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
@@ -23,11 +25,35 @@ class LicensesIT {
 
     /// Runs Maven, so only `--exhaustive` includes it. A skipped test would fail in CI.
     @TestFactory
-    List<DynamicTest> licenses() {
+    List<DynamicTest> licenses(@TempDir Path folder) {
         return Sweep.of(
                 List.of(),
                 List.of(DynamicTest.dynamicTest(
-                        "every library is in the SBOM and has a license text", LicensesIT::check)));
+                        "every library is in the SBOM and has a license text", LicensesIT::check),
+                DynamicTest.dynamicTest("only a free license passes the build", () -> {
+                    buildWithLibrary(folder, "The MIT License");
+                    assertThatThrownBy(() -> buildWithLibrary(folder, "Vaadin Commercial License and Service Terms"))
+                            .hasMessageContaining("forbidden licenses");
+                })));
+    }
+
+    /// Runs the license check of a copy of the project that has one more library.
+    private static void buildWithLibrary(Path folder, String license) throws IOException {
+        String library = "<groupId>example</groupId><artifactId>added</artifactId><version>1</version>";
+        FileTrees.write(
+                folder.resolve("example/added/1/added-1.pom"),
+                "<project><modelVersion>4.0.0</modelVersion>" + library + "<licenses><license><name>" + license
+                        + "</name></license></licenses></project>");
+        FileTrees.write(folder.resolve("example/added/1/added-1.jar"), "");
+        Path pom = Files.writeString(
+                folder.resolve("pom.xml"),
+                Files.readString(Path.of("pom.xml"))
+                        .replaceFirst("(?m)^  <dependencies>", "$0<dependency>" + library + "</dependency>"));
+        new Maven(new Project(Path.of("")))
+                .build(
+                        List.of("license:add-third-party@free-licenses", "-o", "-f", pom.toString(), "-Dmaven.repo.local.tail=" + folder),
+                        "license-check.log",
+                        _ -> {});
     }
 
     private static void check() throws IOException {
