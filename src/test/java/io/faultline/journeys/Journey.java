@@ -84,8 +84,7 @@ public abstract class Journey {
         return Chromium.shared().newContext(desk().setLocale(place)).newPage();
     }
 
-    /// Keeps a picture of the page, light and dark, where `-Dfaultline.screens=DIR` asks for it; `src/docs/screens`
-    /// has those that the manual shows.
+    /// Keeps a picture of the page, light and dark, where `-Dfaultline.screens=DIR` asks for it.
     protected void picture(String name) {
         picture(name, page);
     }
