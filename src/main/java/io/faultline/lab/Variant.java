@@ -1,5 +1,6 @@
 package io.faultline.lab;
 
+import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,6 +56,15 @@ public record Variant(long seed, SequencedMap<String, Object> values, List<Situa
     /// `{{name}}` becomes what was drawn; what is no name of ours stays.
     public String text(String text) {
         return replaced(NAME, text, UnaryOperator.identity());
+    }
+
+    /// Returns the parameter of a template that consists of one placeholder.
+    public static Optional<String> soleParameter(String template) {
+        return Stream.of(NAME, MARKED)
+                .map(placeholder -> placeholder.matcher(template))
+                .filter(Matcher::matches)
+                .map(found -> found.group(1))
+                .findFirst();
     }
 
     String html(String html) {

@@ -1,5 +1,6 @@
 package io.faultline.course.results;
 
+import io.faultline.lab.Situation;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
@@ -43,15 +44,12 @@ final class TaskTally {
     /// Returns the tasks that most learners got wrong first, and otherwise in the order of the lab.
     List<TaskResult> ranked() {
         Map<Long, Variant> drawn = new HashMap<>();
-        Map<Long, Lab> worded = new HashMap<>();
         Function<Submission, Variant> variantOf = one -> drawn.computeIfAbsent(one.seed(), lab::variant);
-        Function<Submission, Lab> labOf =
-                one -> worded.computeIfAbsent(one.seed(), _ -> lab.filled(variantOf.apply(one)));
         List<TaskResult> results = new ArrayList<>();
         for (List<Check> task : tasks()) {
-            Map<List<String>, List<Submission>> groups = submissions.stream()
+            Map<TaskVersion, List<Submission>> groups = submissions.stream()
                     .collect(Collectors.groupingBy(
-                            one -> drawnWording(task.getFirst(), labOf.apply(one)),
+                            variantOf.andThen(versionOf(task.getFirst())),
                             LinkedHashMap::new,
                             Collectors.toList()));
             for (List<Submission> group : groups.values()) {
@@ -64,23 +62,18 @@ final class TaskTally {
         return results;
     }
 
-    /// Returns what makes a check a different task in a variant: its text and its step's title, if they are mostly
-    /// drawn. Another name or number in the same sentence does not.
-    private List<String> drawnWording(Check check, Lab filled) {
-        return List.of(
-                ifMostlyDrawn(textOf(lab, check.id()), textOf(filled, check.id())),
-                ifMostlyDrawn(
-                        lab.step(check.step()).orElseThrow().title(),
-                        filled.step(check.step()).orElseThrow().title()));
-    }
+    /// What makes a check a different task in another variant. Another name or number in the same sentence does not.
+    ///
+    /// @param drawnTask the value of the parameter that supplies the whole task or question
+    /// @param situation the ID of the scenario that its step is about
+    private record TaskVersion(Optional<Object> drawnTask, Optional<String> situation) {}
 
-    private static String textOf(Lab source, String id) {
-        Check check = source.check(id).orElseThrow();
-        return check.question().map(Question::ask).orElseGet(() -> source.taskText(check));
-    }
-
-    private static String ifMostlyDrawn(String template, String filled) {
-        return filled.split(" ", -1).length >= 2 * template.split(" ", -1).length ? filled : "";
+    private Function<Variant, TaskVersion> versionOf(Check check) {
+        Optional<String> parameter =
+                Variant.soleParameter(check.question().map(Question::ask).orElseGet(() -> lab.taskText(check)));
+        return variant -> new TaskVersion(
+                parameter.map(variant.values()::get),
+                lab.step(check.step()).flatMap(variant::of).map(Situation::id));
     }
 
     private TaskResult summarize(List<Check> task, List<Variant> variants) {
