@@ -16,7 +16,8 @@ import java.util.Set;
 final class PoolNotes {
     private static final String CONNECTION_DISCONNECTED = "STATUS_CONNECTION_DISCONNECTED (c000020c)";
 
-    /// The drives whose media has failed at the time of the current event. They log an I/O error, not a lost connection.
+    /// The drives whose media has failed at the time of the current event. They log an I/O error, not a lost
+    /// connection.
     private final Set<DriveId> failed = new LinkedHashSet<>();
 
     void write(PoolEvent event, Standing who, Pen pen) {

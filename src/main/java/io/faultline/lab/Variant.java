@@ -1,6 +1,5 @@
 package io.faultline.lab;
 
-import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What an attempt's seed has drawn: values by the names that texts and expressions use, and situations.
 public record Variant(long seed, SequencedMap<String, Object> values, List<Situation> situations) {

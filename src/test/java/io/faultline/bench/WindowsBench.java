@@ -81,7 +81,8 @@ final class WindowsBench {
         // In an empty folder, the command can only come from the backup.
         program.configure(address.getPort(), "C:\\Faultline Data\\restored");
         requireSuccess(program.onWindows("restore", BACKUP));
-        assertThat(program.prefix().driveC().resolve("Faultline Data/first/replaced")).isNotEmptyDirectory();
+        assertThat(program.prefix().driveC().resolve("Faultline Data/first/replaced"))
+                .isNotEmptyDirectory();
         assertThat(program.prefix().driveC().resolve("Faultline Data/restored")).isNotEmptyDirectory();
         passed("restore", "over the existing data, and into an empty folder");
 

@@ -35,8 +35,10 @@ class WindowsBenchTest {
     void onlyJava24NeedsTheConversion() {
         Path any = Path.of("");
 
-        assertThat(new WindowsPrerequisites(any, any, 10, any, 24).needsConversion()).isTrue();
-        assertThat(new WindowsPrerequisites(any, any, 10, any, 25).needsConversion()).isFalse();
+        assertThat(new WindowsPrerequisites(any, any, 10, any, 24).needsConversion())
+                .isTrue();
+        assertThat(new WindowsPrerequisites(any, any, 10, any, 25).needsConversion())
+                .isFalse();
     }
 
     @Test
@@ -58,7 +60,10 @@ class WindowsBenchTest {
             assertThat(jar.getPath("data.bin")).hasBinaryContent(classFile(69));
         }
         assertThat(home.resolve("runtime/release")).hasContent("JAVA_VERSION=\"25.0.2\"");
-        assertThat(home.resolve("server.options")).content().startsWith("-XX:+Ignore").endsWith("\n-Xss2m");
+        assertThat(home.resolve("server.options"))
+                .content()
+                .startsWith("-XX:+Ignore")
+                .endsWith("\n-Xss2m");
     }
 
     private static byte[] classFile(int majorVersion) {

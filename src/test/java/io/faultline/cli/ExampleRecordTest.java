@@ -19,8 +19,15 @@ class ExampleRecordTest {
 
     @Test
     void theWorkedExampleExplainsItsFigures() {
-        String text = Ran.by("advise", FOLDER + "requirements.yaml", "--format", "markdown",
-                        "--inventory", FOLDER + "inventory/hosts.csv", "--inventory", FOLDER + "inventory/vms.csv")
+        String text = Ran.by(
+                        "advise",
+                        FOLDER + "requirements.yaml",
+                        "--format",
+                        "markdown",
+                        "--inventory",
+                        FOLDER + "inventory/hosts.csv",
+                        "--inventory",
+                        FOLDER + "inventory/vms.csv")
                 .out();
 
         assertThat(text)
@@ -40,12 +47,15 @@ class ExampleRecordTest {
         assertThat(design.conditions())
                 .anyMatch(condition -> condition.text().contains("witness"))
                 .noneMatch(condition -> condition.detail().contains("no verdict depends"));
-        assertThat(new Assessor(Advisor.shipped()).assess(Scenario.of("new.yaml", """
+        assertThat(new Assessor(Advisor.shipped())
+                        .assess(Scenario.of("new.yaml", """
                         format: faultline/scenario/1
                         needs: { unplannedHostFailure: yes }
                         have: { vmCount: 4, vmMemory: 32GB, vmStorage: 1TB }
                         target: { hosts: 2 }
-                        """)).recommended().conditions())
+                        """))
+                        .recommended()
+                        .conditions())
                 .anyMatch(condition -> condition.text().contains("witness"))
                 .noneMatch(condition -> condition.detail().contains("no verdict depends"));
         assertThat(design.status()).isEqualTo("All 2 met, 1 with conditions");
@@ -55,19 +65,22 @@ class ExampleRecordTest {
     void failOnWarnsOfATargetThatOnlyASingleFailureMisses() {
         DesignResult design = twoNodes();
         var missed = Optional.of(new SimulatedResult(2, 1, Optional.empty(), Optional.empty(), ""));
-        DesignResult swept = design.withVerdicts(
-                design.requirements().stream().map(verdict -> verdict.withSweep(missed)).toList());
+        DesignResult swept = design.withVerdicts(design.requirements().stream()
+                .map(verdict -> verdict.withSweep(missed))
+                .toList());
 
         assertThat(AdviseCommand.ignoredFailureWarning(design)).isEmpty();
         assertThat(AdviseCommand.ignoredFailureWarning(swept).orElseThrow()).contains("displayedVerdict");
     }
 
     private static DesignResult twoNodes() {
-        return new Assessor(Advisor.shipped()).assess(Scenario.of("test.yaml", """
+        return new Assessor(Advisor.shipped())
+                .assess(Scenario.of("test.yaml", """
                 format: faultline/scenario/1
                 needs: { unplannedHostFailure: yes, storageMoveWithoutDowntime: yes }
                 have: { windows: 2025, hosts: 2, oneCluster: yes, sharedStorage: yes, witness: no, domain: yes,
                   hostMemory: 128GB, vmMemory: 16GB, vmCount: 2, secondVolume: yes }
-                """)).recommended();
+                """))
+                .recommended();
     }
 }

@@ -95,7 +95,8 @@ final class ReleaseExamples {
                 addText("scenarios/" + name, code);
             } else if (code.startsWith("format: faultline/policy/")) {
                 addText("policies/" + name, code);
-            } else if (page.matches(".*blueprint.*|docs-scripts") && block.group(2).equals("yaml")) {
+            } else if (page.matches(".*blueprint.*|docs-scripts")
+                    && block.group(2).equals("yaml")) {
                 addText("scripts/" + name, code);
             }
         }

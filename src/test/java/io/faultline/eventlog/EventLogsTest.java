@@ -107,14 +107,10 @@ class EventLogsTest {
 
     @Test
     void failedMediaLogsAnIoErrorAndOnlyAnUnreachableDriveALostConnection() {
-        Scripted end = Scripted.of(
-                """
+        Scripted end = Scripted.of("""
                 defaults: { host: { drives: 4 } }
                 cluster: { nodes: [N1, N2, N3], storageSpacesDirect: { volumes: [{ name: V, size: 10GB }] } }
-                """,
-                "Invoke-Fault -Drive N2-1",
-                "Invoke-Fault -PowerLoss N3",
-                "settle");
+                """, "Invoke-Fault -Drive N2-1", "Invoke-Fault -PowerLoss N3", "settle");
         var log = EventLogs.of(end.state(), end.run().events());
 
         assertThat(log)

@@ -77,6 +77,8 @@ final class TourScreens {
         BufferedImage screen = ScreenCapture.take(page);
         double scale = (double) screen.getWidth() / page.viewportSize().width;
         BoundingBox body = page.locator(".tour-body").boundingBox();
-        animation.add(screen.getSubimage(0, (int) (scale * body.y), screen.getWidth(), (int) (scale * body.height)), duration);
+        animation.add(
+                screen.getSubimage(0, (int) (scale * body.y), screen.getWidth(), (int) (scale * body.height)),
+                duration);
     }
 }

@@ -47,7 +47,8 @@ final class WorkedWorkshop {
         flow.button("Edit values").click();
         flow.button("All questions").click();
         find("Windows Server version").locator("vaadin-select:visible").first().click();
-        page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName("2025")).click();
+        page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName("2025"))
+                .click();
         answer("Datacenter edition on every host", "Yes");
         answer("Hosts are joined to a domain", "Yes");
         answer("Shared storage (SAN or SMB 3)", "Yes");
@@ -73,7 +74,8 @@ final class WorkedWorkshop {
 
     private void statePosition() {
         flow.button("Invite").click();
-        var participant = new DesignFlowPage(ScreenCapture.open(page.locator(".invitation-link").textContent()));
+        var participant = new DesignFlowPage(
+                ScreenCapture.open(page.locator(".invitation-link").textContent()));
         flow.button("Close").click();
         participant.field("Your name").fill("Database team");
         participant.button("Join").click();
@@ -106,15 +108,15 @@ final class WorkedWorkshop {
     }
 
     private void answer(String question, String answer) {
-        Locator button = find(question)
-                .getByRole(AriaRole.GROUP, named(question))
-                .getByRole(AriaRole.BUTTON, named(answer));
+        Locator button =
+                find(question).getByRole(AriaRole.GROUP, named(question)).getByRole(AriaRole.BUTTON, named(answer));
         button.click();
         assertThat(button).hasAttribute("aria-pressed", "true");
     }
 
     private static void enter(Locator parent, String label, String value) {
-        Locator field = parent.getByLabel(label).and(parent.page().locator("input")).first();
+        Locator field =
+                parent.getByLabel(label).and(parent.page().locator("input")).first();
         field.fill(value);
         field.blur();
     }
@@ -126,7 +128,8 @@ final class WorkedWorkshop {
     }
 
     private Locator dialog(String title) {
-        return page.getByRole(AriaRole.DIALOG, new Page.GetByRoleOptions().setName(title).setExact(true));
+        return page.getByRole(
+                AriaRole.DIALOG, new Page.GetByRoleOptions().setName(title).setExact(true));
     }
 
     private static Locator.GetByRoleOptions named(String name) {

@@ -1,8 +1,7 @@
 package io.faultline.launcher;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.Sweep;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,13 +28,15 @@ class LicensesIT {
     List<DynamicTest> licenses(@TempDir Path folder) {
         return Sweep.of(
                 List.of(),
-                List.of(DynamicTest.dynamicTest(
-                        "every library is in the SBOM and has a license text", LicensesIT::check),
-                DynamicTest.dynamicTest("only a free license passes the build", () -> {
-                    buildWithLibrary(folder, "The MIT License");
-                    assertThatThrownBy(() -> buildWithLibrary(folder, "Vaadin Commercial License and Service Terms"))
-                            .hasMessageContaining("forbidden licenses");
-                })));
+                List.of(
+                        DynamicTest.dynamicTest(
+                                "every library is in the SBOM and has a license text", LicensesIT::check),
+                        DynamicTest.dynamicTest("only a free license passes the build", () -> {
+                            buildWithLibrary(folder, "The MIT License");
+                            assertThatThrownBy(() ->
+                                            buildWithLibrary(folder, "Vaadin Commercial License and Service Terms"))
+                                    .hasMessageContaining("forbidden licenses");
+                        })));
     }
 
     /// Runs the license check of a copy of the project that has one more library.
@@ -51,7 +53,12 @@ class LicensesIT {
                         .replaceFirst("(?m)^  <dependencies>", "$0<dependency>" + library + "</dependency>"));
         new Maven(new Project(Path.of("")))
                 .build(
-                        List.of("license:add-third-party@free-licenses", "-o", "-f", pom.toString(), "-Dmaven.repo.local.tail=" + folder),
+                        List.of(
+                                "license:add-third-party@free-licenses",
+                                "-o",
+                                "-f",
+                                pom.toString(),
+                                "-Dmaven.repo.local.tail=" + folder),
                         "license-check.log",
                         _ -> {});
     }

@@ -145,9 +145,10 @@ class HealthCheckTest {
                   - { name: SQL01, on: HV04, disk: 10GB, replication: Azure }
                   - { name: WEB01, on: HV04, disk: 10GB }
                 """);
-        var starts = play(files, "Checkpoint-VM WEB01").stage().gradeHealth().orElseThrow().comparison().readings().stream()
-                .filter(reading -> reading.fact() == HealthFact.REPLICA_START)
-                .toList();
+        var starts =
+                play(files, "Checkpoint-VM WEB01").stage().gradeHealth().orElseThrow().comparison().readings().stream()
+                        .filter(reading -> reading.fact() == HealthFact.REPLICA_START)
+                        .toList();
 
         assertThat(starts).allMatch(reading -> reading.level() == 1);
         assertThat(String.join(" ", starts.stream().map(HealthReading::name).toList()))

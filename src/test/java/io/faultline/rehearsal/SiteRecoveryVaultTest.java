@@ -121,16 +121,21 @@ class SiteRecoveryVaultTest {
     @Test
     void everyStoredJobHasItsOwnIdAndFailoversCountFromOne() {
         assertThat(output(run(
-                        SET_UP, "Start-~TestFailoverJob $p", show("$((Get-~Job).Id); $((Get-~Job -Id $j.Id).JobType)"))))
+                        SET_UP,
+                        "Start-~TestFailoverJob $p",
+                        show("$((Get-~Job).Id); $((Get-~Job -Id $j.Id).JobType)"))))
                 .contains(": 1 100004 100003 100002 100001; CreateRecoveryPlan");
     }
 
     @Test
     void onlyAJobThatIsNotStoredWarnsThatItHasNoId() {
         String test = "Start-~TestFailoverJob P; Start-Sleep 900; Start-~TestFailoverCleanupJob P";
-        Predicate<Entry> warning = entry -> entry instanceof Entry.Said said && said.text().contains("has no Id");
+        Predicate<Entry> warning =
+                entry -> entry instanceof Entry.Said said && said.text().contains("has no Id");
 
-        assertThat(run("New-~RecoveryPlan P -ReplicationProtectedItem DC01", test).run().entries())
+        assertThat(run("New-~RecoveryPlan P -ReplicationProtectedItem DC01", test)
+                        .run()
+                        .entries())
                 .anyMatch(warning);
         assertThat(run(SET_UP, test).run().entries()).noneMatch(warning);
     }

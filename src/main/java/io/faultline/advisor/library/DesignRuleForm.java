@@ -23,14 +23,12 @@ final class DesignRuleForm {
         String code = RuleText.withoutWords(file.rule());
         Matcher older = OLDER_FACT.matcher(code);
         if (older.find()) {
-            throw ProblemException.of(
-                    Problem.at(
-                                    file.path(),
-                                    RuleText.line(code, older.start()),
-                                    older.group(),
-                                    "A design rule cannot match a scenario fact.")
-                            .maybe(
-                                    "Use only the facts in io.faultline.advisor.facts; see /help/design-facts in the manual."));
+            throw ProblemException.of(Problem.at(
+                            file.path(),
+                            RuleText.line(code, older.start()),
+                            older.group(),
+                            "A design rule cannot match a scenario fact.")
+                    .maybe("Use only the facts in io.faultline.advisor.facts; see /help/design-facts in the manual."));
         }
         if (!code.contains("advice.check")) {
             throw ProblemException.of(Problem.at(

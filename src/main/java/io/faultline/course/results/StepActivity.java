@@ -63,7 +63,8 @@ record StepActivity(Lab lab, Submission submission) {
                 .activity()
                 .lastTyped()
                 .filter(typed -> checks.stream()
-                        .allMatch(check -> settledAt(check).filter(typed::isAfter).isPresent()))
+                        .allMatch(
+                                check -> settledAt(check).filter(typed::isAfter).isPresent()))
                 .isPresent();
     }
 

@@ -1,10 +1,10 @@
 package io.faultline.course.results;
 
-import io.faultline.lab.Situation;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
+import io.faultline.lab.Situation;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.Variant;
@@ -49,9 +49,7 @@ final class TaskTally {
         for (List<Check> task : tasks()) {
             Map<TaskVersion, List<Submission>> groups = submissions.stream()
                     .collect(Collectors.groupingBy(
-                            variantOf.andThen(versionOf(task.getFirst())),
-                            LinkedHashMap::new,
-                            Collectors.toList()));
+                            variantOf.andThen(versionOf(task.getFirst())), LinkedHashMap::new, Collectors.toList()));
             for (List<Submission> group : groups.values()) {
                 results.add(new TaskTally(lab, group)
                         .summarize(task, group.stream().map(variantOf).toList()));

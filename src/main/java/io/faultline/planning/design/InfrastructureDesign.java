@@ -261,7 +261,17 @@ public record InfrastructureDesign(
     private InfrastructureDesign with(DesignHost host, List<VmGroup> otherGroups) {
         List<DesignHost> more = Stream.concat(hosts.stream(), Stream.of(host)).toList();
         return new InfrastructureDesign(
-                scenario, architecture, values, topology, more, otherGroups, vms, storage, conflicts, replication, limits);
+                scenario,
+                architecture,
+                values,
+                topology,
+                more,
+                otherGroups,
+                vms,
+                storage,
+                conflicts,
+                replication,
+                limits);
     }
 
     /// Returns the design with the replication frequencies that another one has chosen for the same groups.

@@ -79,8 +79,8 @@ final class RequirementRows {
         VerdictState state = verdict.finalState();
         // A recovery time would promise the return of VMs for which memory is lacking.
         boolean lacksMemory = verdict.reasons().stream().anyMatch(reason -> reason.topic() == DesignTopic.MEMORY);
-        List<String> cells =
-                new ArrayList<>(List.of(VerdictText.target(verdict), lacksMemory ? "–" : VerdictText.expected(verdict)));
+        List<String> cells = new ArrayList<>(
+                List.of(VerdictText.target(verdict), lacksMemory ? "–" : VerdictText.expected(verdict)));
         if (simulated) {
             String runs = VerdictText.runs(verdict);
             cells.add(VerdictText.simulated(verdict) + (runs.isEmpty() ? "" : ". " + runs));

@@ -21,7 +21,8 @@ record DesignStatus(DesignResult assessed) {
                         ? "No requirements"
                         : all + " met" + assessed.coverage().qualifier();
             case MET_IF ->
-                (affected == results.size() ? all : "All " + results.size()) + " met" + assessed.coverage().qualifier()
+                (affected == results.size() ? all : "All " + results.size()) + " met"
+                        + assessed.coverage().qualifier()
                         + (affected == results.size() ? "" : ", " + affected) + " with "
                         + (dependsOnlyOnPurchases() ? "purchases" : "conditions");
             case UNKNOWN -> some + " unknown";

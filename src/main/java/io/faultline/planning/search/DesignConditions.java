@@ -87,7 +87,10 @@ final class DesignConditions {
     }
 
     private static Stream<DesignCondition> ofChanges(
-            InfrastructureDesign design, List<Change> changes, List<RequirementVerdict> requirements, Predicate<Change> selected) {
+            InfrastructureDesign design,
+            List<Change> changes,
+            List<RequirementVerdict> requirements,
+            Predicate<Change> selected) {
         return changes.stream()
                 .filter(selected)
                 .sorted(Change.IN_SETUP_ORDER)
@@ -99,7 +102,9 @@ final class DesignConditions {
 
     private static DesignCondition markIfOptional(
             DesignCondition condition, Change witness, List<RequirementVerdict> requirements) {
-        boolean optional = witness.causes().stream().noneMatch(cause -> cause.result() == CheckOutcome.FAILED || cause.result() == CheckOutcome.OPEN)
+        boolean optional = witness.causes().stream()
+                        .noneMatch(
+                                cause -> cause.result() == CheckOutcome.FAILED || cause.result() == CheckOutcome.OPEN)
                 && requirements.stream()
                         .flatMap(verdict -> verdict.conditions().stream())
                         .noneMatch(change -> change.kind() == ChangeKind.WITNESS);

@@ -243,10 +243,7 @@ public final class DesignBlueprint {
                 "site",
                 entries.name(site),
                 "memory",
-                Quantity.print(
-                        reserved && !assumed
-                                ? HostReserve.usable(design, memory, vms.memoryOn(index))
-                                : memory),
+                Quantity.print(reserved && !assumed ? HostReserve.usable(design, memory, vms.memoryOn(index)) : memory),
                 "cpu",
                 design.isCurrent() && !details.processor().isEmpty()
                         ? entries.name(details.processor())

@@ -99,11 +99,15 @@ public final class OmittedValues {
         }
         if (!design.scenario().workloads().isEmpty()) {
             List<Workload> groups = design.scenario().workloads();
-            long typed = groups.stream().filter(group -> group.kind() != Workload.Kind.OTHER).count();
+            long typed = groups.stream()
+                    .filter(group -> group.kind() != Workload.Kind.OTHER)
+                    .count();
             omissions.add(new Omission(
                     "workloads",
                     typed == 0 ? "VM groups" : "Workload types and application-level replication",
-                    typed == 0 ? groups.size() + ", without a workload type" : "set for " + Plural.of(typed, "VM group"),
+                    typed == 0
+                            ? groups.size() + ", without a workload type"
+                            : "set for " + Plural.of(typed, "VM group"),
                     "Applications are not simulated; only their VM count, memory and write rate are."));
         }
         return omissions;

@@ -136,33 +136,43 @@ final class VmBlueprint {
             workingSet = Quantity.print(vm.memoryBytes() / 8);
         }
         return Page.map(
-                "name", entries.name(vm.name()),
-                "on", entries.name(design.hosts().get(vm.host()).name()),
-                "state", vm.running() ? "" : "'Off'",
-                "memory", Quantity.print(startup),
+                "name",
+                entries.name(vm.name()),
+                "on",
+                entries.name(design.hosts().get(vm.host()).name()),
+                "state",
+                vm.running() ? "" : "'Off'",
+                "memory",
+                Quantity.print(startup),
                 "dynamicMemory",
-                        settings.dynamicMemory()
-                                .map(range -> dynamic(range, vm.memoryBytes()))
-                                .orElse(""),
-                "processorCount", settings.vcpus() > 0 ? settings.vcpus() : "",
-                "volume", entries.name(volume),
-                "disk", Quantity.print(storage.diskBytes(vm)),
+                settings.dynamicMemory()
+                        .map(range -> dynamic(range, vm.memoryBytes()))
+                        .orElse(""),
+                "processorCount",
+                settings.vcpus() > 0 ? settings.vcpus() : "",
+                "volume",
+                entries.name(volume),
+                "disk",
+                Quantity.print(storage.diskBytes(vm)),
                 "changeRate",
-                        rate(
-                                replication.isEmpty()
-                                        ? vm.writeBytesPerSecond()
-                                        : design.replication().steadyWrites(design, vm)),
-                "boot", design.isCurrent() && values.isStated(GUEST_BOOT) ? Quantity.print(design.get(GUEST_BOOT)) : "",
-                "workingSet", workingSet,
-                "dirtyRate", dirtyRate.map(VmBlueprint::rate).orElse(""),
+                rate(
+                        replication.isEmpty()
+                                ? vm.writeBytesPerSecond()
+                                : design.replication().steadyWrites(design, vm)),
+                "boot",
+                design.isCurrent() && values.isStated(GUEST_BOOT) ? Quantity.print(design.get(GUEST_BOOT)) : "",
+                "workingSet",
+                workingSet,
+                "dirtyRate",
+                dirtyRate.map(VmBlueprint::rate).orElse(""),
                 "priority",
-                        settings.priority()
-                                .filter(_ -> role)
-                                .map(String::valueOf)
-                                .orElse(""),
-                "possibleOwners", role ? owners(vm) : "",
-                "antiAffinityClassNames", role ? entries.names(settings.antiAffinityClasses()) : "",
-                "processorCompatibility", compatibility(vm),
+                settings.priority().filter(_ -> role).map(String::valueOf).orElse(""),
+                "possibleOwners",
+                role ? owners(vm) : "",
+                "antiAffinityClassNames",
+                role ? entries.names(settings.antiAffinityClasses()) : "",
+                "processorCompatibility",
+                compatibility(vm),
                 "replication",
                 replication);
     }

@@ -1,10 +1,10 @@
 package io.faultline.ui.admission;
 
-import org.springframework.core.Ordered;
 import jakarta.servlet.Filter;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
 
 /// Places the [BusyPageFilter] on both sides of the security filters, and the [PageRequestOrderFilter] behind them.
 @Configuration(proxyBeanMethods = false)

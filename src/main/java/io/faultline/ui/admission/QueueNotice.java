@@ -11,7 +11,8 @@ final class QueueNotice extends Div {
 
     QueueNotice() {
         addClassNames("told", "ours", "queue-notice");
-        var reason = new Paragraph("Many people are starting at once. Keep this page open; it continues automatically.");
+        var reason =
+                new Paragraph("Many people are starting at once. Keep this page open; it continues automatically.");
         reason.getElement().setAttribute("role", "alert");
         add(place, reason);
     }

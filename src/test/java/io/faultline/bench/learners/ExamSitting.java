@@ -1,8 +1,5 @@
 package io.faultline.bench.learners;
 
-import java.util.stream.IntStream;
-import java.util.concurrent.Executors;
-import java.util.concurrent.CompletableFuture;
 import io.faultline.journeys.FaultlineServer;
 import java.io.IOException;
 import java.net.URI;
@@ -10,8 +7,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// A class that takes an assigned exam with a time limit. Nobody retries, so a refused page is a failure.

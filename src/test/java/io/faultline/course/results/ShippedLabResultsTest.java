@@ -86,8 +86,8 @@ class ShippedLabResultsTest {
 
         assertThat(tasks(assignment))
                 .filteredOn(task -> task.check().equals("cured"))
-                .extracting(task ->
-                        task.example().text("{{incident.symptom}}: ") + task.counts().wrong())
+                .extracting(task -> task.example().text("{{incident.symptom}}: ")
+                        + task.counts().wrong())
                 .containsExactly("HV02 will not drain: 2", "SQL01 is slow: 1");
 
         Assignment tied = assign(ON_CALL);

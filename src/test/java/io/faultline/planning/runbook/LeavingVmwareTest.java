@@ -166,7 +166,10 @@ class LeavingVmwareTest {
     @CsvSource({"wsptstdc01, true", "wsptstapp01, false"})
     void aFailoverStartsLikelyDomainControllersFirst(String name, boolean named) {
         Inventory inventory = TestInventories.of(
-                TestInventories.cluster(2, 1).hosts(), List.of(TestInventories.vm("erp", "esx0.example.org", 8), TestInventories.vm(name, "esx0.example.org", 8)));
+                TestInventories.cluster(2, 1).hosts(),
+                List.of(
+                        TestInventories.vm("erp", "esx0.example.org", 8),
+                        TestInventories.vm(name, "esx0.example.org", 8)));
         Scenario scenario = TestInventories.environment(inventory, """
                 needs: {siteDisaster: {rpo: 15m, rto: 4h}}
                 have: {secondSite: yes, secondSiteHosts: 1, secondSiteHostMemory: 256GB, betweenSites: 1Gbit/s,

@@ -50,6 +50,7 @@ class LicenseQuantityTest {
         "processor: Sapphire Rapids, false"
     })
     void licensesAreAMinimumForAModelWhoseCoresAreNotStated(String target, boolean minimum) {
-        assertThat(licenses(Assessments.ASSESSOR, target).note().contains("This is a minimum")).isEqualTo(minimum);
+        assertThat(licenses(Assessments.ASSESSOR, target).note().contains("This is a minimum"))
+                .isEqualTo(minimum);
     }
 }

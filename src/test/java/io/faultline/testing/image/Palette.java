@@ -21,9 +21,12 @@ public final class Palette {
     public Palette(List<BufferedImage> images) {
         Map<Integer, Integer> histogram = new HashMap<>();
         images.forEach(image -> count(pixels(image), histogram));
-        sortedColors = histogram.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
+        sortedColors =
+                histogram.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
         nearestEntry = new int[sortedColors.length];
-        long[] counts = Arrays.stream(sortedColors).mapToLong(color -> histogram.getOrDefault(color, 0)).toArray();
+        long[] counts = Arrays.stream(sortedColors)
+                .mapToLong(color -> histogram.getOrDefault(color, 0))
+                .toArray();
         int[] errors = new int[sortedColors.length];
         Arrays.fill(errors, Integer.MAX_VALUE);
         for (int entry = 0; entry < SIZE; entry++) {

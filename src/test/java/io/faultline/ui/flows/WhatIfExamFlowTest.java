@@ -119,7 +119,8 @@ class WhatIfExamFlowTest extends BrowserlessFlow {
         setLimit(exam, 60);
         SimulatedBrowser learner = newLearner("Tim Timed");
         briefing(learner);
-        learner.press("Start exam").await(() -> assertThat(learner.texts(".bench-map h2")).isNotEmpty());
+        learner.press("Start exam")
+                .await(() -> assertThat(learner.texts(".bench-map h2")).isNotEmpty());
         assertThat(learner.text()).doesNotContain("shortened");
 
         setLimit(exam, 30);

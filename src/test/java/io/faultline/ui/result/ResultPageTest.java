@@ -62,7 +62,8 @@ class ResultPageTest {
                 .handIn();
 
         assertThat(text(result(played, Mode.GUIDED)))
-                .containsSubsequence("left behind.", "Why it matters: A checkpoint", "Found at submission:", "10:15:00");
+                .containsSubsequence(
+                        "left behind.", "Why it matters: A checkpoint", "Found at submission:", "10:15:00");
     }
 
     @Test

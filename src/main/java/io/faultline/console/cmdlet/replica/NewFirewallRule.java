@@ -57,7 +57,8 @@ final class NewFirewallRule {
             rules.forEach(rule -> FirewallScope.verify(call, host, rule));
             for (FirewallRule rule : rules) {
                 call.warn("This simulator enables the rule '" + rule.displayName() + "' instead of creating '"
-                        + call.text("DisplayName").orElse("") + "'. To close the port again, disable the built-in rule.");
+                        + call.text("DisplayName").orElse("")
+                        + "'. To close the port again, disable the built-in rule.");
                 commands.add(rule.set(host, true));
             }
         }

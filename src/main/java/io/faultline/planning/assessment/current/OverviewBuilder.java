@@ -160,8 +160,11 @@ public final class OverviewBuilder {
         unmet.stream()
                 .filter(requirement -> !isExplained(requirement))
                 .forEach(requirement -> found.add(notMet(requirement)));
-        facts.design.replication().transferQueueWarning(facts.design).ifPresent(text ->
-                found.add(new EnvironmentFinding(Severity.CAUTION, "The RPO can be longer than shown", text, Map.of())));
+        facts.design
+                .replication()
+                .transferQueueWarning(facts.design)
+                .ifPresent(text -> found.add(
+                        new EnvironmentFinding(Severity.CAUTION, "The RPO can be longer than shown", text, Map.of())));
         return found.stream()
                 .sorted(Comparator.comparing(EnvironmentFinding::severity))
                 .toList();
@@ -178,7 +181,8 @@ public final class OverviewBuilder {
 
     private boolean isAssumed(RequirementSummary requirement) {
         return facts.imported
-                .filter(environment -> environment.assumesNoReplication(requirement.verdicts().getFirst()))
+                .filter(environment ->
+                        environment.assumesNoReplication(requirement.verdicts().getFirst()))
                 .isPresent();
     }
 

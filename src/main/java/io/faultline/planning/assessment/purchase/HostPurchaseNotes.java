@@ -54,8 +54,7 @@ public final class HostPurchaseNotes {
                 || design.scenario().policy().vcpusPerCore().isPresent()) {
             return Optional.empty();
         }
-        String assumption =
-                "Hosts sized at " + design.limits().get(ProductLimit.VCPUS_PER_CORE) + " vCPUs per core";
+        String assumption = "Hosts sized at " + design.limits().get(ProductLimit.VCPUS_PER_CORE) + " vCPUs per core";
         int load = design.layout().readings().cpuLoadPercent();
         return Optional.of(
                 new PurchaseNote(

@@ -53,7 +53,9 @@ record HostSpecification(SiteHosts site, DesignHost host) {
     /// Returns whether the processor to order can have more cores than were sized. A model name does not set them.
     boolean mayHaveMoreCores() {
         return hasSuccessorProcessor()
-                || (site.ordered(host, NEW_HOSTS).filter(name -> !name.text().isEmpty()).isPresent()
+                || (site.ordered(host, NEW_HOSTS)
+                                .filter(name -> !name.text().isEmpty())
+                                .isPresent()
                         && !site.design().values().chosen().contains(ScenarioField.HOST_CORES));
     }
 

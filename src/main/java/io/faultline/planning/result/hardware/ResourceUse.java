@@ -58,8 +58,7 @@ public record ResourceUse(String resource, double percent, int limitPercent, Str
         boolean exchange = select(facts, DesignRequirement.class)
                 .anyMatch(requirement -> requirement.kind() == Workload.Kind.EXCHANGE);
         double ratio = exchange
-                ? Math.min(
-                        limits.get(ProductLimit.EXCHANGE_VCPUS_PER_CORE), policy.maximumVcpusPerCore())
+                ? Math.min(limits.get(ProductLimit.EXCHANGE_VCPUS_PER_CORE), policy.maximumVcpusPerCore())
                 : policy.maximumVcpusPerCore();
         select(facts, CpuCapacity.class).filter(cpu -> cpu.cores() > 0).forEach(cpu -> {
             if (cpu.vcpusStated() || cpu.vcpusPerCore() > ratio) {

@@ -164,7 +164,8 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
                         + " Take one VM at a time, keep its name, and use its Host and Folder in the VM list."
                         + (converts && context.today().requires(ChangeKind.PROCESSOR_COMPATIBILITY)
                                 ? " Before its first start on Hyper-V, enable processor compatibility mode (Set-VMProcessor "
-                                        + SettingSteps.compatibilityParameters(context) + "), which saves a second outage."
+                                        + SettingSteps.compatibilityParameters(context)
+                                        + "), which saves a second outage."
                                 : "")
                         + spareHosts(),
                 "Every VM runs on a host of the design.");

@@ -141,9 +141,10 @@ final class SettingSteps {
             steps.add(new StepPlan("Enable processor compatibility mode on " + batch.title(), location)
                     .note(
                             "Each VM that lacks the setting is shut down, changed and started. The next waits for its heartbeat.")
-                    .note(context.design().enablesDynamicCompatibility()
-                            ? "A VM with a configuration version below 10.0 gets the minimum feature set."
-                            : "")
+                    .note(
+                            context.design().enablesDynamicCompatibility()
+                                    ? "A VM with a configuration version below 10.0 gets the minimum feature set."
+                                    : "")
                     .hosts(hosts)
                     .confirm()
                     .forEach(VmLoop.planned(batch.vms())

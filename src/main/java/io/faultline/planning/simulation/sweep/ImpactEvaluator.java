@@ -111,12 +111,7 @@ final class ImpactEvaluator {
 
     private StoppedVm down(DesignVm vm, String cause) {
         return new StoppedVm(
-                vm.name(),
-                design.group(vm).name(),
-                Location.NOWHERE,
-                "",
-                Optional.empty(),
-                Optional.empty(), cause);
+                vm.name(), design.group(vm).name(), Location.NOWHERE, "", Optional.empty(), Optional.empty(), cause);
     }
 
     private StoppedVm calculated(

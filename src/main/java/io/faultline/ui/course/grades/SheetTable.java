@@ -44,7 +44,8 @@ public final class SheetTable extends NativeTable {
         getHead().add(heads());
         var body = addBody();
         sheet.checks().stream()
-                .sorted(Comparator.comparingInt(line -> lab.stepIndex(line.result().check())))
+                .sorted(Comparator.comparingInt(
+                        line -> lab.stepIndex(line.result().check())))
                 .forEach(line -> body.add(row(line, acts.apply(line))));
         addSteps(this, sheet);
     }

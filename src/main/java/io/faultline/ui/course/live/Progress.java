@@ -14,7 +14,14 @@ import java.util.Optional;
 ///     trouble
 /// @param usual minutes that this lab takes for a step
 record Progress(
-        int done, int steps, String step, int stepNumber, BigDecimal points, int possible, Duration idle, Duration usual) {
+        int done,
+        int steps,
+        String step,
+        int stepNumber,
+        BigDecimal points,
+        int possible,
+        Duration idle,
+        Duration usual) {
 
     /// So many times the usual length of a step.
     private static final int PATIENCE = 2;

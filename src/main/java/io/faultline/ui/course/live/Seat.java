@@ -126,6 +126,13 @@ record Seat(
     /// For somebody who is away time does not count: it would only make equal seats differ.
     private static Progress still(Progress one) {
         return new Progress(
-                one.done(), one.steps(), one.step(), one.stepNumber(), one.points(), one.possible(), Duration.ZERO, one.usual());
+                one.done(),
+                one.steps(),
+                one.step(),
+                one.stepNumber(),
+                one.points(),
+                one.possible(),
+                Duration.ZERO,
+                one.usual());
     }
 }

@@ -102,8 +102,8 @@ final class AssignmentResultsPane extends Div {
 
     private static Paragraph describe(TaskResult.WrongAnswer answer) {
         boolean tied = answer.labels().size() > 1;
-        var text =
-                new Paragraph((answer.learners() == 1 ? "Wrong first answer" : "Most common wrong first answer" + (tied ? "s" : ""))
+        var text = new Paragraph(
+                (answer.learners() == 1 ? "Wrong first answer" : "Most common wrong first answer" + (tied ? "s" : ""))
                         + answer.labels().stream()
                                 .map(label -> "“" + CheckNames.plain(label) + "”")
                                 .collect(Collectors.joining(" and ", ": ", " ("))

@@ -165,7 +165,8 @@ class ProjectorView extends Div implements BeforeEnterObserver, DeskLayout.Wide 
                 new Paragraph("Question " + (available.questions().indexOf(question) + 1) + " of "
                         + available.questions().size() + " · " + CheckNames.plain(available.step())),
                 new H3(CheckNames.plain(chart.question())),
-                new Paragraph(chart.answered() + " of " + chart.enrolled() + " answered · Latest answer of each learner"));
+                new Paragraph(
+                        chart.answered() + " of " + chart.enrolled() + " answered · Latest answer of each learner"));
         if (revealed != Reveal.QUESTION && chart.answered() > 0) {
             body.add(new AnswerBars(chart, revealed == Reveal.RESULTS));
         }

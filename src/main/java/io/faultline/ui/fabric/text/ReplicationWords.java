@@ -79,9 +79,7 @@ final class ReplicationWords {
             case FailoverPrepared e -> vm + " is prepared for planned failover: all changes are replicated";
             case ReplicaFailoverStarted e ->
                 vm + " failed over to its replica: "
-                        + (e.lostMillis() == 0
-                                ? "no data was lost"
-                                : "the writes after the recovery point were lost");
+                        + (e.lostMillis() == 0 ? "no data was lost" : "the writes after the recovery point were lost");
             case ReplicaFailoverCancelled e -> "The failover of " + vm + " was canceled" + side(e.vm(), e.side());
             case ReplicaFailoverCompleted e -> "The failover of " + vm + " was completed and can no longer be canceled";
             case TestFailoverStarted e -> e.test().title() + " was created for a test failover on " + e.host();

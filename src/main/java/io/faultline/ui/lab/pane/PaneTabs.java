@@ -1,13 +1,13 @@
 package io.faultline.ui.lab.pane;
 
-import org.springframework.util.function.SingletonSupplier;
-import java.util.function.Supplier;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /// A few tabs of which one is seen. Only what is seen is told what is.
 public final class PaneTabs extends Div implements Pane {

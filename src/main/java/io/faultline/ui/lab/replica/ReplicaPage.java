@@ -29,8 +29,8 @@ final class ReplicaPage extends Div implements Pane {
     private final Bench bench;
     private final LocalTime startsAt;
     private final Foresight dataLoss;
-    private final Paragraph withheld =
-            new Paragraph("This view shows the data loss, so it opens when you have answered or skipped that question.");
+    private final Paragraph withheld = new Paragraph(
+            "This view shows the data loss, so it opens when you have answered or skipped that question.");
     private final ReplicaGrounds picture = new ReplicaGrounds();
     private final NativeButton replicate = new NativeButton("Enable Replication…", click -> replicate());
     private final NativeButton protect = new NativeButton("Replicate to Azure…", click -> protect());

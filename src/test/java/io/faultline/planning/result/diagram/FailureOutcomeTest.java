@@ -90,9 +90,13 @@ class FailureOutcomeTest {
 
     @Test
     void aCardRoundsUpLikeTheRecord() {
-        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(36_400)))).text()).isEqualTo("37 s");
-        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(338_200)))).text()).isEqualTo("5 min 39 s");
-        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(3_620_100)))).text()).isEqualTo("1 h 21 s");
+        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(36_400)))).text())
+                .isEqualTo("37 s");
+        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(338_200)))).text())
+                .isEqualTo("5 min 39 s");
+        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(3_620_100))))
+                        .text())
+                .isEqualTo("1 h 21 s");
     }
 
     private static Figure downtime(FailureOutcome outcome) {

@@ -142,15 +142,19 @@ class SecondSiteTest {
                         TestInventories.vm("web" + i, "HV1", GB, Status.RUNNING, settings),
                         TestInventories.vm("web" + i, "DR1", GB, Status.REPLICA, InventoryVm.Settings.UNKNOWN)))
                 .toArray(InventoryVm[]::new);
-        Environment environment = production(
-                inventory(256, NORMAL, more), ANSWERS.replace("1Gbit/s", link + ", averageWrites: 1MB/s"));
+        Environment environment =
+                production(inventory(256, NORMAL, more), ANSWERS.replace("1Gbit/s", link + ", averageWrites: 1MB/s"));
         DesignResult today = AnalysisSubject.current(environment).assessed();
         var overview = OverviewBuilder.of(environment, Optional.empty(), new Assessor(Advisor.shipped()))
                 .build(Optional.of(today), List.of());
         String warning = "MaximumActiveTransfers is at least " + vmsOnOneHost;
 
-        assertThat(overview.findings()).filteredOn(found -> found.detail().contains(warning)).hasSize(warns ? 1 : 0);
-        assertThat(today.conditions()).filteredOn(found -> found.detail().contains(warning)).hasSize(warns ? 1 : 0);
+        assertThat(overview.findings())
+                .filteredOn(found -> found.detail().contains(warning))
+                .hasSize(warns ? 1 : 0);
+        assertThat(today.conditions())
+                .filteredOn(found -> found.detail().contains(warning))
+                .hasSize(warns ? 1 : 0);
     }
 
     @Test

@@ -70,7 +70,8 @@ class SettingsDialogsTest extends RequirementsFixture {
 
     @Test
     void thePolicyDoesNotMentionCloudServicesIfAzureIsRuledOut() {
-        assertThat(awaitDesigns(open("needs: { unplannedHostFailure: yes }\nhave: { azure: no }")).text())
+        assertThat(awaitDesigns(open("needs: { unplannedHostFailure: yes }\nhave: { azure: no }"))
+                        .text())
                 .contains("N+1")
                 .doesNotContain("cloud services not excluded");
     }
