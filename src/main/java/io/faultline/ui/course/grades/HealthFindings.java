@@ -1,5 +1,6 @@
 package io.faultline.ui.course.grades;
 
+import io.faultline.ui.course.DamageReasons;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;

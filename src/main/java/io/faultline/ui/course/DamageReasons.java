@@ -1,15 +1,15 @@
-package io.faultline.ui.course.grades;
+package io.faultline.ui.course;
 
 import io.faultline.lab.health.HealthFact;
 import org.jspecify.annotations.NullMarked;
 
 /// Explains why each kind of damage matters.
 @NullMarked
-final class DamageReasons {
+public final class DamageReasons {
 
     private DamageReasons() {}
 
-    static String of(HealthFact fact) {
+    public static String of(HealthFact fact) {
         return switch (fact) {
             case VM_DATA, VM_DISKS ->
                 "A workload cannot run without its disks, and lost data must be restored from a backup.";
