@@ -44,6 +44,14 @@ public final class DesignProperties {
     private static final Set<Technology> WITHOUT_INTERRUPTION =
             EnumSet.of(Technology.LIVE_MIGRATION, Technology.STORAGE_LIVE_MIGRATION, Technology.STORAGE_SPACES_DIRECT);
 
+    /// A new stretch cluster replaces the hosts that these describe, too.
+    private static final List<ScenarioField<?>> SECOND_SITE_HARDWARE = List.of(
+            ScenarioField.SECOND_SITE_HOSTS,
+            ScenarioField.SECOND_SITE_HOST_MEMORY,
+            ScenarioField.SECOND_SITE_HOST_CORES,
+            ScenarioField.SECOND_SITE_CAPACITY,
+            ScenarioField.SECOND_SITE_WINDOWS);
+
     private final Assessor assessor = new Assessor(Advisor.shipped());
     private final ProductLimits limits = ProductLimits.shipped();
     private final int runs;
@@ -208,6 +216,15 @@ public final class DesignProperties {
                 }
                 if (field.equals(ScenarioField.SHARED_STORAGE) && HostReplacement.replacesHosts(scenario)) {
                     continue; // new hosts can come with other storage
+                }
+                if (SECOND_SITE_HARDWARE.contains(field)
+                        && HostReplacement.replacesHosts(scenario)
+                        && design.topology().stretched()
+                        && !design.values().given().has(field)) {
+                    require(
+                            design.hosts().stream().allMatch(DesignHost::isNew),
+                            () -> field + " is ignored, although the stretch cluster keeps existing hosts");
+                    continue;
                 }
                 if (field.equals(ScenarioField.FAILOVER_TIME)) {
                     continue; // added when an assessed design is simulated; see RecoveryDesignAgreementTest

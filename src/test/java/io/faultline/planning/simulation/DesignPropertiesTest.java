@@ -52,6 +52,15 @@ class DesignPropertiesTest {
     }
 
     @Test
+    void aNewStretchClusterReplacesTheHostsOfBothSites() {
+        DesignProperties properties = new DesignProperties(1);
+        properties.check(53, RandomScenarios.small(53));
+        properties.check(81, RandomScenarios.small(81));
+
+        assertThat(properties.violations()).isEmpty();
+    }
+
+    @Test
     void noScenarioChangesTheFixedValuesOfItsTarget() {
         var assessor = new Assessor(Advisor.shipped());
         List<String> targets =
