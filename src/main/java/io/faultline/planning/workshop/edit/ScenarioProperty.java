@@ -2,12 +2,14 @@ package io.faultline.planning.workshop.edit;
 
 import static io.faultline.advisor.ScenarioField.DECIMAL_DRIVE_SIZES;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -34,6 +36,27 @@ public record ScenarioProperty<T>(String id, Function<Scenario, T> reader, BiFun
             }
             return scenario.withHoldings(have);
         });
+    }
+
+    /// Returns the number of hosts at the second site, which may be 0. A scenario states an empty site as one that has
+    /// no host count and cannot run the VMs.
+    public static ScenarioProperty<Optional<Integer>> secondSiteHosts() {
+        ScenarioProperty<Optional<Integer>> count = of(SECOND_SITE_HOSTS);
+        ScenarioProperty<Optional<Boolean>> capacity = of(SECOND_SITE_CAPACITY);
+        return new ScenarioProperty<>(
+                count.id(),
+                scenario -> isSecondSiteEmpty(scenario) ? Optional.of(0) : count.read(scenario),
+                (scenario, hosts) -> {
+                    if (hosts.equals(Optional.of(0))) {
+                        return capacity.write(count.write(scenario, Optional.empty()), Optional.of(false));
+                    }
+                    return count.write(
+                            isSecondSiteEmpty(scenario) ? capacity.write(scenario, Optional.empty()) : scenario, hosts);
+                });
+    }
+
+    private static boolean isSecondSiteEmpty(Scenario scenario) {
+        return !scenario.have().has(SECOND_SITE_HOSTS) && scenario.have().told(SECOND_SITE_CAPACITY) == Told.NO;
     }
 
     /// Returns whether a sorted list contains an item.

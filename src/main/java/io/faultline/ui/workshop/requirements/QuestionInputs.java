@@ -34,6 +34,14 @@ final class QuestionInputs {
     }
 
     Component existing(ScenarioField<?> field, String label) {
+        if (field.equals(ScenarioField.SECOND_SITE_HOSTS)) {
+            return binder.quantity(
+                    label,
+                    ScenarioProperty.secondSiteHosts(),
+                    ScenarioField.SECOND_SITE_HOSTS::type,
+                    field.suggestions(),
+                    Optional.of(0));
+        }
         return input(field, label, false);
     }
 
@@ -68,8 +76,7 @@ final class QuestionInputs {
                         label,
                         property,
                         () -> (target ? Holdings.NEW : state.inputs().given().have()).typeOf(field),
-                        field.suggestions(),
-                        field.equals(ScenarioField.SECOND_SITE_HOSTS) && !target);
+                        field.suggestions());
             case PROCESSOR -> ProcessorFields.single(binder, label, cast(property));
             case PROCESSOR_LIST -> ProcessorFields.list(binder, label, cast(property));
             case PURCHASE_LIST -> purchases(cast(property));

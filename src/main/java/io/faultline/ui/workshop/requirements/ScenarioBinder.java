@@ -75,18 +75,18 @@ public final class ScenarioBinder {
             ScenarioProperty<Optional<T>> property,
             Supplier<FieldType<T>> type,
             List<String> suggestions) {
-        return quantity(label, property, type, suggestions, false);
+        return quantity(label, property, type, suggestions, Optional.empty());
     }
 
-    /// Creates a field for a figure that may be absent.
+    /// Creates a field for a figure that may be 0 although its type starts at 1.
     ///
-    /// @param zeroIsBlank whether 0 is read like an empty field
+    /// @param zero the value of an entered 0; empty to leave it to the type
     <T> TextField quantity(
             String label,
             ScenarioProperty<Optional<T>> property,
             Supplier<FieldType<T>> type,
             List<String> suggestions,
-            boolean zeroIsBlank) {
+            Optional<T> zero) {
         Supplier<List<String>> offered = () -> type.get().kind() == FieldType.Kind.SIZE
                 ? suggestions.stream().map(Units::withTebibytes).toList()
                 : suggestions;
@@ -94,14 +94,14 @@ public final class ScenarioBinder {
         var field = new AutosaveField<T>(
                 this,
                 property,
-                text -> zeroIsBlank && text.matches("0+")
-                        ? new Typed.Blank<>()
+                text -> zero.isPresent() && text.matches("0+")
+                        ? new Typed.Read<>(zero.get())
                         : QuantityParser.parse(type.get(), text, example.get()),
                 value -> QuantityFormat.format(type.get(), value),
                 () -> example.get().replaceFirst("[\\d. ]+", ""));
         field.addClassName("quantity-field");
-        if (zeroIsBlank) {
-            field.setHelperText("0 or empty: none yet");
+        if (zero.isPresent()) {
+            field.setHelperText("0 if there are none");
         }
         if (type.get().kind() == FieldType.Kind.BANDWIDTH) {
             field.noteSeveralLinks();

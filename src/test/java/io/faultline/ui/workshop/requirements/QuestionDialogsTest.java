@@ -81,12 +81,19 @@ class QuestionDialogsTest extends RequirementsFixture {
     }
 
     @Test
-    void zeroHostsAtTheSecondSiteIsTheSameAsAnEmptyField() {
+    void zeroHostsAtTheSecondSiteMeansThatItCannotRunTheVms() {
         SimulatedBrowser browser = open("needs: {}").press("All questions");
 
         assertThat(type(browser, "secondSiteHosts", "1001").getErrorMessage()).contains("out of range");
         assertThat(type(browser, "secondSiteHosts", "10").isInvalid()).isFalse();
-        assertThat(type(browser, "secondSiteHosts", "0").isInvalid()).isFalse();
+        assertThat(type(browser, "secondSiteHosts", "0").getValue()).isEqualTo("0");
+        assertThat(given(browser)).isEqualTo(scenario("needs: {}\nhave: { secondSite: yes, secondSiteCapacity: no }"));
+
+        type(browser, "secondSiteHosts", "2");
+        assertThat(given(browser)).isEqualTo(scenario("needs: {}\nhave: { secondSite: yes, secondSiteHosts: 2 }"));
+
+        type(browser, "secondSiteHosts", "0");
+        type(browser, "secondSiteHosts", "");
         assertThat(given(browser)).isEqualTo(scenario("needs: {}\nhave: { secondSite: yes }"));
     }
 
