@@ -4,6 +4,7 @@ import io.faultline.advisor.Advice;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
@@ -225,7 +226,7 @@ public final class DecisionReport {
                         ? "The simulation is repeatable: the failures were drawn with the random seed " + seed + "."
                         : "Not simulated: " + finished.problem())
                 .orElse("The verdicts are calculated; this record has no simulated runs for them."));
-        RequirementRows.write(design, proof.isPresent(), DecisionReport::recoveryPhases, out);
+        RequirementRows.write(design, proof.isPresent(), _ -> false, DecisionReport::recoveryPhases, out);
     }
 
     private static List<String> recoveryPhases(RequirementVerdict verdict) {
@@ -290,6 +291,10 @@ public final class DecisionReport {
                 .map(row -> row.label() + ": " + row.value())
                 .toList());
 
+        if (design.design().values().assumed().has(ScenarioField.WINDOWS)) {
+            out.prose("An option that needs a minimum Windows Server version on existing hosts stays open until you"
+                    + " state their version.");
+        }
         if (new DesignAssumptions(design).hasUnevenVolumes()) {
             out.prose(
                     "The volumes differ in size because of assumed VM disks. Divide their total to suit the real VMs.");

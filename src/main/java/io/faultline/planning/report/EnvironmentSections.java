@@ -42,7 +42,12 @@ final class EnvironmentSections {
                         .toList());
         findings.current().ifPresent(today -> {
             out.subsection("Verdicts on the current state");
-            RequirementRows.write(today, false, verdict -> EvidenceText.details(verdict, out::cite), out);
+            RequirementRows.write(
+                    today,
+                    false,
+                    environment::assumesNoReplication,
+                    verdict -> EvidenceText.details(verdict, out::cite),
+                    out);
             out.bullets(DecisionReport.topics(today, " today"));
         });
         out.subsection("Import warnings");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,10 +33,12 @@ final class RequirementRows {
     private RequirementRows() {}
 
     /// @param simulated whether the table has a column for the simulated results
+    /// @param assumed whether a verdict rests on an assumption instead of a calculation
     /// @param details the sentences below the row of a verdict
     static void write(
             DesignResult design,
             boolean simulated,
+            Predicate<RequirementVerdict> assumed,
             Function<RequirementVerdict, List<String>> details,
             SectionWriter out) {
         Map<Outcome, List<String>> workloads = new LinkedHashMap<>();
@@ -45,7 +48,7 @@ final class RequirementRows {
                             new Outcome(
                                     verdict.need(),
                                     VerdictText.technology(verdict),
-                                    results(verdict, simulated, details.apply(verdict))),
+                                    results(verdict, simulated, assumed.test(verdict), details.apply(verdict))),
                             _ -> new ArrayList<>())
                     .add(verdict.workload());
         }
@@ -75,7 +78,8 @@ final class RequirementRows {
                 + ")";
     }
 
-    private static TableRow results(RequirementVerdict verdict, boolean simulated, List<String> details) {
+    private static TableRow results(
+            RequirementVerdict verdict, boolean simulated, boolean assumed, List<String> details) {
         VerdictState state = verdict.finalState();
         // A recovery time would promise the return of VMs for which memory is lacking.
         boolean lacksMemory = verdict.reasons().stream().anyMatch(reason -> reason.topic() == DesignTopic.MEMORY);
@@ -85,7 +89,8 @@ final class RequirementRows {
             String runs = VerdictText.runs(verdict);
             cells.add(VerdictText.simulated(verdict) + (runs.isEmpty() ? "" : ". " + runs));
         }
-        cells.add(verdict.finalVerdict() + (verdict.isSimulated() || verdict.isMissedInSweep() ? "" : " (calculated)"));
+        String basis = verdict.isSimulated() || verdict.isMissedInSweep() ? "" : " (calculated)";
+        cells.add(verdict.finalVerdict() + (assumed ? " (assumed)" : basis));
         String note = Stream.concat(details.stream(), verdict.simulated().map(SimulatedResult::note).stream())
                 .collect(Collectors.joining(" "));
         return new TableRow(

@@ -133,9 +133,9 @@ public record DesignAssumptions(DesignResult design) {
                 .map(percent -> percent + "%" + noun + period);
     }
 
-    /// Returns `Includes 20% growth.`; empty without growth.
+    /// Returns `Sizes include 20% growth.`; empty without growth. RPO and RTO do not include it.
     public String growthSentence() {
-        return growth(" growth").map(rate -> "Includes " + rate + ".").orElse("");
+        return growth(" growth").map(rate -> "Sizes include " + rate + ".").orElse("");
     }
 
     /// Returns whether the volumes differ in size only because of assumed VM disks.

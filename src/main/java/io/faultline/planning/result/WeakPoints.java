@@ -53,6 +53,10 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
             return (design.design().hasActualVms() ? "Each VM grows in proportion and must fit on one host. " : "")
                     + "Just above this size: " + threshold.reason();
         }
+        if (threshold.key().equals(ScenarioField.GROWTH_PERCENT.key())) {
+            return "Memory growth counts as new VMs, rebalanced to fill every host. If the existing VMs grow instead,"
+                    + " the limit can be lower.";
+        }
         return Stream.of(ScenarioField.BETWEEN_SITES, ScenarioField.TO_AZURE)
                         .anyMatch(link -> link.key().equals(threshold.key()))
                 ? "Just below this speed: " + threshold.reason()

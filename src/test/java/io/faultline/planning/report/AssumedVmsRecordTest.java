@@ -67,6 +67,14 @@ class AssumedVmsRecordTest {
     }
 
     @Test
+    void anAssumedWindowsVersionSettlesNoOption() {
+        String yaml = "needs: {unplannedHostFailure: yes}\nhave: {hosts: 3, sharedStorage: yes%s}";
+
+        assertThat(write(yaml.formatted(""))).contains("until you state their version");
+        assertThat(write(yaml.formatted(", windows: 2022"))).doesNotContain("until you state their version");
+    }
+
+    @Test
     void limitsSayHowTheyRelateToGrowth() {
         assertThat(assessor.thresholds(
                                 assessor.assess(TestReports.scenario(OFFICE)).recommended())

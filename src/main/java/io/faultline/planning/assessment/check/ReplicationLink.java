@@ -141,14 +141,25 @@ public record ReplicationLink(
     /// Returns the bits per second that are required if the writes grow like the VMs. A backlog is calculated at the
     /// shortest frequency unless one is stated, since a setting costs less than bandwidth.
     public long requiredAfterGrowth(CheckContext context) {
-        Duration frequency = new PlanningValues(context.design, context.limits)
-                .given(REPLICATION_FREQUENCY, ProductLimit.REPLICA_SHORTEST_FREQUENCY);
-        return averaged.map(load -> load.requiredBitsPerSecond(
-                        frequency,
-                        PlanningValues.ratio(
-                                context.grown(load.traffic().peak()),
-                                load.traffic().peak())))
+        return averaged.map(load -> load.requiredBitsPerSecond(sizingFrequency(context), growth(load, context)))
                 .orElseGet(() -> LinkSizing.requiredBitsPerSecond(context.grown(writes.amount()), context.limits));
+    }
+
+    /// Returns the bits per second that are required after growth if the design keeps its frequencies.
+    public long requiredAfterGrowthAsConfigured(CheckContext context) {
+        return averaged.map(load -> load.requiredBitsPerSecond(growth(load, context)))
+                .orElseGet(() -> requiredAfterGrowth(context));
+    }
+
+    /// Returns the frequency that [#requiredAfterGrowth] assumes.
+    public static Duration sizingFrequency(CheckContext context) {
+        return new PlanningValues(context.design, context.limits)
+                .given(REPLICATION_FREQUENCY, ProductLimit.REPLICA_SHORTEST_FREQUENCY);
+    }
+
+    private static double growth(ReplicationLoad load, CheckContext context) {
+        long peak = load.traffic().peak();
+        return PlanningValues.ratio(context.grown(peak), peak);
     }
 
     /// Returns the changes that make the link at least this fast. A WAN link gets growth and a speed that is sold.

@@ -255,10 +255,11 @@ final class MemoryFigures {
         if (context.design.vms().stream().anyMatch(vm -> vm.restartBytes() > vm.memoryBytes())) {
             largest += ", some with more startup memory than is assigned now";
         }
+        String growth = largest.isEmpty() ? " including growth" : " with growth as new VMs";
         return required == 0
                 ? "VMs" + largest
                 : (memory.complete() ? "" : "at least ") + Sizes.precise(required) + " of VMs"
                         + (secondInstances > 0 ? " and second instances" : "")
-                        + (required > memory.amount() + secondInstances ? " including growth" : "") + largest;
+                        + (required > memory.amount() + secondInstances ? growth : "") + largest;
     }
 }

@@ -15,6 +15,7 @@ import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import io.faultline.fabric.Witness;
@@ -100,11 +101,21 @@ public final class Purchases {
                 .flatMap(target -> ReplicationLink.to(target, design, context.limits).stream())
                 .filter(link -> link.field().equals(ordered.field())
                         && link.writes().complete()
-                        && link.requiredAfterGrowth(context) > link.required())
-                .map(link -> " Replication requires " + LinkSizing.format(link.required()) + " today and "
-                        + LinkSizing.format(link.requiredAfterGrowth(context)) + " after growth.")
+                        && link.requiredAfterGrowthAsConfigured(context) > link.required())
+                .map(link -> describeDemand(link, context))
                 .findFirst()
                 .orElse("");
+    }
+
+    private static String describeDemand(ReplicationLink link, CheckContext context) {
+        long configured = link.requiredAfterGrowthAsConfigured(context);
+        long least = link.requiredAfterGrowth(context);
+        String alternative = least < configured
+                ? " (" + LinkSizing.format(least) + " if it then runs every "
+                        + Times.words(ReplicationLink.sizingFrequency(context)) + ")"
+                : "";
+        return " Replication requires " + LinkSizing.format(link.required()) + " today and "
+                + LinkSizing.format(configured) + " after growth" + alternative + ".";
     }
 
     private void addStorage() {

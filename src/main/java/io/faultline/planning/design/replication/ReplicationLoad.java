@@ -173,6 +173,11 @@ public final class ReplicationLoad {
         return required(traffic, senders);
     }
 
+    /// Returns the same if the write rates are multiplied by a factor.
+    public long requiredBitsPerSecond(double growth) {
+        return required(traffic.scaled(growth), senders);
+    }
+
     /// Returns the same if all groups have one frequency, and the write rates are multiplied by a factor.
     public long requiredBitsPerSecond(Duration frequency, double growth) {
         return required(traffic.scaled(growth), all(frequency));

@@ -60,12 +60,15 @@ public record CapacitySum(
         if (!hasAllowance()) {
             return format(rounded(today)) + ", without growth or headroom";
         }
+        // Growth is rounded by itself, because readers check it against its percentage.
+        boolean addsUp = rounded(today + copies) + rounded(growth) == rounded(today + copies + growth);
         return format(rounded(today))
                 + term(today, copies, "copies")
-                + term(today + copies, growth, "growth" + rate)
+                + term(0, growth, "growth" + rate)
                 + term(today + copies + growth, recoveryPoints, "recovery points")
                 + term(required(), headroom, "headroom" + share)
-                + " = " + format(rounded(total()));
+                + (addsUp ? " = " : " = about ")
+                + format(rounded(total()));
     }
 
     /// A term is the difference of two rounded subtotals, so that the printed figures add up.

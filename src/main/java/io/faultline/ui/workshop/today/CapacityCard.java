@@ -109,7 +109,7 @@ final class CapacityCard extends FlowCard {
                 "Down"
                         + host.vms()
                                 .filter(count -> count > 0)
-                                .map(count -> ", " + Units.count(count) + " off")
+                                .map(count -> ", " + Units.count(count) + " stranded")
                                 .orElse("");
             case FAILED_OUTCOME_UNKNOWN -> "Down";
         };

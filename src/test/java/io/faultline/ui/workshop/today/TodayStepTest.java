@@ -27,7 +27,9 @@ class TodayStepTest extends TodayFixture {
     @Test
     void aFindingListsItsVmsAndTheFailureOpensInASandbox() {
         SimulatedBrowser owner = awaitText(
-                workshop(TestInventories.cluster(3, 66), FlowStep.TODAY), "leaves 4 of 66 VMs offline", "Down, 4 off");
+                workshop(TestInventories.cluster(3, 66), FlowStep.TODAY),
+                "leaves 4 of 66 VMs offline",
+                "Down, 4 stranded");
         assertThat(owner.press("All hosts up").text()).contains("216 GB free").doesNotContain("Down");
         assertThat(owner.press("Show 4 VMs").text()).contains("1 to 4 of 4", "No remaining node has 8 GB");
 

@@ -1,0 +1,102 @@
+package io.faultline.planning.report.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Scenario;
+import io.faultline.planning.assessment.purchase.PurchaseList;
+import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.result.DesignAssumptions;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.WeakPoints;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
+import io.faultline.planning.result.hardware.CapacitySum;
+import io.faultline.planning.search.Assessor;
+import io.faultline.planning.workshop.edit.ScenarioProperty;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class GrowthStatementsTest {
+    private static final String SITE = """
+            needs: {unplannedHostFailure: {rto: 5m}, siteDisaster: {rpo: 15m, rto: 1h}}
+            have: {sharedStorage: yes, azure: no, growthPercent: 25, secondSite: yes, betweenSites: 40Mbit/s,
+              roundTrip: 12ms, averageWrites: 150GB/day, writes: 8MB/s, peakDuration: 20m}
+            """;
+
+    private final Assessor assessor = new Assessor(Advisor.shipped());
+
+    @Test
+    void bandwidthTodayAndAfterGrowthUseTheSameFrequency() {
+        assertThat(notes(SITE))
+                .anyMatch(note -> note.endsWith(
+                        "59 Mbit/s today and 73 Mbit/s after growth (60 Mbit/s if it then runs every 30 s)."));
+        assertThat(notes(SITE.replace("azure: no", "azure: no, replicationFrequency: 5m")))
+                .anyMatch(note -> note.endsWith("59 Mbit/s today and 73 Mbit/s after growth."));
+    }
+
+    @Test
+    void zeroHostsAtTheSecondSitePutsHostsOnTheBill() {
+        assertThat(recommend(SITE).bill().lines())
+                .anyMatch(line -> !line.primarySite() && line.kind() == PurchaseKind.HOST && line.quantity() > 0);
+    }
+
+    @Test
+    void eachLimitSaysHowTheVmsGrow() {
+        DesignResult design = recommend(SITE);
+        var points = new WeakPoints(design, assessor.thresholds(design).finish());
+
+        assertThat(points.inputs().map(limit -> limit.limit() + ". " + points.cause(limit)))
+                .anySatisfy(text -> assertThat(text).contains("392 GB", "Each VM grows", "with growth as new VMs"))
+                .anySatisfy(text -> assertThat(text).contains("63%", "new VMs, rebalanced"));
+        assertThat(new DesignAssumptions(design).growthSentence()).isEqualTo("Sizes include 25% growth.");
+    }
+
+    @Test
+    void growthInASumMatchesItsPercentage() {
+        assertThat(storageSum(5200)).isEqualTo("5.1 TiB + 1.3 TiB growth (25%) = about 6.3 TiB");
+        assertThat(storageSum(5220)).isEqualTo("5.1 TiB + 1.3 TiB growth (25%) = 6.4 TiB");
+    }
+
+    private static String storageSum(long gibibytes) {
+        long bytes = gibibytes << 30;
+        return new CapacitySum(CapacitySum.Resource.STORAGE, bytes, 0, bytes / 4, "25%", 0, 0, 0).text();
+    }
+
+    private List<String> notes(String yaml) {
+        DesignResult design = recommend(yaml);
+        return PurchaseList.of(design.design(), design.changes()).stream()
+                .map(BillLine::note)
+                .toList();
+    }
+
+    private DesignResult recommend(String yaml) {
+        int[] hosts = {0, 1, 0, 1, 2, 2, 1, 2, 0, 2};
+        long[] memory = {8, 8, 96, 48, 32, 16, 40, 40, 8, 8};
+        var inventory = TestInventories.of(
+                IntStream.range(0, 3)
+                        .mapToObj(host -> TestInventories.host("H" + host, "Prod", 192))
+                        .toList(),
+                IntStream.range(0, hosts.length)
+                        .mapToObj(vm -> new InventoryVm(
+                                "VM" + vm,
+                                "H" + hosts[vm],
+                                "",
+                                InventoryVm.Status.RUNNING,
+                                memory[vm] << 30,
+                                4,
+                                new InventoryVm.Disks(500L << 30, null, null, ""),
+                                null,
+                                "",
+                                InventoryVm.Settings.UNKNOWN))
+                        .toList());
+        Scenario imported = TestInventories.environment(inventory, yaml).scenario();
+        return assessor.assess(ScenarioProperty.secondSiteHosts().write(imported, Optional.of(0)))
+                .recommended();
+    }
+}
