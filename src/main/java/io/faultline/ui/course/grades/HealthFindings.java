@@ -1,6 +1,5 @@
 package io.faultline.ui.course.grades;
 
-import io.faultline.ui.course.DamageReasons;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -15,6 +14,7 @@ import io.faultline.course.marks.GradeOverride;
 import io.faultline.grading.HealthResult;
 import io.faultline.lab.health.DamageLevel;
 import io.faultline.lab.health.HealthFact;
+import io.faultline.ui.course.DamageReasons;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Points;
 import java.util.List;
