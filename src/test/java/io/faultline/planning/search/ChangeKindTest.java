@@ -1,5 +1,6 @@
 package io.faultline.planning.search;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
@@ -68,7 +69,8 @@ class ChangeKindTest {
     @Tag("long")
     void aChangeThatIsSaidToBeOnTheBillHasALineThere() {
         List<String> unlisted = new ArrayList<>();
-        for (int seed = 1; seed <= Sweep.of(15, 200); seed++) {
+        // Seed 54 describes the hosts of a second site that does not exist yet.
+        for (int seed : IntStream.concat(IntStream.rangeClosed(1, Sweep.of(15, 200)), IntStream.of(54)).toArray()) {
             for (DesignResult design : Assessments.ASSESSOR
                     .assess(Scenario.of("test.yaml", RandomScenarios.small(seed)))
                     .designs()) {
@@ -78,6 +80,7 @@ class ChangeKindTest {
                 for (Change change : design.changes()) {
                     assertThat(change.kind()).as(change.text()).isNotEqualTo(ChangeKind.OTHER_SETTING);
                     if (change.isOnBill()
+                            && !isOrderedWithNewSite(change, design)
                             && Collections.disjoint(
                                     billed, LINES.getOrDefault(change.kind(), List.of(PurchaseKind.PROJECT)))) {
                         unlisted.add(seed + ": " + change.text());
@@ -86,5 +89,15 @@ class ChangeKindTest {
             }
         }
         assertThat(unlisted).isEmpty();
+    }
+
+    /// A new site has no hosts to upgrade, so they are ordered with the required memory.
+    private static boolean isOrderedWithNewSite(Change change, DesignResult design) {
+        List<Long> ordered = design.bill().lines().stream()
+                .filter(line -> line.kind() == PurchaseKind.HOST && !line.primarySite())
+                .map(line -> line.sizes().bytes())
+                .toList();
+        return design.design().values().isProposed(ScenarioField.SECOND_SITE)
+                && change.values().get(ScenarioField.SECOND_SITE_HOST_MEMORY).map(List::of).filter(ordered::equals).isPresent();
     }
 }
