@@ -291,7 +291,7 @@ public final class DecisionReport {
                 .map(row -> row.label() + ": " + row.value())
                 .toList());
 
-        if (design.design().values().assumed().has(ScenarioField.WINDOWS)) {
+        if (new DesignAssumptions(design).assumes(ScenarioField.WINDOWS)) {
             out.prose("An option that needs a minimum Windows Server version on existing hosts stays open until you"
                     + " state their version.");
         }

@@ -40,6 +40,11 @@ public record DesignAssumptions(DesignResult design) {
                 .toList();
     }
 
+    /// Returns whether the design uses a planning value for a field.
+    public boolean assumes(ScenarioField<?> field) {
+        return design.design().values().assumed().has(field);
+    }
+
     /// Returns the values that the checks of a verdict depend on, and that neither the scenario nor a change states.
     public List<ScenarioField<?>> missingFields(RequirementVerdict verdict) {
         return verdict.missingFields(design.design().values());
