@@ -8,6 +8,12 @@ reports:
     facts:
       - ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 299, hostRtoSeconds: 3600 }
     state: failed
+    says: 'needs a stated RPO'
+  - case: neither an RPO nor an RTO
+    facts:
+      - ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 0, hostRtoSeconds: 0 }
+    state: failed
+    says: 'needs a stated RPO'
   - case: a short RTO without an RPO
     facts:
       - ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 0, hostRtoSeconds: 120 }
@@ -17,6 +23,7 @@ reports:
     facts:
       - ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 300, hostRtoSeconds: 3599 }
     state: failed
+    says: 'needs a stated RTO'
   - case: more VMs
     facts:
       - ArchitectureOption: { replicaVms: 13, hostRpoSeconds: 300, hostRtoSeconds: 3600 }
