@@ -1,6 +1,5 @@
 package io.faultline.planning.search;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,7 +70,8 @@ class ChangeKindTest {
     void aChangeThatIsSaidToBeOnTheBillHasALineThere() {
         List<String> unlisted = new ArrayList<>();
         // Seed 54 describes the hosts of a second site that does not exist yet.
-        for (int seed : IntStream.concat(IntStream.rangeClosed(1, Sweep.of(15, 200)), IntStream.of(54)).toArray()) {
+        for (int seed : IntStream.concat(IntStream.rangeClosed(1, Sweep.of(15, 200)), IntStream.of(54))
+                .toArray()) {
             for (DesignResult design : Assessments.ASSESSOR
                     .assess(Scenario.of("test.yaml", RandomScenarios.small(seed)))
                     .designs()) {
@@ -98,6 +99,10 @@ class ChangeKindTest {
                 .map(line -> line.sizes().bytes())
                 .toList();
         return design.design().values().isProposed(ScenarioField.SECOND_SITE)
-                && change.values().get(ScenarioField.SECOND_SITE_HOST_MEMORY).map(List::of).filter(ordered::equals).isPresent();
+                && change.values()
+                        .get(ScenarioField.SECOND_SITE_HOST_MEMORY)
+                        .map(List::of)
+                        .filter(ordered::equals)
+                        .isPresent();
     }
 }
