@@ -3,11 +3,9 @@ package io.faultline.lab;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelVariableResolver;
 import dev.cel.runtime.Program;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// have, and that is the lab's fault, never the learner's.
 public final class Expression {
     private static final Pattern QUOTED_WORD = Pattern.compile("(['\"])(\\w+)\\1");
-    private static final Pattern TOKEN = Pattern.compile("'[^']*'|\"[^\"]*\"|&&|\\|\\||//|[?()\\[\\]{}]");
     private static final Pattern NOW = Pattern.compile("\\bnow\\b");
 
     private final String text;
@@ -123,28 +120,9 @@ public final class Expression {
                 .find();
     }
 
-    /// Returns the operands of a condition of the form `a && b && c`, and otherwise only the condition itself.
-    public List<Expression> conjuncts() {
-        // The tokens do not cover escapes and triple quotes.
-        if (text.contains("\\") || text.contains("'''") || text.contains("\"\"\"")) {
-            return List.of(this);
-        }
-        List<Expression> operands = new ArrayList<>();
-        int depth = 0;
-        int start = 0;
-        for (MatchResult match : TOKEN.matcher(text).results().toList()) {
-            String token = match.group();
-            depth += "([{".contains(token) ? 1 : ")]}".contains(token) ? -1 : 0;
-            if (token.equals("//") || (depth == 0 && (token.equals("||") || token.equals("?")))) {
-                return List.of(this);
-            }
-            if (depth == 0 && token.equals("&&")) {
-                operands.add(vocabulary.sound(text.substring(start, match.start())));
-                start = match.end();
-            }
-        }
-        operands.add(start == 0 ? this : vocabulary.sound(text.substring(start)));
-        return operands;
+    /// Returns another expression over the same names. The text must be valid, such as an operand of this one.
+    public Expression withText(String other) {
+        return vocabulary.sound(other);
     }
 
     /// Returns whether it uses a duration from the history, such as `since` or `downtime`.

@@ -99,6 +99,71 @@ class DamageLevelsTest {
         assertThat(earned(lab, MOVE + SOLUTION + "; " + script)).isEqualTo(points);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
+        vms['DC01'].online && hosts['HV02'].maximumMigrations == 2 ~ Stop-VM DC01 -TurnOff ~ Set-VMHost HV02 -MaximumVirtualMachineMigrations 4
+        nodes.all(n, nodes[n].state == 'Up' && hosts[n].maximumMigrations == 2) ~ Suspend-ClusterNode HV03 -Drain ~ Set-VMHost HV02 -MaximumVirtualMachineMigrations 4
+        (vms['DC01'].online && vms['WEB01'].priority < 3000 || vms['WEB01'].state == 'Saved') ~ Stop-VM DC01 -TurnOff ~ (Get-ClusterGroup WEB01).Priority = 3000
+        vms['SQL01'].priority > 1000 && vms['WEB01'].priority < 3000 ~ (Get-ClusterGroup SQL01).Priority = 0 ~ (Get-ClusterGroup WEB01).Priority = 3000
+        vms['SQL01'].clustered ~ Remove-ClusterGroup SQL01 -RemoveResources -Force ~ Move-ClusterVirtualMachineRole DC01 -Node HV02
+        nodes['HV01'].weight == 1 ~ (Get-ClusterNode HV01).NodeWeight = 0 ~ Move-ClusterVirtualMachineRole DC01 -Node HV02
+        """)
+    void damageAbsorbsATaskOnlyIfNothingElseFailsIt(String condition, String damage, String mistake) {
+        String lab = STRICT.replace("GuestInterrupted", "HostUpdated").replace("vms['DC01'].online", condition);
+        String solved = MOVE + SOLUTION + "; ";
+
+        assertThat(earned(lab, solved + damage + "; settle")).isEqualTo(85);
+        assertThat(earned(lab, solved + mistake + "; settle")).isEqualTo(92);
+        assertThat(earned(lab, solved + mistake + "; settle; " + damage + "; settle")).isEqualTo(77);
+    }
+
+    @Test
+    void damageAbsorbsAnUnfinishedTaskOnlyIfItCanHavePreventedIt() {
+        String lab = STRICT.replace("GuestInterrupted", "HostUpdated");
+        String stopped = SOLUTION + "; Stop-VM DC01 -TurnOff";
+
+        assertThat(earned(lab, stopped)).isEqualTo(77);
+        assertThat(earned(lab, stopped + "; Move-ClusterGroup DC01 -Node HV03; settle")).isEqualTo(85);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"85, 300", "77, 30"})
+    void aPausedReplicationDoesNotExplainAWrongFrequency(int points, int seconds) {
+        var files = HealthLabs.files(STRICT.replace("four-nodes-san", "blueprint.yaml")
+                .replace("nodes['HV04'].state", "hosts['HV04'].power")
+                .replace("NodeResumed, where: \"node == 'HV04'\"", "ReplicationResumed")
+                .replace("vms['DC01'].owner == 'HV03'", "replications['DC01'].interval == 300")
+                .replace("vms['DC01'].online", "replications['DC01'].state == 'Replicating'"));
+        files.put("blueprint.yaml", """
+                hosts: [{ name: HV04 }, { name: HV11 }]
+                vms: [{ name: DC01, on: HV04, disk: 10GB, replication: HV11 }]
+                """);
+        LabRun run = play(
+                files,
+                "Suspend-VMReplication DC01; Resume-VMReplication DC01; settle; "
+                        + "Set-VMReplication DC01 -ReplicationFrequencySec " + seconds + "; Suspend-VMReplication DC01");
+        Damage.submit(run);
+
+        assertThat(run.sheet().score().earned()).isEqualTo(points);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Stop-VM DC01 -TurnOff", "Suspend-ClusterNode HV02"})
+    void damageAbsorbsAnAcceptanceTestOnlyIfItsRepairHelps(String damage) {
+        String lab = LAB.replace("points: 100", "points: 92") + """
+                  - id: tested
+                    step: work
+                    points: 8
+                    acceptance:
+                      - title: DC01 runs on HV03.
+                        condition: "vms['DC01'].owner == 'HV03' && vms['DC01'].online && !nodes['HV02'].paused"
+                        fail: "DC01 is on {{vms['DC01'].owner}}."
+                """;
+
+        assertThat(earned(lab, MOVE + SOLUTION + "; " + damage)).isEqualTo(85);
+        assertThat(earned(lab, SOLUTION + "; " + damage)).isEqualTo(77);
+    }
+
     @Test
     void criticalDamageStillRanksTheWorkAndNeverAddsPoints() {
         assertThat(earned(STRICT, SOLUTION + "; " + REVERT)).isEqualTo(27);

@@ -8,7 +8,6 @@ import static io.faultline.lab.health.HealthFact.VM_DISKS;
 import static io.faultline.lab.health.HealthFact.VM_ONLINE;
 import static io.faultline.lab.health.HealthFact.VM_PRIORITY;
 
-import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
@@ -17,19 +16,18 @@ import io.faultline.lab.EventPattern;
 import io.faultline.lab.Expression;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
-import io.faultline.lab.Scene;
 import io.faultline.lab.TaskEvidence;
 import io.faultline.lab.Tense;
 import io.faultline.lab.Variant;
 import io.faultline.lab.health.FactScope;
 import io.faultline.lab.health.HealthFact;
-import io.faultline.lab.view.LabViewSeries;
 import io.faultline.rehearsal.health.HealthComparison.Loss;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds the lost checks and violated constraints that have the same cause as a damage.
@@ -44,44 +42,6 @@ record DamageLinks(Lab lab, Variant variant, Sheet sheet, HealthComparison compa
 
     /// The collections in which a damaged object has its own entry.
     private static final Set<String> BY_NAME = Set.of("vms", "replications", "hosts", "nodes");
-
-    /// The fields of a VM that only a command changes.
-    private static final List<String> VM_SETTINGS = List.of("config", "priority", "compatibility", "volume");
-    /// The damage that moves no VM to another host.
-    private static final Set<HealthFact> STATIONARY = Set.of(VM_ONLINE, VM_CHECKPOINTS, VM_PRIORITY);
-    /// The damage that can take the settings of a VM with it.
-    private static final Set<HealthFact> RESETTING = Set.of(VM_DATA, VM_DISKS, HealthFact.VM_CLUSTERED);
-
-    /// Returns whether a finished task would be lost without any damage too, because the learner has changed a VM's
-    /// setting or host again. In case of doubt, the damage is the only cause.
-    boolean wasUndoneSeparately(String check, FabricState submitted) {
-        List<HealthReading> damage =
-                comparison.losses().stream().map(Loss::reading).toList();
-        if (sheet.verdict(check).filter(Verdict::wasUndone).isEmpty()
-                || damage.stream().anyMatch(lost -> RESETTING.contains(lost.fact()))) {
-            return false;
-        }
-        boolean stationary = comparison.rootCauses().stream()
-                .allMatch(loss -> STATIONARY.contains(loss.reading().fact()));
-        Scene scene =
-                Scene.of(new LabViewSeries().next(submitted, SimTime.ZERO)).with(variant.values());
-        return lab.check(check).orElseThrow().evidence().lasting().stream()
-                .flatMap(lasting -> lasting.condition().conjuncts().stream())
-                .filter(part -> part.uses("vms") && !part.asksThePast() && !part.uses("now"))
-                .filter(part -> VM_SETTINGS.stream().anyMatch(part::uses) || (stationary && part.uses("owner")))
-                .filter(part -> damage.stream()
-                        .flatMap(lost -> FactScope.of(lost.fact()).stream())
-                        .noneMatch(scope -> scope.fields().stream().anyMatch(part::uses)))
-                .anyMatch(part -> isFalse(part, scene));
-    }
-
-    private static boolean isFalse(Expression condition, Scene scene) {
-        try {
-            return !condition.holds(scene);
-        } catch (Expression.NotGradable removed) {
-            return false;
-        }
-    }
 
     /// Returns the IDs of the checks that these losses or their consequences cost points.
     List<String> checks(Collection<Loss> causes) {
@@ -123,8 +83,8 @@ record DamageLinks(Lab lab, Variant variant, Sheet sheet, HealthComparison compa
         };
     }
 
-    /// Adds the checks that are lost because they need one of these.
-    List<String> withDependents(List<String> checks) {
+    /// Adds the checks that are lost because they need one of these, except those that are lost anyway.
+    List<String> withDependents(List<String> checks, Predicate<Check> lostAnyway) {
         List<String> all = new ArrayList<>(checks.stream().distinct().toList());
         for (int i = 0; i < all.size(); i++) {
             for (Check check : lab.checks()) {
@@ -132,7 +92,8 @@ record DamageLinks(Lab lab, Variant variant, Sheet sheet, HealthComparison compa
                         && !all.contains(check.id())
                         && sheet.verdict(check.id())
                                 .filter(verdict -> verdict.points() == 0)
-                                .isPresent()) {
+                                .isPresent()
+                        && !lostAnyway.test(check)) {
                     all.add(check.id());
                 }
             }
@@ -152,7 +113,7 @@ record DamageLinks(Lab lab, Variant variant, Sheet sheet, HealthComparison compa
                 .toList();
     }
 
-    private List<HealthReading> effectsOf(Collection<Loss> causes) {
+    List<HealthReading> effectsOf(Collection<Loss> causes) {
         return Stream.concat(
                         causes.stream(),
                         comparison.losses().stream()

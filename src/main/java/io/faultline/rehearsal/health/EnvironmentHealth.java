@@ -1,18 +1,24 @@
 package io.faultline.rehearsal.health;
 
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.VmId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.cluster.Failback;
 import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.StorageJob;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
+import io.faultline.lab.health.HealthFact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +28,10 @@ final class EnvironmentHealth {
 
     /// How much longer operations in progress may take; a storage repair can need a day.
     private static final Duration OPERATION_LIMIT = Duration.ofDays(3);
+
+    /// The damage that [#withRepaired] tries to undo.
+    static final Set<HealthFact> REPAIRABLE =
+            Set.of(HealthFact.HOST_ONLINE, HealthFact.NODE_ACTIVE, HealthFact.VM_ONLINE, HealthFact.REPLICATION);
 
     private final ForkBudget.Fork settled;
     private final List<VmFamily> families;
@@ -73,10 +83,33 @@ final class EnvironmentHealth {
 
     /// Returns the health after all cluster nodes are started and resumed.
     EnvironmentHealth withNodesInService() {
+        return at(returnToService(_ -> true).snapshot());
+    }
+
+    /// Returns the health after the damaged nodes, VMs and replications are started and resumed.
+    EnvironmentHealth withRepaired(List<HealthReading> damage) {
+        BiPredicate<HealthFact, String> isLost = (fact, name) ->
+                damage.stream().anyMatch(lost -> lost.fact() == fact && lost.name().equals(name));
+        ForkBudget.Fork fork = returnToService(node ->
+                isLost.test(HealthFact.HOST_ONLINE, node.name()) || isLost.test(HealthFact.NODE_ACTIVE, node.name()));
+        for (VmFamily family : families) {
+            VmId vm = family.active().id();
+            if (isLost.test(HealthFact.VM_ONLINE, family.original().title())) {
+                fork.submit(family.active().isPaused() ? new OperatorCommand.ResumeVm(vm) : new OperatorCommand.StartVm(vm));
+            }
+            if (isLost.test(HealthFact.REPLICATION, family.original().title()) && family.replication().isPresent()) {
+                fork.submit(new ReplicationCommand.ResumeReplication(vm, false, null));
+            }
+        }
+        return at(fork.snapshot());
+    }
+
+    private ForkBudget.Fork returnToService(Predicate<HostId> selected) {
         ForkBudget.Fork fork = new ForkBudget(eventLimit).fork(settled);
         List<HostId> nodes = fork.state().hosts().stream()
                 .map(Host::id)
                 .filter(fork.state()::isNode)
+                .filter(selected)
                 .toList();
         // The simulator refuses whichever of these commands a node does not need.
         nodes.forEach(node -> {
@@ -85,7 +118,7 @@ final class EnvironmentHealth {
         });
         fork.await(RUN_ON, state -> nodes.stream().allMatch(state::isMember));
         nodes.forEach(node -> fork.submit(new OperatorCommand.ResumeNode(node, Failback.NO_FAILBACK)));
-        return at(fork.snapshot());
+        return fork;
     }
 
     ForkBudget.Fork settled() {

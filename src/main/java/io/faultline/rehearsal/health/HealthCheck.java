@@ -13,6 +13,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Variant;
+import io.faultline.rehearsal.health.HealthComparison.Loss;
 import io.faultline.source.ProblemException;
 import java.util.List;
 import java.util.Optional;
@@ -84,11 +85,54 @@ public final class HealthCheck {
                 tests = new AcceptanceRunner(start, end, variant, console, eventLimit).run(lab);
                 judged = sheet.withTestResults(lab, tests);
             }
-            var grading = new HealthGrading(lab, variant, judged, comparison, tests, outages, now.state());
-            return grading.excusesFailedTests()
+            var grading = new HealthGrading(lab, variant, judged, comparison, tests, outages, now, Set.of());
+            HealthGrading graded = grading.excusesFailedTests()
                     ? grading.with(comparison.withUnexplained(failingWithAllNodes(before, end)))
                     : grading;
+            return !thorough || tests.stream().allMatch(TestResult::hasPassed)
+                    ? graded
+                    : ifFinished(() -> failingWhenRepaired(graded, end, console))
+                            .map(graded::withFailingAnyway)
+                            .orElse(graded);
         });
+    }
+
+    /// Repairs the damage on a fork, and returns the acceptance checks that this does not help and that no remaining
+    /// damage can explain.
+    private Set<String> failingWhenRepaired(HealthGrading grading, EnvironmentHealth end, TestConsole console) {
+        Lab lab = grading.lab();
+        var links = new DamageLinks(lab, grading.variant(), grading.sheet(), grading.comparison(), outages);
+        List<Loss> charged = grading.charged();
+        Set<String> checks = new TreeSet<>(links.checks(charged));
+        checks.removeIf(check -> !lab.check(check).orElseThrow().isAcceptance());
+        if (checks.isEmpty()
+                || charged.stream().noneMatch(loss -> EnvironmentHealth.REPAIRABLE.contains(loss.reading().fact()))) {
+            return Set.of();
+        }
+        EnvironmentHealth repaired = end.withRepaired(links.effectsOf(charged));
+        // What the start lacked too, such as a test of a half-built cluster, is no remaining consequence.
+        List<HealthReading.Key> remaining = HealthComparison.of(baseline(true), repaired).losses().stream()
+                .filter(loss -> !loss.added() || !loss.reading().fact().needsConfiguration())
+                .map(loss -> loss.reading().key())
+                .toList();
+        links.checks(charged.stream()
+                        .filter(loss -> !EnvironmentHealth.REPAIRABLE.contains(loss.reading().fact())
+                                || links.effectsOf(List.of(loss)).stream()
+                                .anyMatch(effect -> remaining.contains(effect.key())))
+                        .toList())
+                .forEach(checks::remove);
+        if (!checks.isEmpty()) {
+            List<TestResult> retests = new AcceptanceRunner(start, repaired, grading.variant(), console, eventLimit).run(lab);
+            for (int i = 0; i < retests.size(); i++) {
+                TestResult first = grading.tests().get(i);
+                TestResult second = retests.get(i);
+                if (second.outcome() == TestResult.Outcome.NOT_CHECKED || second.points() > first.points()) {
+                    checks.remove(first.check());
+                }
+            }
+            checks.removeIf(check -> retests.stream().allMatch(test -> !test.check().equals(check) || test.hasPassed()));
+        }
+        return checks;
     }
 
     /// Returns whether all acceptance tests of a lab would pass after a script. Lines that fail are skipped.

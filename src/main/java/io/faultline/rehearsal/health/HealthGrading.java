@@ -10,6 +10,7 @@ import io.faultline.grading.HealthResult.Deduction;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.TestResult;
 import io.faultline.grading.Verdict;
+import io.faultline.kernel.Snapshot;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Variant;
@@ -20,12 +21,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Turns a comparison into deductions, with the exceptions of a lab and the progress of an attempt.
+///
+/// @param failingAnyway the acceptance checks that earn no more once the damage is repaired
 public record HealthGrading(
         Lab lab,
         Variant variant,
@@ -33,7 +37,8 @@ public record HealthGrading(
         HealthComparison comparison,
         List<TestResult> tests,
         OutageHistory history,
-        FabricState submitted) {
+        Snapshot<FabricState> submitted,
+        Set<String> failingAnyway) {
 
     public HealthResult result() {
         boolean complete = tests.stream().noneMatch(test -> test.outcome() == TestResult.Outcome.NOT_CHECKED);
@@ -169,7 +174,11 @@ public record HealthGrading(
     }
 
     HealthGrading with(HealthComparison other) {
-        return new HealthGrading(lab, variant, sheet, other, tests, history, submitted);
+        return new HealthGrading(lab, variant, sheet, other, tests, history, submitted, failingAnyway);
+    }
+
+    HealthGrading withFailingAnyway(Set<String> checks) {
+        return new HealthGrading(lab, variant, sheet, comparison, tests, history, submitted, checks);
     }
 
     /// Returns whether a check is a required action that has never passed.

@@ -36,6 +36,8 @@ final class LevelDeductions {
     private final DamageLinks links;
     private final Map<Key, Cause> causes = new LinkedHashMap<>();
     private final List<UnmetTask> unmet = new ArrayList<>();
+    /// The losses of all deductions, and what led to them.
+    private final Set<Loss> allDamage = new LinkedHashSet<>();
 
     /// The same problem on several objects is one cause.
     private record Key(HealthFact fact, DamageLevel level, String aspect) {
@@ -76,6 +78,10 @@ final class LevelDeductions {
             cause(key).tasks().addAll(grading.repairsOf(loss));
         });
         addRequiredFacts(charged, keys);
+        Stream.concat(keys.keySet().stream(), unrepaired.stream()).forEach(loss -> {
+            allDamage.add(loss);
+            allDamage.addAll(comparison.rootCausesOf(loss));
+        });
 
         List<Deduction> deductions = new ArrayList<>();
         Map<HealthFact, Integer> counts = new EnumMap<>(HealthFact.class);
@@ -227,11 +233,25 @@ final class LevelDeductions {
         String text = (HealthText.describe(cause.losses().stream().map(Loss::reading)) + " "
                         + String.join(" ", cause.reasons()))
                 .strip();
-        List<String> checks =
-                links.withDependents(Stream.concat(cause.tasks().stream(), links.checks(cause.losses()).stream())
-                        .filter(check -> !links.wasUndoneSeparately(check, grading.submitted()))
-                        .toList());
-        return new Deduction(id, lead + text, level, new DamageOverlap(checks, links.constraints(cause.losses()), 0));
+        return new Deduction(
+                id, lead + text, level, new DamageOverlap(checksLostTo(cause), links.constraints(cause.losses()), 0));
+    }
+
+    /// Returns the checks that are linked to a cause and that only damage has failed.
+    private List<String> checksLostTo(Cause cause) {
+        var mistakes = new SeparateMistakes(grading, links.effectsOf(allDamage));
+        // An unfinished repair is the reason for its damage, whatever else the task lacks.
+        List<String> direct = Stream.concat(
+                        cause.tasks().stream(),
+                        links.checks(cause.losses()).stream().filter(check -> !mistakes.leftUnfinished(check)))
+                .filter(check -> !mistakes.undid(check))
+                .toList();
+        List<String> linked = links.withDependents(
+                Stream.concat(direct.stream(), links.checks(allDamage).stream()).toList(), _ -> false);
+        return links.withDependents(
+                direct,
+                check -> mistakes.undid(check.id())
+                        || check.needs().stream().anyMatch(need -> grading.isPending(need) && !linked.contains(need)));
     }
 
     private Cause cause(Key key) {
