@@ -97,8 +97,7 @@ public final class RemedySizer {
                         .stream()
                         .toList();
             case ADD_SHARED_STORAGE -> List.of(Remedies.sharedStorage(context.topology));
-            case REPLICATE_VOLUMES ->
-                setting("Replicate the volumes to the second site with Storage Replica", COPIED_DISKS, true);
+            case REPLICATE_VOLUMES -> List.of(replicateVolumes());
             case MOVE_TO_POOL -> setting("Move the VMs from the shared storage to the pool", SHARED_STORAGE, false);
             case ADD_DRIVES -> storage.moreCapacity();
             case ADD_CACHE_DRIVES -> storage.moreCache();
@@ -146,6 +145,18 @@ public final class RemedySizer {
 
     private static <T> List<Change> setting(String text, ScenarioField<T> field, T value) {
         return List.of(Change.of(Piece.SETTING, text, field, value));
+    }
+
+    /// Records that the volumes are those of a pool if the scenario leaves that open. An assumed SAN would otherwise
+    /// count as replicated too.
+    private Change replicateVolumes() {
+        boolean settlesStorage = context.isPooled() && context.values.given().sharedStorage() == Told.UNKNOWN;
+        Change change = Change.of(
+                Piece.SETTING,
+                "Replicate the " + (settlesStorage ? "pool's " : "") + "volumes to the second site with Storage Replica",
+                COPIED_DISKS,
+                true);
+        return settlesStorage ? change.and(SHARED_STORAGE, false) : change;
     }
 
     /// Equal all-flash rooms without a SAN become a campus cluster by configuration alone.
