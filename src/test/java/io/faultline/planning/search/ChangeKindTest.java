@@ -81,7 +81,6 @@ class ChangeKindTest {
                 for (Change change : design.changes()) {
                     assertThat(change.kind()).as(change.text()).isNotEqualTo(ChangeKind.OTHER_SETTING);
                     if (change.isOnBill()
-                            && !isOrderedWithNewSite(change, design)
                             && Collections.disjoint(
                                     billed, LINES.getOrDefault(change.kind(), List.of(PurchaseKind.PROJECT)))) {
                         unlisted.add(seed + ": " + change.text());
@@ -90,19 +89,5 @@ class ChangeKindTest {
             }
         }
         assertThat(unlisted).isEmpty();
-    }
-
-    /// A new site has no hosts to upgrade, so they are ordered with the required memory.
-    private static boolean isOrderedWithNewSite(Change change, DesignResult design) {
-        List<Long> ordered = design.bill().lines().stream()
-                .filter(line -> line.kind() == PurchaseKind.HOST && !line.primarySite())
-                .map(line -> line.sizes().bytes())
-                .toList();
-        return design.design().values().isProposed(ScenarioField.SECOND_SITE)
-                && change.values()
-                        .get(ScenarioField.SECOND_SITE_HOST_MEMORY)
-                        .map(List::of)
-                        .filter(ordered::equals)
-                        .isPresent();
     }
 }

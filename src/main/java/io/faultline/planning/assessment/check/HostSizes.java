@@ -3,17 +3,22 @@ package io.faultline.planning.assessment.check;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.ChangeKind;
+import io.faultline.planning.result.verdict.ChangeSite;
+import io.faultline.planning.result.verdict.ChangeSubject;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.units.Plural;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.function.ToLongFunction;
 
-/// The memory of the hosts at one site of a design, which differs between hosts only if they are from an inventory.
+/// The size of the hosts at one site of a design, which differs between hosts only if they are from an inventory.
 public record HostSizes(InfrastructureDesign design, boolean primarySite) {
 
     public ScenarioField<Long> field() {
@@ -42,6 +47,9 @@ public record HostSizes(InfrastructureDesign design, boolean primarySite) {
 
     /// Returns the change after which every host has at least this much memory.
     public Change upgrade(long bytes) {
+        if (areOrderedWithSite()) {
+            return orderWith(Piece.MEMORY, Phrases.size(bytes) + " of memory", field(), bytes);
+        }
         String where = primarySite ? "" : " at the second site";
 
         long smaller = design.hosts().stream()
@@ -55,6 +63,30 @@ public record HostSizes(InfrastructureDesign design, boolean primarySite) {
                                 + Phrases.size(bytes);
         return Change.of(
                 Piece.MEMORY, "Upgrade " + hosts + " to " + Phrases.size(bytes) + " of memory", field(), bytes);
+    }
+
+    /// Returns the change after which every host has this many cores.
+    public Change equipWithCores(int cores) {
+        ScenarioField<Integer> field = primarySite ? ScenarioField.HOST_CORES : ScenarioField.SECOND_SITE_HOST_CORES;
+        String where = primarySite ? "" : " at the second site";
+        return areOrderedWithSite()
+                ? orderWith(Piece.PROCESSORS, cores + " cores", field, cores)
+                : Change.of(Piece.PROCESSORS, "Equip each host" + where + " with " + cores + " cores", field, cores);
+    }
+
+    /// A site that does not exist yet has no hosts to upgrade, even if the scenario describes them.
+    private boolean areOrderedWithSite() {
+        return !primarySite && design.values().isProposed(ScenarioField.SECOND_SITE);
+    }
+
+    private static <T> Change orderWith(Piece piece, String part, ScenarioField<T> field, T value) {
+        return new Change(
+                piece,
+                "Order each host for the second site with " + part,
+                List.of(),
+                new ChangeSubject(ChangeKind.HOSTS, ChangeSite.SECOND, field.key()),
+                Holdings.UNKNOWN.with(field, value),
+                List.of());
     }
 
     public LongSummaryStatistics sizes(ToLongFunction<DesignHost> size) {

@@ -123,6 +123,7 @@ public final class Remedies {
         String text = context.values
                 .given()
                 .get(field)
+                .filter(_ -> primarySite || !context.isSecondSiteProposed())
                 .map(now -> "Add " + Plural.of(total - now, "host") + size + where + " (" + total + " in total)")
                 .orElse("Provide " + Plural.of(total, "host") + size + where);
         return Change.of(

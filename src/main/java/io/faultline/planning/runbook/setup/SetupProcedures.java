@@ -1,6 +1,7 @@
 package io.faultline.planning.runbook.setup;
 
 import io.faultline.advisor.Piece;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.result.bill.BillLine;
@@ -169,7 +170,9 @@ public final class SetupProcedures {
         changes.stream()
                 .filter(change -> isPrecondition(change)
                         && (!change.isPurchase()
-                                || (change.kind() == ChangeKind.HOSTS && change.piece() == Piece.PROCESSORS)))
+                                || (change.kind() == ChangeKind.HOSTS
+                                        && change.piece() == Piece.PROCESSORS
+                                        && !change.values().has(ScenarioField.SECOND_SITE_HOST_CORES))))
                 .forEach(change -> conditions.add("Completed: " + change.text() + "."));
         return conditions.stream();
     }

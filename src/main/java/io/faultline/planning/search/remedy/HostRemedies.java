@@ -88,12 +88,7 @@ final class HostRemedies {
                         now / CORE_STEP * CORE_STEP,
                         CORE_STEP,
                         MOST_CORES,
-                        cores -> Change.of(
-                                Piece.PROCESSORS,
-                                "Equip each host" + (primary ? "" : " at the second site") + " with " + cores
-                                        + " cores",
-                                field,
-                                (int) cores)));
+                        cores -> site.equipWithCores((int) cores)));
         return request.cheapestFirst(
                 Stream.concat(acceptsHosts() ? moreHosts().stream() : Stream.empty(), processors.stream())
                         .toList());
