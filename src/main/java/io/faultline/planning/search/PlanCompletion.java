@@ -1,26 +1,59 @@
 package io.faultline.planning.search;
 
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.facts.Remedy;
+import io.faultline.planning.assessment.check.CheckContext;
+import io.faultline.planning.assessment.check.Remedies;
+import io.faultline.planning.assessment.check.ReplicationLink;
 import io.faultline.planning.assessment.check.Requirement;
+import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Adds to a shortlisted plan what no requirement asks for, but every order needs: current processors in added hosts,
-/// and a quorum witness. It runs after the ranking, and drops an addition that would make a check worse.
+/// a quorum witness, and the replication frequency for which a new link is sized. It runs after the ranking, and
+/// drops an addition that would make a check worse.
 final class PlanCompletion {
 
     private PlanCompletion() {}
 
     static DesignPlan complete(DesignPlan plan) {
-        return plan.design().technologies().isEmpty() ? plan : withWitness(withCurrentProcessors(plan));
+        return plan.design().technologies().isEmpty()
+                ? plan
+                : withSizingFrequency(withWitness(withCurrentProcessors(plan)));
+    }
+
+    private static DesignPlan withSizingFrequency(DesignPlan plan) {
+        CheckContext context = plan.context();
+        if (context.values.isStated(ScenarioField.REPLICATION_FREQUENCY)) {
+            return plan;
+        }
+        return Stream.of(ReplicaTarget.SECONDARY_SITE, ReplicaTarget.AZURE_REGION)
+                .flatMap(target -> ReplicationLink.to(target, plan.design(), context.limits).stream())
+                .flatMap(link -> plan.changes().stream()
+                        .filter(change -> change.values().has(link.field()) && link.needsSizingFrequency(context)))
+                .findFirst()
+                .map(order -> withFrequencyFor(order, plan))
+                .filter(other -> other.isAsGoodAs(plan))
+                .orElse(plan);
+    }
+
+    /// The setting has the causes of the link's order, and serves the same needs.
+    private static DesignPlan withFrequencyFor(Change order, DesignPlan plan) {
+        Change setting = Remedies.frequency(ReplicationLink.sizingFrequency(plan.context()))
+                .withCauses(order.causes());
+        Map<String, Set<Need>> needs = new HashMap<>(plan.needsByTopic());
+        needs.put(setting.topic(), needs.getOrDefault(order.topic(), Set.of()));
+        return plan.with(setting).serving(needs);
     }
 
     /// Adds the witness that a rule advises.

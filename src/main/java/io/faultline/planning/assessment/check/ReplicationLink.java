@@ -12,6 +12,7 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.GroupFigure;
 import io.faultline.planning.design.InfrastructureDesign;
@@ -151,10 +152,18 @@ public record ReplicationLink(
                 .orElseGet(() -> requiredAfterGrowth(context));
     }
 
-    /// Returns the frequency that [#requiredAfterGrowth] assumes.
+    /// Returns the frequency that [#requiredAfterGrowth] assumes. Windows Server 2012 has only the default one.
     public static Duration sizingFrequency(CheckContext context) {
-        return new PlanningValues(context.design, context.limits)
-                .given(REPLICATION_FREQUENCY, ProductLimit.REPLICA_SHORTEST_FREQUENCY);
+        ProductLimit<Duration> shortest = context.values.get(ScenarioField.WINDOWS) == WindowsVersion.WS2012
+                ? ProductLimit.REPLICA_DEFAULT_FREQUENCY
+                : ProductLimit.REPLICA_SHORTEST_FREQUENCY;
+        return new PlanningValues(context.design, context.limits).given(REPLICATION_FREQUENCY, shortest);
+    }
+
+    /// Returns whether the link is fast enough after growth at the [#sizingFrequency], but not as configured.
+    public boolean needsSizingFrequency(CheckContext context) {
+        return requiredAfterGrowthAsConfigured(context) > bitsPerSecond
+                && requiredAfterGrowth(context) <= bitsPerSecond;
     }
 
     private static double growth(ReplicationLoad load, CheckContext context) {

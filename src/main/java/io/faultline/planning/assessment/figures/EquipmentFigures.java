@@ -97,9 +97,9 @@ record EquipmentFigures(DesignFigures figures, CheckContext context, Infrastruct
         ReplicationLink.to(target, design, context.limits)
                 .filter(link -> link.carries() == Told.YES
                         && !context.values.isProposed(link.field())
-                        && link.requiredAfterGrowth(context) > link.required())
+                        && link.requiredAfterGrowthAsConfigured(context) > link.required())
                 .ifPresent(link -> figures.add(
-                        new LinkGrowth(link.name(), link.bitsPerSecond(), link.requiredAfterGrowth(context)),
+                        new LinkGrowth(link.name(), link.bitsPerSecond(), link.requiredAfterGrowthAsConfigured(context)),
                         requirement -> target == ReplicaTarget.SECONDARY_SITE
                                 ? requirement.usesSecondSite()
                                 : requirement.uses(Technology.AZURE_SITE_RECOVERY)));

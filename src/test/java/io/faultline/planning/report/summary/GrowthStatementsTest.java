@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.assessment.purchase.PurchaseList;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.InventoryVm;
@@ -13,6 +14,7 @@ import io.faultline.planning.result.WeakPoints;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.hardware.CapacitySum;
+import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.workshop.edit.ScenarioProperty;
 import java.util.List;
@@ -20,6 +22,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
 class GrowthStatementsTest {
@@ -38,6 +42,36 @@ class GrowthStatementsTest {
                         "59 Mbit/s today and 73 Mbit/s after growth (60 Mbit/s if it then runs every 30 s)."));
         assertThat(notes(SITE.replace("azure: no", "azure: no, replicationFrequency: 5m")))
                 .anyMatch(note -> note.endsWith("59 Mbit/s today and 73 Mbit/s after growth."));
+    }
+
+    @Test
+    void anOwnedLinkIsJudgedAtTheFrequencyOfTheDesign() {
+        assertThat(growthLimits(SITE.replace("40Mbit/s", "72Mbit/s")))
+                .singleElement()
+                .asString()
+                .contains("it has 72 Mbit/s and will need 73 Mbit/s");
+        assertThat(growthLimits(SITE.replace("40Mbit/s", "73Mbit/s"))).isEmpty();
+        assertThat(growthLimits(SITE.replace("40Mbit/s", "72Mbit/s, replicationFrequency: 30s")))
+                .isEmpty();
+    }
+
+    /// At 12 MB/s, 100 Mbit/s suffices today, but after growth only every 30 s, which 2012 does not offer.
+    @ParameterizedTest
+    @CsvSource({
+        "8, growthPercent: 25, 100, 300",
+        "12, growthPercent: 0, 100, 300",
+        "12, growthPercent: 25, 100, 30",
+        "12, 'growthPercent: 25, replicationFrequency: 5m', 200, 300",
+        "12, 'growthPercent: 25, windows: 2012', 200, 300"
+    })
+    void anOrderedLinkSufficesAfterGrowthAtTheFrequencyOfTheDesign(int peak, String keys, long megabits, long seconds) {
+        String yaml = SITE.replace("8MB/s", peak + "MB/s").replace("growthPercent: 25", keys);
+        var design = recommend(yaml).design();
+
+        assertThat(design.get(ScenarioField.BETWEEN_SITES)).isEqualTo(megabits * 1_000_000);
+        assertThat(design.get(ScenarioField.REPLICATION_FREQUENCY)).hasSeconds(seconds);
+        assertThat(assessor.assess(design.scenario()).recommended().limits())
+                .noneMatch(check -> check.rule().equals("DRP-020"));
     }
 
     @Test
@@ -66,6 +100,13 @@ class GrowthStatementsTest {
     private static String storageSum(long gibibytes) {
         long bytes = gibibytes << 30;
         return new CapacitySum(CapacitySum.Resource.STORAGE, bytes, 0, bytes / 4, "25%", 0, 0, 0).text();
+    }
+
+    private List<String> growthLimits(String yaml) {
+        return recommend(yaml).limits().stream()
+                .filter(check -> check.rule().equals("DRP-020"))
+                .map(Check::text)
+                .toList();
     }
 
     private List<String> notes(String yaml) {
