@@ -12,6 +12,7 @@ import io.faultline.planning.assessment.purchase.Purchases;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
+import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.Arrays;
 import java.util.List;
@@ -78,9 +79,19 @@ class ArchitecturePropertiesTest {
 
         DesignResult owned = ASSESSOR.assess(Scenario.of("owned.yaml", text)).recommended();
 
+        // No scenario key states the update that a campus cluster needs, so it remains the only condition.
+        boolean campus = owned.design().topology().campus();
+        assertThat(owned.requirements().stream()
+                        .flatMap(verdict -> verdict.trace().stream())
+                        .filter(Check::isLimit)
+                        .map(Check::rule)
+                        .distinct())
+                .as(text)
+                .containsExactlyElementsOf(campus ? List.of("DST-016") : List.of());
+        assertThat(owned.requirements()).as(text).allMatch(verdict -> verdict.conditions().isEmpty());
         assertThat(owned.state())
                 .as("%s %s %s for %s", owned.title(), Assessments.changes(owned), Assessments.questions(owned), text)
-                .isEqualTo(VerdictState.MET);
+                .isEqualTo(campus ? VerdictState.MET_IF : VerdictState.MET);
         assertThat(owned.architecture().type())
                 .as(text)
                 .isEqualTo(proposal.architecture().type());
