@@ -126,7 +126,7 @@ public final class AdviceSummary {
                 "Changes",
                 design.changes().stream()
                         .sorted(Comparator.comparing(change -> !change.values().has(SECOND_SITE)))
-                        .map(AdviceSummary::change));
+                        .map(this::change));
         String further = PurchaseSummary.implied(design);
         if (!further.isEmpty()) {
             paragraph("Also buy: " + further + ".");
@@ -179,9 +179,9 @@ public final class AdviceSummary {
     }
 
     /// An upgrade of something that the customer owns needs its reason.
-    private static String change(Change change) {
+    private String change(Change change) {
         boolean upgrade = change.kind() == ChangeKind.LINK || change.kind() == ChangeKind.HOST_PARTS;
-        return change.text() + "." + (upgrade && !change.reason().isEmpty() ? " Reason: " + change.reason() : "");
+        return change.text() + "." + DesignCondition.remarkIfOptional(change, design.requirements()) + (upgrade && !change.reason().isEmpty() ? " Reason: " + change.reason() : "");
     }
 
     /// Workloads with the same result share a line.

@@ -102,13 +102,7 @@ final class DesignConditions {
 
     private static DesignCondition markIfOptional(
             DesignCondition condition, Change witness, List<RequirementVerdict> requirements) {
-        boolean optional = witness.causes().stream()
-                        .noneMatch(
-                                cause -> cause.result() == CheckOutcome.FAILED || cause.result() == CheckOutcome.OPEN)
-                && requirements.stream()
-                        .flatMap(verdict -> verdict.conditions().stream())
-                        .noneMatch(change -> change.kind() == ChangeKind.WITNESS);
-        String detail = condition.detail() + (optional ? " Recommended; no verdict depends on it." : "");
+        String detail = condition.detail() + DesignCondition.remarkIfOptional(witness, requirements);
         return new DesignCondition(condition.kind(), condition.text(), detail, condition.rule(), condition.fields());
     }
 

@@ -1,5 +1,6 @@
 package io.faultline.planning.result.verdict;
 
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
@@ -51,6 +52,15 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
                 .get(ScenarioField.RESILIENCY)
                 .map(type -> "Create the volumes as " + type + ".")
                 .map(text -> new DesignCondition(Kind.CHANGE, text, text, rule, List.of()));
+    }
+
+    /// Returns the sentence to append to a witness that is only advised; empty for any other change.
+    public static String remarkIfOptional(Change change, List<RequirementVerdict> requirements) {
+        boolean optional = change.kind() == ChangeKind.WITNESS
+                && change.causes().stream().noneMatch(cause -> cause.result() == CheckOutcome.FAILED || cause.result() == CheckOutcome.OPEN)
+                && requirements.stream().flatMap(verdict -> verdict.conditions().stream())
+                        .noneMatch(needed -> needed.kind() == ChangeKind.WITNESS);
+        return optional ? " Recommended; no verdict depends on it." : "";
     }
 
     /// Returns the condition with a clause after its short sentence.

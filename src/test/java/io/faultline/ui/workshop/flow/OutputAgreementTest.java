@@ -40,8 +40,9 @@ class OutputAgreementTest extends FlowFixture {
         super(beans);
     }
 
+    /// Seed 25 has a witness that is only advised.
     static LongStream seeds() {
-        return LongStream.range(0, Sweep.of(9, 300));
+        return LongStream.concat(LongStream.range(0, Sweep.of(9, 300)), LongStream.of(25)).distinct();
     }
 
     /// Every third scenario asks for new hosts, which are then no condition.
