@@ -1,5 +1,7 @@
 package io.faultline.planning.search;
 
+import java.util.List;
+import io.faultline.planning.result.verdict.ChangeSubject;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
@@ -49,8 +51,9 @@ final class PlanCompletion {
 
     /// The setting has the causes of the link's order, and serves the same needs.
     private static DesignPlan withFrequencyFor(Change order, DesignPlan plan) {
-        Change setting = Remedies.frequency(ReplicationLink.sizingFrequency(plan.context()))
-                .withCauses(order.causes());
+        Change frequency = Remedies.frequency(ReplicationLink.sizingFrequency(plan.context()));
+        var setting = new Change(frequency.piece(), frequency.text(), order.causes(),
+                new ChangeSubject(frequency.kind(), frequency.subject().site(), Change.SIZING_FREQUENCY), frequency.values(), List.of());
         Map<String, Set<Need>> needs = new HashMap<>(plan.needsByTopic());
         needs.put(setting.topic(), needs.getOrDefault(order.topic(), Set.of()));
         return plan.with(setting).serving(needs);

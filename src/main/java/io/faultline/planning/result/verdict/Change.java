@@ -49,6 +49,9 @@ public record Change(
             Holdings.UNKNOWN,
             List.of());
 
+    /// The topic of the replication frequency that is set only because an ordered link is sized for it.
+    public static final String SIZING_FREQUENCY = "sizingFrequency";
+
     /// Puts every change after its prerequisites.
     public static final Comparator<Change> IN_SETUP_ORDER = Comparator.comparing(Change::kind);
 

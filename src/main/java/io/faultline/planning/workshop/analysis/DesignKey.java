@@ -1,5 +1,6 @@
 package io.faultline.planning.workshop.analysis;
 
+import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.design.DesignHost;
@@ -88,6 +89,9 @@ public record DesignKey(SortedSet<String> technologies, String configuration, St
                 // Stored keys were built before designs changed the site link.
                 .filter(field -> !field.equals(ScenarioField.SITE_LINK_INTERVAL)
                         && !field.equals(ScenarioField.SITE_LINK_NOTIFICATION))
+                // Nor did Storage Replica state the kind of storage, which the configuration has anyway.
+                .filter(field -> !field.equals(ScenarioField.SHARED_STORAGE)
+                        || assessed.changes().stream().noneMatch(change -> change.kind() == ChangeKind.STORAGE_REPLICA && change.values().has(field)))
                 .map(field -> field.key() + "=" + design.get(field));
         return Integer.toHexString(
                 Stream.concat(coverage, changes).sorted().toList().hashCode());

@@ -1,5 +1,6 @@
 package io.faultline.planning.report.summary;
 
+import io.faultline.planning.workshop.analysis.DesignKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
@@ -72,6 +73,14 @@ class GrowthStatementsTest {
         assertThat(design.get(ScenarioField.REPLICATION_FREQUENCY)).hasSeconds(seconds);
         assertThat(assessor.assess(design.scenario()).recommended().limits())
                 .noneMatch(check -> check.rule().equals("DRP-020"));
+    }
+
+    @Test
+    void theFrequencyForAnOrderedLinkIsNoPartOfAStoredDesignKey() {
+        String yaml = SITE.replace("8MB/s", "12MB/s");
+
+        assertThat(DesignKey.of(recommend(yaml)).variant())
+                .isEqualTo(DesignKey.of(recommend(yaml.replace("growthPercent: 25", "growthPercent: 25, replicationFrequency: 30s"))).variant());
     }
 
     @Test
