@@ -6,6 +6,7 @@ import io.faultline.source.YamlNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -108,6 +109,11 @@ public final class ProductLimits {
 
     public <T> T get(ProductLimit<T> limit) {
         return limit.cast(entry(limit).value());
+    }
+
+    /// Returns the value of a limit if it differs from the shipped one.
+    public <T> Optional<T> changed(ProductLimit<T> limit) {
+        return Optional.of(get(limit)).filter(value -> !value.equals(shipped().get(limit)));
     }
 
     /// Returns the link that documents a limit, or an empty string for a chosen planning value.

@@ -42,7 +42,7 @@ record InventoryAdvice(
             Path scenarioFile, Scenario scenario, Inventory inventory, EnvironmentOptions options, Advisor advisor) {
         requireMatch(scenarioFile, scenario);
         ProductLimits limits = advisor.library().limits();
-        InventoryClusters clusters = InventoryClusters.of(inventory);
+        InventoryClusters clusters = InventoryClusters.of(inventory, limits);
         Environment environment = clusters.environment(options, scenario);
         List<String> names = clusters.summaries().stream()
                 .map(InventoryClusters.Summary::name)

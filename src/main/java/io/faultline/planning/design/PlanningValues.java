@@ -57,8 +57,7 @@ public record PlanningValues(InfrastructureDesign design, ProductLimits limits) 
 
     /// Returns whether neither the scenario nor a rule folder sets the value.
     public <T> boolean isDefault(ScenarioField<T> field, ProductLimit<T> planningValue) {
-        return !design.values().isStated(field)
-                && limits.get(planningValue).equals(ProductLimits.shipped().get(planningValue));
+        return !design.values().isStated(field) && limits.changed(planningValue).isEmpty();
     }
 
     /// Returns the cores per host. A second site is taken to have hosts like the primary site.

@@ -16,6 +16,7 @@ import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
@@ -53,6 +54,7 @@ final class EnvironmentBuilder {
     private final ClusterMembers members;
     private final Scenario scenario;
     private final NameSpaces names;
+    private final ProductLimits limits;
     private final Holdings have;
     private final StorageResolver storage;
     private final ImportRemarks remarks = new ImportRemarks();
@@ -60,11 +62,12 @@ final class EnvironmentBuilder {
     /// The names that must be unique across the environments of one blueprint.
     record NameSpaces(UniqueNames computers, UniqueNames volumes) {}
 
-    EnvironmentBuilder(Inventory inventory, ClusterMembers members, Scenario scenario, NameSpaces names) {
+    EnvironmentBuilder(Inventory inventory, ClusterMembers members, Scenario scenario, NameSpaces names, ProductLimits limits) {
         this.inventory = inventory;
         this.members = members;
         this.scenario = scenario;
         this.names = names;
+        this.limits = limits;
         storage = new StorageResolver(inventory, members, remarks);
         Holdings read = storage.values().overriddenBy(members.cluster().have());
         if (read.has(ScenarioField.CAPACITY_DRIVE_SIZE) && !scenario.have().has(ScenarioField.CAPACITY_DRIVE_SIZE)) {
@@ -77,7 +80,7 @@ final class EnvironmentBuilder {
     /// @param second the cluster that is the second site
     Environment build(boolean includePoweredOff, Optional<ClusterMembers> second) {
         var vms = new VmSelection(
-                inventory.source(), members.vms(), includePoweredOff, scenario.withHoldings(have), remarks);
+                inventory.source(), members.vms(), includePoweredOff, scenario.withHoldings(have), limits, remarks);
         List<EnvironmentHost> hosts = hosts(vms);
         InventoryCluster cluster = cluster(hosts, vms.included);
         if (second.isPresent() && !hosts.getFirst().site().isEmpty()) {
@@ -86,13 +89,13 @@ final class EnvironmentBuilder {
         }
         Optional<RecoverySite> recovery = second.filter(
                         _ -> hosts.getFirst().site().isEmpty())
-                .map(other -> RecoverySite.of(inventory, other, includePoweredOff, names.computers(), remarks));
+                .map(other -> RecoverySite.of(inventory, other, includePoweredOff, names.computers(), limits, remarks));
         var replicas = new ReplicaResolver(inventory, vms, hosts, cluster, recovery, names.computers(), remarks);
         StorageResolver.Volumes volumes = storage.resolve(cluster, hosts, vms, names.volumes());
         remarkOnSettings(
                 cluster, hosts, vms.included, recovery.map(RecoverySite::values).orElse(Holdings.UNKNOWN));
         remarks.assume("In the failure results, VM load balancing is off, and each host of known size keeps "
-                + Units.size(have.hostReserveBytes(ProductLimits.shipped()))
+                + Units.size(have.hostReserveBytes(limits))
                 + (have.has(ScenarioField.HOST_MEMORY_RESERVE) ? "" : " (by default)")
                 + " of memory for itself, or what its VMs leave if that is less.");
         var actual = new ActualEnvironmentBuilder(
@@ -104,8 +107,8 @@ final class EnvironmentBuilder {
                 replicas,
                 inventory.source().isVmware());
         InfrastructureDesign current =
-                CurrentDesign.of(new InventoryScenario(actual, true).apply(scenario, remarks), ProductLimits.shipped());
-        Scenario inScope = new InventoryScenario(actual, false).apply(scenario, remarks);
+                CurrentDesign.of(new InventoryScenario(actual, true, limits).apply(scenario, remarks), limits);
+        Scenario inScope = new InventoryScenario(actual, false, limits).apply(scenario, remarks);
         if (inventory.source().isVmware() && !scenario.target().is(TargetHardware.Strategy.REPLACE)) {
             // No VM migrates live from ESXi to the planned hosts. A replacement reads their processor, but compares
             // none.
@@ -143,7 +146,7 @@ final class EnvironmentBuilder {
                 load[host] += vms.memory.of(vm);
             }
         }
-        return new HostResolver(have, vms.memory, remarks)
+        return new HostResolver(have, vms.memory, limits, remarks)
                 .resolve(
                         members.title(),
                         members.hosts(),
@@ -169,6 +172,10 @@ final class EnvironmentBuilder {
             }
         } else if (members.divided()) {
             remarks.warn("A failover cluster has at most 64 nodes, so " + read.name() + " is divided into parts.");
+            // Stored answers refer to the names of the parts, so a rule folder must not change them.
+            limits.changed(ProductLimit.CLUSTER_NODES)
+                    .ifPresent(nodes -> remarks.warn("The division does not follow the rule folder's limit of " + nodes
+                            + " nodes. To divide the hosts differently, change their cluster names in the inventory."));
         }
         if (clustered && hosts.size() > InventoryClusters.MAX_NODES) {
             throw ProblemException.of(Problem.at(
@@ -190,7 +197,7 @@ final class EnvironmentBuilder {
         boolean twoSites = have.overriddenBy(secondSite).told(SECOND_SITE) == Told.YES;
         List<ScenarioField<?>> needed = new ArrayList<>(List.of(WINDOWS, GUEST_BOOT, STORAGE_NETWORK));
         assumeUnless(WINDOWS, "Windows Server 2025 is assumed.");
-        assumeUnless(GUEST_BOOT, "Each VM is assumed to boot in 45 s.");
+        assumeUnless(GUEST_BOOT, "Each VM is assumed to boot in " + Units.duration(limits.get(ProductLimit.GUEST_BOOT)) + ".");
         assumeUnless(STORAGE_NETWORK, "The network between the hosts is assumed to run at 10 Gbit/s.");
         if (!cluster.storageSpacesDirect()) {
             needed.add(SHARED_STORAGE);

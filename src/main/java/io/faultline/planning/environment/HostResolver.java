@@ -7,6 +7,7 @@ import static io.faultline.advisor.ScenarioField.PROCESSORS;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProcessorName;
+import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.planning.environment.ClusterMembers.NamedHost;
 import io.faultline.planning.inventory.InventoryHost;
@@ -33,11 +34,13 @@ final class HostResolver {
 
     private final Holdings answers;
     private final VmFigure vmMemory;
+    private final ProductLimits limits;
     private final ImportRemarks remarks;
 
-    HostResolver(Holdings answers, VmFigure vmMemory, ImportRemarks remarks) {
+    HostResolver(Holdings answers, VmFigure vmMemory, ProductLimits limits, ImportRemarks remarks) {
         this.answers = answers;
         this.vmMemory = vmMemory;
+        this.limits = limits;
         this.remarks = remarks;
     }
 
@@ -52,7 +55,7 @@ final class HostResolver {
                 .min(Long::compare)
                 .filter(bytes -> bytes >= fullestHost);
         long assumedMemory = smallestKnown.orElse(Math.ceilDiv(
-                        needed + Math.max(1, answers.hostReserveBytes(ProductLimits.shipped())), MEMORY_STEP)
+                        needed + Math.max(1, answers.hostReserveBytes(limits)), MEMORY_STEP)
                 * MEMORY_STEP);
         boolean hasSites =
                 hosts.stream().map(host -> host.source().site()).distinct().count() > 1;
@@ -90,11 +93,13 @@ final class HostResolver {
 
     private List<NamedHost> assumedHosts(String cluster, UniqueNames names) {
         remarks.ask(HOSTS);
-        long size = answers.get(HOST_MEMORY).orElse(Math.max(USUAL_MEMORY, 2 * vmMemory.largest()));
+        long usual = limits.changed(ProductLimit.HOST_MEMORY).orElse(USUAL_MEMORY);
+        long size = answers.get(HOST_MEMORY).orElse(Math.max(usual, 2 * vmMemory.largest()));
         // Each host leaves room for the largest VM, but any VMs can be packed so that hosts are half full.
         long usable = Math.max(MEMORY_STEP / 4, size - Math.min(vmMemory.largest(), size / 2));
         long needed = Math.min(Math.ceilDiv(vmMemory.total(), usable), vmMemory.count());
-        int count = answers.get(HOSTS).orElse(Math.clamp(needed + 1, USUAL_HOSTS, InventoryClusters.MAX_NODES));
+        int most = Math.min(InventoryClusters.MAX_NODES, limits.get(ProductLimit.CLUSTER_NODES));
+        int count = answers.get(HOSTS).orElse(Math.clamp(needed + 1, Math.min(USUAL_HOSTS, most), most));
         if (!answers.has(HOSTS)) {
             remarks.assume("The inventory names no hosts. " + count + " hosts are assumed.");
         }

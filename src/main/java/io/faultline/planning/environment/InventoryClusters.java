@@ -1,5 +1,6 @@
 package io.faultline.planning.environment;
 
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.ClusterMembers.NamedHost;
 import io.faultline.planning.environment.ClusterMembers.NamedVm;
@@ -31,6 +32,7 @@ public final class InventoryClusters {
     private static final String UNNAMED = "No cluster name";
 
     private final Inventory inventory;
+    private final ProductLimits limits;
     private final List<ClusterMembers> clusters = new ArrayList<>();
     private final UniqueNames hostNames = UniqueNames.ofComputers("Host");
     private final UniqueNames titles = UniqueNames.ofLabels("Cluster");
@@ -40,8 +42,9 @@ public final class InventoryClusters {
     /// @param vms all entries, including those that are left out
     public record Summary(String name, int hosts, int vms) {}
 
-    private InventoryClusters(Inventory inventory) {
+    private InventoryClusters(Inventory inventory, ProductLimits limits) {
         this.inventory = inventory;
+        this.limits = limits;
         Map<String, List<InventoryHost>> hosts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Map<String, String> clusterOfHost = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (InventoryHost host : inventory.hosts()) {
@@ -70,15 +73,21 @@ public final class InventoryClusters {
         clusters.sort(Comparator.comparingInt(cluster -> -cluster.vms().size()));
     }
 
+    /// Groups an inventory where no rule folder is in use, or no environment is built.
+    public static InventoryClusters of(Inventory inventory) {
+        return of(inventory, ProductLimits.shipped());
+    }
+
     /// Groups the hosts and VMs of an inventory.
     ///
+    /// @param limits supply the values that its environments assume
     /// @throws ProblemException if the inventory has no VMs
-    public static InventoryClusters of(Inventory inventory) {
+    public static InventoryClusters of(Inventory inventory, ProductLimits limits) {
         if (inventory.vms().isEmpty()) {
             throw ProblemException.of(Problem.at("the inventory", 0, "", "No VMs were found.")
                     .maybe("Add the file that lists the VMs, such as the vInfo sheet or an export of Get-VM."));
         }
-        return new InventoryClusters(inventory);
+        return new InventoryClusters(inventory, limits);
     }
 
     private void add(String name, List<InventoryHost> listed, List<NamedVm> vms) {
@@ -178,7 +187,7 @@ public final class InventoryClusters {
     /// @throws ProblemException if there is no such cluster, or the scenario cannot apply to it
     public Environment environment(EnvironmentOptions options, Scenario scenario) {
         ClusterMembers members = options.cluster().isEmpty() ? clusters.getFirst() : find(options.cluster());
-        return new EnvironmentBuilder(inventory, members, scenario, names())
+        return new EnvironmentBuilder(inventory, members, scenario, names(), limits)
                 .build(options.includePoweredOff(), secondSite(members, options.secondSite()));
     }
 
@@ -201,7 +210,7 @@ public final class InventoryClusters {
     public List<Environment> environments(boolean includePoweredOff, Scenario scenario) {
         EnvironmentBuilder.NameSpaces names = names();
         return clusters.stream()
-                .map(members -> new EnvironmentBuilder(inventory, members, scenario, names)
+                .map(members -> new EnvironmentBuilder(inventory, members, scenario, names, limits)
                         .build(includePoweredOff, secondSite(members, "")))
                 .toList();
     }

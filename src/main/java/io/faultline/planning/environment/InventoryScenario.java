@@ -58,12 +58,14 @@ final class InventoryScenario {
     private final List<Integer> indexes;
     private final List<InventoryVm> vms;
     private final boolean current;
+    private final ProductLimits limits;
 
     /// @param current true for the environment as it is; false for the VMs in scope, from which designs are
     ///     proposed
-    InventoryScenario(ActualEnvironmentBuilder actual, boolean current) {
+    InventoryScenario(ActualEnvironmentBuilder actual, boolean current, ProductLimits limits) {
         this.actual = actual;
         this.current = current;
+        this.limits = limits;
         hosts = actual.hosts();
         selection = actual.vms();
         indexes = selection.indexes(current);
@@ -155,7 +157,7 @@ final class InventoryScenario {
                 .flatMap(vm -> actual.replicas().of(vm).stream())
                 .toList();
         if (replicas.stream().anyMatch(replica -> replica.frequency().isPresent())) {
-            Duration usual = ProductLimits.shipped().get(ProductLimit.REPLICA_DEFAULT_FREQUENCY);
+            Duration usual = limits.get(ProductLimit.REPLICA_DEFAULT_FREQUENCY);
             have = have.with(
                     REPLICATION_FREQUENCY,
                     Collections.max(replicas.stream()

@@ -12,6 +12,7 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.ActualEnvironment.ActualVm;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.ClusterMembers.NamedVm;
 import io.faultline.planning.inventory.Inventory;
@@ -44,11 +45,12 @@ record RecoverySite(ClusterMembers members, Environment environment, Holdings va
             ClusterMembers members,
             boolean includePoweredOff,
             UniqueNames computers,
+            ProductLimits limits,
             ImportRemarks remarks) {
         var names = new EnvironmentBuilder.NameSpaces(computers, UniqueNames.ofLabels("Volume"));
         var noAnswers = new Scenario("", Map.of(), Holdings.UNKNOWN, List.of());
         Environment environment =
-                new EnvironmentBuilder(inventory, members, noAnswers, names).build(includePoweredOff, Optional.empty());
+                new EnvironmentBuilder(inventory, members, noAnswers, names, limits).build(includePoweredOff, Optional.empty());
         Holdings own = environment.scenario().have();
         Holdings values = Holdings.UNKNOWN
                 .with(SECOND_SITE, true)

@@ -7,6 +7,8 @@ import static io.faultline.advisor.ScenarioField.WRITES;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
@@ -36,8 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class VmSelection {
 
     private static final long MB = 1L << 20;
-    private static final long GB = 1L << 30;
-    private static final long USUAL_WRITES = 100L << 10;
+    private static final long USUAL_MEMORY = 4L << 30;
 
     final List<NamedVm> included = new ArrayList<>();
     final List<OmittedVm> omitted = new ArrayList<>();
@@ -54,6 +55,7 @@ final class VmSelection {
     private final Set<String> outOfScope = new HashSet<>();
     private final InventorySource source;
     private final Scenario scenario;
+    private final ProductLimits limits;
     private final Holdings have;
     private final ImportRemarks remarks;
 
@@ -62,15 +64,18 @@ final class VmSelection {
             List<NamedVm> vms,
             boolean includePoweredOff,
             Scenario scenario,
+            ProductLimits limits,
             ImportRemarks remarks) {
         this.source = source;
         this.scenario = scenario;
+        this.limits = limits;
         this.remarks = remarks;
         have = scenario.have();
         select(vms, includePoweredOff);
         tierNames = tiers(included);
-        memory = figure(vm -> source(vm).memoryBytes(), Map.of(), VM_MEMORY, 4 * GB, 2 * MB, remarks);
-        disks = figure(vm -> diskBytes(source(vm)), Map.of(), VM_STORAGE, 60 * GB, MB, remarks);
+        long usualMemory = limits.changed(ProductLimit.VM_MEMORY).orElse(USUAL_MEMORY);
+        memory = figure(vm -> source(vm).memoryBytes(), Map.of(), VM_MEMORY, usualMemory, 2 * MB, remarks);
+        disks = figure(vm -> diskBytes(source(vm)), Map.of(), VM_STORAGE, limits.get(ProductLimit.VM_DISK), MB, remarks);
         writesInScope = writes(false, remarks);
         boolean sampled = included.stream().anyMatch(vm -> vm.source().writeSamples() != null);
         writesToday = sampled ? writes(true, new ImportRemarks()) : writesInScope;
@@ -204,7 +209,7 @@ final class VmSelection {
                 vm -> measured.shareOf(vm).orElse(simulatedWrites(source(vm))),
                 ofTiers,
                 WRITES,
-                USUAL_WRITES,
+                limits.get(ProductLimit.VM_AVERAGE_WRITES),
                 1,
                 remarks);
         remarks.ask(WRITES);
@@ -241,7 +246,7 @@ final class VmSelection {
                 List<Optional<Long>> listed = own.stream()
                         .map(vm -> Optional.ofNullable(simulatedWrites(source(vm))))
                         .toList();
-                var shares = new VmFigure(listed, Map.of(), tier.writes().optional(), USUAL_WRITES, 1);
+                var shares = new VmFigure(listed, Map.of(), tier.writes().optional(), limits.get(ProductLimit.VM_AVERAGE_WRITES), 1);
                 shares.scaleTo(tier.writes().or(0L));
                 IntStream.range(0, own.size()).forEach(vm -> rates.put(own.get(vm), shares.of(vm)));
                 remarks.assume("The stated write rate of the tier " + tier.name() + " is divided among its VMs.");

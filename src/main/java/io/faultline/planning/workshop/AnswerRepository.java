@@ -1,5 +1,6 @@
 package io.faultline.planning.workshop;
 
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.planning.environment.EnvironmentOptions;
@@ -21,9 +22,9 @@ final class AnswerRepository {
     /// @param inventory as it is stored
     record StoredInputs(int revision, WorkshopAnswers answers, Optional<String> inventory) {
 
-        WorkshopInputs resolve(LocalDate today) {
+        WorkshopInputs resolve(LocalDate today, ProductLimits limits) {
             return WorkshopInputs.of(
-                    revision, answers, inventory.map(StoredText::unpack).map(InventoryJson::read), today);
+                    revision, answers, inventory.map(StoredText::unpack).map(InventoryJson::read), today, limits);
         }
     }
 

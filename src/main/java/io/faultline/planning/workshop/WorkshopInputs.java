@@ -1,5 +1,6 @@
 package io.faultline.planning.workshop;
 
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.advisor.architecture.StandardArchitecture;
@@ -20,6 +21,7 @@ import java.util.Optional;
 /// @param clusters    those of the inventory
 /// @param environment empty without an inventory, or if `problem` says why it cannot be built
 /// @param today       the assessment date, unless the scenario states one
+/// @param limits      those with which the environment is built
 public record WorkshopInputs(
         int revision,
         WorkshopAnswers answers,
@@ -28,7 +30,8 @@ public record WorkshopInputs(
         List<ListedVm> vms,
         Optional<Environment> environment,
         String problem,
-        LocalDate today) {
+        LocalDate today,
+        ProductLimits limits) {
 
     /// Identifies the list of designs. Adding or removing an architecture changes it, but starts no revision.
     public record Version(int revision, List<StandardArchitecture> compared) {
@@ -38,8 +41,8 @@ public record WorkshopInputs(
         }
     }
 
-    static WorkshopInputs of(int revision, WorkshopAnswers answers, Optional<Inventory> inventory, LocalDate today) {
-        Optional<InventoryClusters> clusters = inventory.map(InventoryClusters::of);
+    static WorkshopInputs of(int revision, WorkshopAnswers answers, Optional<Inventory> inventory, LocalDate today, ProductLimits limits) {
+        Optional<InventoryClusters> clusters = inventory.map(listed -> InventoryClusters.of(listed, limits));
         Optional<Environment> environment = Optional.empty();
         String problem = "";
         try {
@@ -56,12 +59,13 @@ public record WorkshopInputs(
                 clusters.map(InventoryClusters::listedVms).orElse(List.of()),
                 environment,
                 problem,
-                today);
+                today,
+                limits);
     }
 
     /// Returns the inputs of a scenario that is not stored and has no inventory.
     public static WorkshopInputs of(int revision, Scenario given, LocalDate today) {
-        return of(revision, WorkshopAnswers.of(given), Optional.empty(), today);
+        return of(revision, WorkshopAnswers.of(given), Optional.empty(), today, ProductLimits.shipped());
     }
 
     public Version version() {
@@ -77,7 +81,8 @@ public record WorkshopInputs(
                 vms,
                 environment,
                 problem,
-                today);
+                today,
+                limits);
     }
 
     public static String describe(ProblemException invalid) {
@@ -109,7 +114,7 @@ public record WorkshopInputs(
     public WorkshopInputs forCluster(String name) {
         return name.equals(cluster())
                 ? this
-                : of(revision, answers.select(name, answers.byCluster(cluster())), inventory, today);
+                : of(revision, answers.select(name, answers.byCluster(cluster())), inventory, today, limits);
     }
 
     WorkshopAnswers answersWith(EnvironmentOptions other) {

@@ -1,5 +1,6 @@
 package io.faultline.planning.workshop;
 
+import io.faultline.advisor.ProductLimits;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.workshop.WorkshopRepository.Header;
@@ -37,8 +38,8 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
     }
 
     /// Returns the inputs at the revision of the header or a later one.
-    synchronized WorkshopInputs get(Header workshop, LocalDate today) {
-        CachedInputs cached = inputs.computeIfPresent(workshop.id(), (_, known) -> onDay(known, today));
+    synchronized WorkshopInputs get(Header workshop, LocalDate today, ProductLimits limits) {
+        CachedInputs cached = inputs.computeIfPresent(workshop.id(), (_, known) -> refresh(known, today, limits));
         if (cached != null
                 && cached.value().revision() == workshop.revision()
                 && cached.priceRevision() == workshop.priceRevision()) {
@@ -51,7 +52,7 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
         var version = WorkshopInputs.Version.of(stored.revision(), stored.answers());
         var loaded = cached != null && cached.value().version().equals(version)
                 ? cached.value().withPrices(stored.answers().given().prices())
-                : stored.resolve(today);
+                : stored.resolve(today, limits);
         inputs.put(workshop.id(), new CachedInputs(loaded, workshop.priceRevision()));
         if (inputs.size() > CAPACITY) {
             var oldest = inputs.pollFirstEntry();
@@ -62,12 +63,12 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
         return loaded;
     }
 
-    private static CachedInputs onDay(CachedInputs cached, LocalDate today) {
+    private static CachedInputs refresh(CachedInputs cached, LocalDate today, ProductLimits limits) {
         WorkshopInputs known = cached.value();
-        return known.today().equals(today)
+        return known.today().equals(today) && known.limits().canonicalText().equals(limits.canonicalText())
                 ? cached
                 : new CachedInputs(
-                        WorkshopInputs.of(known.revision(), known.answers(), known.inventory(), today),
+                        WorkshopInputs.of(known.revision(), known.answers(), known.inventory(), today, limits),
                         cached.priceRevision());
     }
 

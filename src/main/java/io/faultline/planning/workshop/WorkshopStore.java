@@ -1,8 +1,10 @@
 package io.faultline.planning.workshop;
 
+import io.faultline.advisor.ProductLimits;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.planning.workshop.WorkshopRepository.Header;
 import io.faultline.workbench.Workbench;
+import io.faultline.workbench.library.Advisors;
 import io.faultline.workbench.model.RestrictedException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +30,7 @@ final class WorkshopStore {
     private final WorkshopChanges changes;
     private final InstantSource clock;
     private final Workbench workbench;
+    private final Advisors advisors;
     private final WorkshopInputsCache inputs;
 
     WorkshopStore(
@@ -36,7 +39,9 @@ final class WorkshopStore {
             WorkshopChanges changes,
             ChangeFeed feed,
             InstantSource clock,
-            Workbench workbench) {
+            Workbench workbench,
+            Advisors advisors) {
+        this.advisors = advisors;
         this.workbench = workbench;
         this.workshops = new WorkshopRepository(sql);
         this.participants = new ParticipantRepository(sql);
@@ -86,12 +91,16 @@ final class WorkshopStore {
 
     /// Returns the inputs at the given revision or a later one.
     WorkshopInputs inputs(Header workshop) {
-        return inputs.get(workshop, today());
+        return inputs.get(workshop, today(), limits());
     }
 
     /// Returns the inputs of a workshop that the caller has locked. Uncommitted data stays out of the cache.
     WorkshopInputs lockedInputs(WorkshopId id) {
-        return answers.find(id).orElseThrow().resolve(today());
+        return answers.find(id).orElseThrow().resolve(today(), limits());
+    }
+
+    private ProductLimits limits() {
+        return advisors.current().library().limits();
     }
 
     private LocalDate today() {

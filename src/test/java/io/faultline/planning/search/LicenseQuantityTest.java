@@ -44,6 +44,24 @@ class LicenseQuantityTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, 5, STANDARD_LICENSE", "1, 6, DATACENTER_LICENSE", "3, 15, STANDARD_LICENSE", "3, 16, DATACENTER_LICENSE"})
+    void theEditionFollowsTheLimitOfTheRuleFolder(int limit, int vms, String edition, @TempDir Path folder)
+            throws IOException {
+        Files.writeString(
+                folder.resolve("limits.yaml"),
+                "format: faultline/limits/1\nlimits:\n  standardEditionVms: { value: " + limit + ", chosen: Ours. }\n");
+        var scenario = ArchitectureChoiceTest.scenario(
+                "unplannedHostFailure: yes",
+                "vcpus: 16, vmMemory: 48GB, vmStorage: 1TB, sharedStorage: yes, vmCount: " + vms,
+                "target: { hosts: 2 }");
+
+        assertThat(new Assessor(Advisor.of(RuleLibrary.in(folder))).assess(scenario).recommended().bill().lines())
+                .filteredOn(line -> line.kind().isLicense())
+                .extracting(line -> line.kind().name())
+                .containsExactly(edition);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "processor: Xeon Gold 6430, true",
         "'processor: Xeon Gold 6430, hostCores: 64', false",

@@ -11,7 +11,9 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.format.ScenarioText;
+import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.gate.TestGates;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.ListedVm;
 import io.faultline.planning.environment.TestInventories;
@@ -22,11 +24,18 @@ import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.workshop.analysis.DesignCalculator;
 import io.faultline.planning.workshop.analysis.ScenarioAnalyses;
 import io.faultline.planning.workshop.analysis.SimulationQueue;
+import io.faultline.workbench.BenchRoom;
+import io.faultline.workbench.library.Advisors;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Answers per cluster, and what a second import keeps of them.
 @Tag("database")
@@ -55,6 +64,33 @@ class ClusterAnswersTest {
     @AfterEach
     void signOut() {
         accounts.actAsNobody();
+    }
+
+    @Test
+    void theAssumptionsOfEachClusterFollowAReloadedRuleFolder(@TempDir Path folder) throws IOException {
+        var advisors = new Advisors(Optional.of(folder), Runnable::run, accounts.clock);
+        var store = new WorkshopStore(
+                accounts.database.sql(),
+                accounts.database.transactions(),
+                services.changes,
+                ChangeFeed.NONE,
+                accounts.clock,
+                new BenchRoom(accounts, new WorkshopsTest.SeesEveryone(), LabLibrary.shipped()).workbench,
+                advisors);
+        var header = store.workshops().find(id).orElseThrow();
+        assertThat(store.inputs(header).environment().orElseThrow().assumptions())
+                .contains("Each VM is assumed to boot in 45 s.");
+
+        Files.writeString(
+                folder.resolve("limits.yaml"),
+                "format: faultline/limits/1\nlimits:\n  guestBoot: { value: 50s, chosen: Measured. }\n");
+        advisors.look();
+
+        WorkshopInputs reloaded = store.inputs(header);
+        assertThat(reloaded.clusterNames())
+                .hasSize(2)
+                .allSatisfy(name -> assertThat(reloaded.forCluster(name).environment().orElseThrow().assumptions())
+                        .contains("Each VM is assumed to boot in 50 s."));
     }
 
     @Test

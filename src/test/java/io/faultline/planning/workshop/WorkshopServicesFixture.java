@@ -12,6 +12,7 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.search.Assessor;
 import io.faultline.workbench.BenchRoom;
 import io.faultline.workbench.Workbench;
+import io.faultline.workbench.library.Advisors;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,9 +34,10 @@ public final class WorkshopServicesFixture {
     }
 
     WorkshopServicesFixture(AccountRoom accounts, Workbench workbench, ChangeFeed feed) {
+        var advisors = new Advisors(Optional.empty(), Runnable::run, accounts.clock);
         changes = new WorkshopChanges(feed);
         var store = new WorkshopStore(
-                accounts.database.sql(), accounts.database.transactions(), changes, feed, accounts.clock, workbench);
+                accounts.database.sql(), accounts.database.transactions(), changes, feed, accounts.clock, workbench, advisors);
         workshops = new Workshops(store, accounts.current);
         facilitation = new Facilitation(store, accounts.current, workbench, Optional.empty());
         participation = new Participation(store);

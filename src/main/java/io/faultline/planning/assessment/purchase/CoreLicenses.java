@@ -10,6 +10,7 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.design.DesignHost;
@@ -32,7 +33,20 @@ public final class CoreLicenses {
     private static final int MINIMUM_PER_PROCESSOR = 8;
     static final int CORES_PER_PACK = 2;
 
+    /// Datacenter costs about six Standard licenses.
+    private static final int MOST_STANDARD_SETS = 5;
+
     private CoreLicenses() {}
+
+    /// Returns the most VMs on a host with which Standard edition costs less than Datacenter.
+    public static int mostVmsForStandard(ProductLimits limits) {
+        return MOST_STANDARD_SETS * limits.get(ProductLimit.STANDARD_EDITION_VMS);
+    }
+
+    /// Returns the most VMs on a host with which Standard costs so much less that Datacenter is no alternative.
+    public static int mostVmsForStandardOnly(ProductLimits limits) {
+        return (MOST_STANDARD_SETS - 1) * limits.get(ProductLimit.STANDARD_EDITION_VMS);
+    }
 
     /// Returns the licenses for new hosts, for added cores, for reused ESXi hosts, and for owned hosts that change
     /// edition or version.

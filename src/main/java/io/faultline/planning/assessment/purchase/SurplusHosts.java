@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 /// Estimates how many of the reused hosts that a bill licenses are needed, and says what fewer would save.
 public record SurplusHosts(CheckContext context, List<Change> changes) {
     private static final int MINIMUM_HEADROOM_PERCENT = 20;
-    private static final int MOST_VMS_FOR_STANDARD = 10;
 
     /// Two nodes would have no redundancy while one is patched.
     private static final int FEWEST_NODES = 3;
@@ -61,7 +60,7 @@ public record SurplusHosts(CheckContext context, List<Change> changes) {
                 && !context.isPooled()
                 && !context.design.technologies().contains(Technology.STORAGE_REPLICA)
                 && context.values.isStated(VM_COUNT)
-                && context.values.get(VM_COUNT) <= (needed - context.spareHosts()) * MOST_VMS_FOR_STANDARD;
+                && context.values.get(VM_COUNT) <= (needed - context.spareHosts()) * CoreLicenses.mostVmsForStandard(context.limits);
         return Optional.of(new PurchaseNote(
                 PurchaseNote.Kind.HOSTS,
                 "Using only " + needed + " of the " + hosts + " would save " + saved + " core licenses.",

@@ -11,6 +11,7 @@ import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.PoolSize;
+import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
@@ -28,28 +29,45 @@ import java.util.stream.Stream;
 ///
 /// @param drives the values from which the pool is calculated
 /// @param used whether the design stores its VMs in this pool
-public record PoolBreakdown(PoolSize pool, Holdings drives, boolean used) {
+public record PoolBreakdown(PoolSize pool, Holdings drives, boolean used, ProductLimits limits) {
 
     /// Returns the breakdown; empty unless the number of hosts suits a pool and their drives are stated.
     public static Optional<PoolBreakdown> of(InfrastructureDesign design) {
         Holdings stated = design.values().stated();
         Optional<PoolSize> built = design.storage().pool();
         if (built.isEmpty()) {
-            return of(design.scenario());
+            return of(design.scenario(), design.limits());
         }
         return built.filter(_ ->
                         Stream.of(HOSTS, CAPACITY_DRIVES, CAPACITY_DRIVE_SIZE).allMatch(stated::has))
-                .map(pool -> new PoolBreakdown(pool, stated, true));
+                .map(pool -> new PoolBreakdown(pool, stated, true, design.limits()));
     }
 
     /// Returns the breakdown without a design. An impossible resiliency gives way to a possible one.
-    public static Optional<PoolBreakdown> of(Scenario scenario) {
-        Holdings target = scenario.target().values();
-        Holdings drives = scenario.have().overriddenBy(target.only(target::isRelevant));
+    public static Optional<PoolBreakdown> of(Scenario scenario, ProductLimits limits) {
+        Holdings drives = drivesOf(scenario);
         return drives.get(HOSTS).stream()
-                .flatMap(hosts -> sizes(drives, hosts))
+                .flatMap(hosts -> sizes(drives, hosts, limits))
                 .min(Comparator.comparing(size -> !size.planned()))
-                .map(pool -> new PoolBreakdown(pool, drives, false));
+                .map(pool -> new PoolBreakdown(pool, drives, false, limits));
+    }
+
+    /// Returns a warning if a rule folder allows a pool of a size that has no resiliency type to calculate with.
+    public static Optional<String> findLimitWarning(Scenario scenario, ProductLimits limits) {
+        Holdings drives = drivesOf(scenario);
+        return drives.get(HOSTS)
+                .filter(hosts -> drives.has(CAPACITY_DRIVES)
+                        && drives.has(CAPACITY_DRIVE_SIZE)
+                        && hosts >= limits.get(ProductLimit.S2D_MINIMUM_NODES)
+                        && hosts <= limits.get(ProductLimit.S2D_MAXIMUM_NODES)
+                        && Stream.of(Resiliency.values()).noneMatch(type -> type.suits(hosts)))
+                .map(_ -> "The rule folder allows a pool of this size, but drive capacity can be calculated only for "
+                        + "2 to 16 servers.");
+    }
+
+    private static Holdings drivesOf(Scenario scenario) {
+        Holdings target = scenario.target().values();
+        return scenario.have().overriddenBy(target.only(target::isRelevant));
     }
 
     /// Returns the text for each label, in the order of display.
@@ -83,7 +101,7 @@ public record PoolBreakdown(PoolSize pool, Holdings drives, boolean used) {
     /// Returns what the same drives hold with each other resiliency.
     Map<String, String> alternatives() {
         Map<String, String> rows = new LinkedHashMap<>();
-        sizes(drives, pool.servers())
+        sizes(drives, pool.servers(), limits)
                 .filter(other -> other.resiliency() != pool.resiliency() && isAvailable(other.resiliency()))
                 .forEach(other -> rows.put(
                         "As " + name(other),
@@ -97,8 +115,8 @@ public record PoolBreakdown(PoolSize pool, Holdings drives, boolean used) {
                         || drives.windows().holds(version -> version.isAtLeast(WindowsVersion.WS2019)) != Told.NO);
     }
 
-    private static Stream<PoolSize> sizes(Holdings drives, int servers) {
-        return PoolSize.of(drives.with(HOSTS, servers).with(STRETCHED, false), ProductLimits.shipped()).stream();
+    private static Stream<PoolSize> sizes(Holdings drives, int servers, ProductLimits limits) {
+        return PoolSize.of(drives.with(HOSTS, servers).with(STRETCHED, false), limits).stream();
     }
 
     private String name(PoolSize size) {

@@ -38,6 +38,7 @@ import io.faultline.advisor.facts.SecondSiteStorage;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.assessment.figures.DesignFigures;
+import io.faultline.planning.assessment.purchase.CoreLicenses;
 import io.faultline.planning.design.Architecture;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.search.remedy.RemedyRequest;
@@ -67,11 +68,6 @@ public final class HardwareTrial {
     private static final Set<Remedy> SHORTAGES_OF_NEW_HOSTS =
             EnumSet.of(Remedy.ADD_DRIVES, Remedy.UPGRADE_HOST_NETWORK, Remedy.BALANCE_SITES);
     private static final long CACHE_DRIVE = 3_200_000_000_000L;
-
-    /// Datacenter costs about six Standard licenses, and each of those covers two VMs.
-    private static final int MOST_STANDARD_VMS = 10;
-
-    private static final int CLEARLY_STANDARD_VMS = 8;
 
     private record TrialInput(Holdings hardware, boolean primarySite, boolean withHeadroom) {}
 
@@ -210,7 +206,7 @@ public final class HardwareTrial {
         Holdings usual = Holdings.NEW;
         if (replaces()) {
             usual = usual.with(WINDOWS, WindowsVersion.WS2025)
-                    .with(DATACENTER_EDITION, !suitsStandardEdition(sized, MOST_STANDARD_VMS))
+                    .with(DATACENTER_EDITION, !suitsStandardEdition(sized, CoreLicenses.mostVmsForStandard(context.limits)))
                     .with(
                             HOST_SOCKETS,
                             sized.get(HOST_CORES)
@@ -258,7 +254,7 @@ public final class HardwareTrial {
     public Optional<HardwareOrder> withDatacenterAtSimilarCost(HardwareOrder order) {
         return replaces()
                         && !baseline.target().values().has(DATACENTER_EDITION)
-                        && !suitsStandardEdition(order.hardware(), CLEARLY_STANDARD_VMS)
+                        && !suitsStandardEdition(order.hardware(), CoreLicenses.mostVmsForStandardOnly(context.limits))
                 ? Optional.of(order(order.hardware().with(DATACENTER_EDITION, true)))
                 : Optional.empty();
     }

@@ -122,7 +122,10 @@ public final class RequirementsStep extends StepPane {
 
         capacity.removeAll();
         if (assessed.wanted().isEmpty()) {
-            PoolBreakdown.of(given)
+            var limits = state.services().advisors().current().library().limits();
+            PoolBreakdown.findLimitWarning(given, limits)
+                    .ifPresent(warning -> capacity.add(new H3("Drive capacity"), new Span(warning)));
+            PoolBreakdown.of(given, limits)
                     .ifPresent(pool -> capacity.add(new H3("Drive capacity"), Controls.values(pool.rows())));
         }
         List<DesignResult> designs = state.summary().designs();
