@@ -17,9 +17,7 @@ final class BlueprintSource {
         }
         String text = node.text();
         if (Blueprints.names().contains(text)) {
-            return strict
-                    ? Blueprints.shipped(text)
-                    : Blueprint.read(text + ".yaml", Blueprints.textForReference(text));
+            return strict ? Blueprints.shipped(text) : Blueprints.forReference(text);
         }
         Optional<Path> path = folder.flatMap(f -> resolve(f, text)).filter(Files::isRegularFile);
         if (path.isEmpty()) {

@@ -9,6 +9,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The blueprints that come with the program, from `labs/blueprints/`. Add a name here with its file.
 public final class Blueprints {
@@ -24,6 +26,9 @@ public final class Blueprints {
             "standalone-hosts",
             "three-nodes-tight-memory");
 
+    /// Blueprints are immutable, so each shipped text is read once.
+    private static final Map<String, Blueprint> BY_FILE = new ConcurrentHashMap<>();
+
     private Blueprints() {}
 
     public static List<String> names() {
@@ -32,7 +37,12 @@ public final class Blueprints {
 
     /// @throws ProblemException when no such blueprint comes with the program
     public static Blueprint shipped(String name) {
-        return Blueprint.read(FOLDER + name + ".yaml", text(name));
+        return BY_FILE.computeIfAbsent(FOLDER + name + ".yaml", file -> Blueprint.read(file, text(name)));
+    }
+
+    /// Returns the blueprint of [#textForReference].
+    static Blueprint forReference(String name) {
+        return BY_FILE.computeIfAbsent(name + ".yaml", file -> Blueprint.read(file, textForReference(name)));
     }
 
     /// Returns the text for a lab or script that refers to the blueprint by name. It also accepts unlisted witness

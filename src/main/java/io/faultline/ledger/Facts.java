@@ -20,7 +20,11 @@ public final class Facts {
     private Facts() {}
 
     public static Facts load() {
-        return of(FILE, Resources.text(FILE));
+        return Shipped.FACTS;
+    }
+
+    private static final class Shipped {
+        private static final Facts FACTS = of(FILE, Resources.text(FILE));
     }
 
     static Facts of(String file, String text) {

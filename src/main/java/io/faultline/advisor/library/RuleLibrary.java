@@ -24,12 +24,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The rules with their cards and suites, as text. The shipped ones come from the class path by the list in
 /// `rules/index.txt`, because a jar cannot be listed as a folder can.
 public final class RuleLibrary {
 
     private static final String INDEX = "index.txt";
+
+    private static @Nullable RuleLibrary shippedLibrary;
 
     private final Map<String, RuleFile> rules;
     private final Map<String, FactModel> declaredModels;
@@ -59,7 +62,15 @@ public final class RuleLibrary {
         revision = Fingerprint.of(parts);
     }
 
-    public static RuleLibrary shipped() {
+    /// Returns the rules that come with the program. Their files are read once.
+    public static synchronized RuleLibrary shipped() {
+        if (shippedLibrary == null) {
+            shippedLibrary = readShipped();
+        }
+        return shippedLibrary;
+    }
+
+    private static RuleLibrary readShipped() {
         Map<String, RuleFile> rules = read("rules", lines(resource(INDEX)), RuleLibrary::resource);
         FactModel model = RuleManifest.readFactModel("rules/" + RuleManifest.FILE, resource(RuleManifest.FILE));
         Map<String, FactModel> models = new TreeMap<>();
