@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 ///
 /// @param tools the project whose `lint` profile has written the class paths
 /// @param project the project to check
-record JavaLint(Project tools, Project project, PrintStream out) {
+/// @param lowPriority whether other processes, such as tests that run at the same time, come first
+record JavaLint(Project tools, Project project, PrintStream out, boolean lowPriority) {
     /// Which files to check.
     enum Scope {
         ALL,
@@ -32,6 +33,10 @@ record JavaLint(Project tools, Project project, PrintStream out) {
 
     /// Error Prone needs minutes for this many files, which repays the work of the optimizing compiler.
     private static final int FILES_FOR_OPTIMIZING_COMPILER = 1_000;
+
+    JavaLint(Project tools, Project project, PrintStream out) {
+        this(tools, project, out, true);
+    }
 
     /// Returns whether the files passed, and prints the findings if not.
     ///
@@ -127,8 +132,7 @@ record JavaLint(Project tools, Project project, PrintStream out) {
             arguments.addAll(files);
             var command =
                     new ArrayList<>(List.of(Programs.jdkTool("javac"), "-J-XX:+UseSerialGC", "-J-Duser.language=en"));
-            if (!Programs.WINDOWS) {
-                // Tests that run at the same time come first.
+            if (lowPriority && !Programs.WINDOWS) {
                 Programs.find("nice").ifPresent(nice -> command.addAll(0, List.of(nice.toString(), "-n", "6")));
             }
             // The options that open the compiler to Error Prone are the same as for Maven.

@@ -23,34 +23,14 @@ class JavaLintTest {
     }
 
     @Test
-    void warningsInNewMainAndTestFilesFail() throws Exception {
-        project.writeBaseline("src/main/java/a/Deleted.java");
-        writeClass("main", "a", "Added", WARNING);
-        writeClass("test", "a", "AddedTest", WARNING);
-
-        var result = project.checkJava(JavaLint.Scope.ALL);
-
-        assertThat(result.output())
-                .contains("Added.java:1: warning: [OperatorPrecedence]")
-                .contains("AddedTest.java:1: warning: [OperatorPrecedence]");
-        assertThat(result.passed()).isFalse();
-    }
-
-    @Test
-    void errorsInBaselineFilesPassEvenAfterAMove() throws Exception {
+    void errorsInBaselineFilesPassEvenAfterAMoveAndAQuickRunChecksALaterChange() throws Exception {
         project.writeBaseline("src/main/java/a/Old.java", "src/main/java/a/Moved.java");
         writeClass("main", "a", "Old", ERROR);
         writeClass("main", "b", "Moved", ERROR);
         writeClass("main", "a", "Added", "");
 
-        assertThat(project.checkJava(JavaLint.Scope.ALL)).isEqualTo(new LintFixture.LintResult(true, ""));
-    }
-
-    @Test
-    void aQuickRunChecksAFileThatChangedAfterItPassed() throws Exception {
-        project.writeBaseline("src/main/java/a/Deleted.java");
-        writeClass("main", "a", "Added", "");
-        assertThat(project.checkJava(JavaLint.Scope.CHANGED).passed()).isTrue();
+        // Outside a repository, the first quick run checks every file.
+        assertThat(project.checkJava(JavaLint.Scope.CHANGED)).isEqualTo(new LintFixture.LintResult(true, ""));
 
         writeClass("main", "a", "Added", WARNING);
 
@@ -58,18 +38,26 @@ class JavaLintTest {
     }
 
     @Test
-    void theFirstQuickRunOfACloneChecksOnlyWhatDiffersFromItsCommit() throws Exception {
+    void warningsInNewFilesFailButTheFirstQuickRunOfACloneSkipsCommittedFiles() throws Exception {
         project.writeBaseline("src/main/java/a/Deleted.java");
         writeClass("main", "a", "Committed", WARNING);
         git("init");
         git("add", ".");
         git("-c", "user.name=Test", "-c", "user.email=test@example.com", "commit", "-m", "Add a class");
+        writeClass("test", "a", "AddedTest", WARNING);
         writeClass("main", "a", "Added", WARNING);
 
         assertThat(project.checkJava(JavaLint.Scope.CHANGED).output())
                 .contains("Added.java")
                 .doesNotContain("Committed.java");
-        assertThat(project.checkJava(JavaLint.Scope.ALL).output()).contains("Committed.java");
+
+        var result = project.checkJava(JavaLint.Scope.ALL);
+
+        assertThat(result.output())
+                .contains("Committed.java")
+                .contains("Added.java:1: warning: [OperatorPrecedence]")
+                .contains("AddedTest.java:1: warning: [OperatorPrecedence]");
+        assertThat(result.passed()).isFalse();
     }
 
     private void git(String... arguments) throws Exception {

@@ -23,7 +23,8 @@ record LintFixture(Path root) {
 
     LintResult checkJava(JavaLint.Scope scope) throws IOException {
         var output = new ByteArrayOutputStream();
-        boolean passed = new JavaLint(TOOLS, new Project(root), new PrintStream(output, true, StandardCharsets.UTF_8))
+        boolean passed = new JavaLint(
+                        TOOLS, new Project(root), new PrintStream(output, true, StandardCharsets.UTF_8), false)
                 .check("classes", scope);
         return new LintResult(passed, output.toString(StandardCharsets.UTF_8));
     }
