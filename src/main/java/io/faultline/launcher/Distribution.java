@@ -1,6 +1,7 @@
 package io.faultline.launcher;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
 
 /// Packs `target/faultline.jar` with the start scripts and the manual: once as a portable zip, and once with a Java
 /// runtime for the platform of the build.
@@ -22,12 +25,16 @@ final class Distribution {
 
     private final Project project;
     private final Path licenses;
+    private final boolean compressed;
     private final Progress progress = new Progress();
 
     /// Prepares archives that have the content of the folder `licenses` beside `LICENSE`.
-    Distribution(Project project, Path licenses) {
+    ///
+    /// @param compressed false to store the files in the same formats, which is several times faster
+    Distribution(Project project, Path licenses, boolean compressed) {
         this.project = project;
         this.licenses = licenses;
+        this.compressed = compressed;
     }
 
     /// Returns the modules of a runtime. `jdk.crypto.mscapi` reads the certificate store of Windows.
@@ -52,6 +59,8 @@ final class Distribution {
         progress.phase("Linking the Java runtime");
         run(
                 Programs.jdkTool("jlink"),
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC",
                 "--add-modules",
                 String.join(",", modules(Programs.WINDOWS)),
                 "--no-header-files",
@@ -64,7 +73,12 @@ final class Distribution {
         if (Programs.WINDOWS) {
             zip(content, bundled);
         } else {
-            run("tar", "-czf", bundled.toString(), "-C", folder.toString(), name);
+            Path tar = folder.resolve(name + ".tar");
+            run("tar", "-cf", tar.toString(), "-C", folder.toString(), name);
+            try (var gzip = new GzipStream(Files.newOutputStream(bundled), compressed)) {
+                Files.copy(tar, gzip);
+            }
+            Files.delete(tar);
         }
         var archives = new LinkedHashSet<>(List.of(portable, bundled));
         if (windows.isPresent()) {
@@ -106,9 +120,9 @@ final class Distribution {
     }
 
     /// Marks the shell script as executable, also in a zip that is made on Windows.
-    private static Path zip(Path content, Path archive) throws IOException {
-        try (FileSystem zip =
-                FileSystems.newFileSystem(archive, Map.of("create", true, "enablePosixFileAttributes", true))) {
+    private Path zip(Path content, Path archive) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(
+                archive, Map.of("create", true, "enablePosixFileAttributes", true, "noCompression", !compressed))) {
             for (Path file : FileTrees.files(content)) {
                 String name =
                         content.resolveSibling("").relativize(file).toString().replace('\\', '/');
@@ -119,6 +133,13 @@ final class Distribution {
             }
         }
         return archive;
+    }
+
+    private static final class GzipStream extends GZIPOutputStream {
+        GzipStream(OutputStream target, boolean compressed) throws IOException {
+            super(target, 1 << 16);
+            def.setLevel(compressed ? Deflater.DEFAULT_COMPRESSION : Deflater.NO_COMPRESSION);
+        }
     }
 
     private static String platform() {
