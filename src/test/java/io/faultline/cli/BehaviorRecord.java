@@ -1,6 +1,7 @@
 package io.faultline.cli;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,9 @@ final class BehaviorRecord {
     private static final String SET = "has ";
 
     private final Map<String, Map<String, String>> cases = new TreeMap<>();
+
+    /// Each key of each JSON object is added to a set, and nearly all are repeats.
+    private final Set<List<String>> additions = new HashSet<>();
 
     static BehaviorRecord parse(String text) {
         var record = new BehaviorRecord();
@@ -36,11 +40,19 @@ final class BehaviorRecord {
     }
 
     void addToSet(String caseName, String name, String member) {
+        if (!additions.add(List.of(caseName, name, member))) {
+            return;
+        }
         values(caseName)
                 .merge(
                         SET + name,
                         member.replace(' ', '_'),
                         (known, added) -> String.join(" ", members(known + " " + added)));
+    }
+
+    /// Adds the cases of another record, replacing those with the same name.
+    void putAll(BehaviorRecord other) {
+        cases.putAll(other.cases);
     }
 
     /// Returns one line for each value that a later build has changed or lost.

@@ -4,10 +4,13 @@ import io.faultline.lab.Situation;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.ReleasedFolders;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,9 +31,17 @@ public final class ReleaseRecorder {
 
     private final BehaviorRecord record = new BehaviorRecord();
     private final Path examples;
+    private final SharedResults shared;
 
-    private ReleaseRecorder(Path examples) {
+    /// Releases have most examples in common, and one build gives the same result for the same input.
+    static final class SharedResults {
+        private final Map<List<String>, Ran> byInput = new HashMap<>();
+        private final Map<String, BehaviorRecord> answerKeysByRelease = new HashMap<>();
+    }
+
+    private ReleaseRecorder(Path examples, SharedResults shared) {
         this.examples = examples;
+        this.shared = shared;
     }
 
     /// Writes the examples and the record into the folder of a release, which has its labs and its database.
@@ -45,19 +56,21 @@ public final class ReleaseRecorder {
             System.out.println("Wrote "
                     + Files.writeString(
                             folder.resolve("behavior.txt"),
-                            observe(args[0], scratch).text()));
+                            observe(args[0], scratch, new SharedResults()).text()));
         } finally {
             FileSystemUtils.deleteRecursively(scratch);
         }
     }
 
-    static BehaviorRecord observe(String release, Path scratch) throws IOException {
+    static BehaviorRecord observe(String release, Path scratch, SharedResults shared) throws IOException {
         Path examples = ReleasedFolders.extract(release, "examples", scratch);
         Files.copy(RELEASED.resolve(release + "/data/term.mv.db"), examples.resolve("term.mv.db"));
-        var recorder = new ReleaseRecorder(examples);
+        var recorder = new ReleaseRecorder(examples, shared);
         for (String line : Files.readAllLines(RELEASED.resolve(release + "/commands.txt"))) {
             if (!line.isBlank() && !line.startsWith("#")) {
-                recorder.expand(line).forEach(recorder::runCommand);
+                for (String command : recorder.expand(line)) {
+                    recorder.runCommand(command);
+                }
             }
         }
         for (String example : Files.readAllLines(examples.resolve("cmdlets.txt"))) {
@@ -65,7 +78,13 @@ public final class ReleaseRecorder {
             recorder.runCmdlet(example, true);
         }
         for (String labs : ReleasedFolders.RELEASES.subList(0, ReleasedFolders.RELEASES.indexOf(release) + 1)) {
-            addAnswerKeys(recorder.record, labs, LabLibrary.in(ReleasedFolders.extract(labs, "labs", scratch)));
+            BehaviorRecord keys = shared.answerKeysByRelease.get(labs);
+            if (keys == null) {
+                keys = new BehaviorRecord();
+                addAnswerKeys(keys, labs, LabLibrary.in(ReleasedFolders.extract(labs, "labs", scratch)));
+                shared.answerKeysByRelease.put(labs, keys);
+            }
+            recorder.record.putAll(keys);
         }
         return recorder.record;
     }
@@ -82,14 +101,35 @@ public final class ReleaseRecorder {
         return lines;
     }
 
-    private void runCommand(String line) {
+    private void runCommand(String line) throws IOException {
         List<String> command = Stream.of(
                         (line.startsWith("advise") ? line + " --date " + ASSESSMENT_DATE : line).split(" ", -1))
                 .map(word -> word.startsWith("./")
                         ? examples.resolve(word).normalize().toString()
                         : word)
                 .toList();
-        new OutputSummary(record, line).add(command, Ran.by(command.toArray(String[]::new)));
+        String[] arguments = command.toArray(String[]::new);
+        // Other commands read files that they do not name, or write files that later commands read.
+        Ran result = line.startsWith("advise")
+                ? shared.byInput.computeIfAbsent(inputOf(line), _ -> Ran.by(arguments))
+                : Ran.by(arguments);
+        new OutputSummary(record, line).add(command, result);
+    }
+
+    /// Returns a command line with the names and contents of the files in the paths that it names.
+    private List<String> inputOf(String line) throws IOException {
+        var input = new ArrayList<>(List.of(line));
+        for (String word : line.split(" ", -1)) {
+            if (word.startsWith("./") && Files.exists(examples.resolve(word))) {
+                try (var paths = Files.walk(examples.resolve(word))) {
+                    for (Path file : paths.filter(Files::isRegularFile).sorted().toList()) {
+                        input.add(examples.relativize(file).toString());
+                        input.add(Files.readString(file, StandardCharsets.ISO_8859_1));
+                    }
+                }
+            }
+        }
+        return input;
     }
 
     private void runCmdlet(String example, boolean strict) throws IOException {
@@ -99,7 +139,8 @@ public final class ReleaseRecorder {
                     examples.resolve("cmdlet.yaml"),
                     "blueprint: %s\nstrict: %s\nscript:\n  - |\n    %s\n"
                             .formatted(blueprint, strict ? "yes" : "no", example));
-            Ran result = Ran.by("simulate", script.toString());
+            Ran result = shared.byInput.computeIfAbsent(
+                    inputOf("simulate ./cmdlet.yaml"), _ -> Ran.by("simulate", script.toString()));
             String results = new OutputSummary(record, example).addSimulation(result);
             outcomes.add(("exit " + result.code() + " " + results).strip());
             if (result.code() == 0 && !results.contains("refused(") && !results.equals("rows()")) {

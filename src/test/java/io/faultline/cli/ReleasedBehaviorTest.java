@@ -26,10 +26,11 @@ class ReleasedBehaviorTest {
     @Tag("long")
     void everyDifferenceFromARecordedReleaseHasAReason(@TempDir Path scratch) throws IOException {
         var differences = new ArrayList<String>();
+        var shared = new ReleaseRecorder.SharedResults();
         List<String> releases = ReleasedFolders.RELEASES;
         for (String release : releases.subList(releases.indexOf("0b365305"), releases.size())) {
             BehaviorRecord.parse(Files.readString(ReleaseRecorder.RELEASED.resolve(release + "/behavior.txt")))
-                    .differencesIn(ReleaseRecorder.observe(release, scratch.resolve(release)))
+                    .differencesIn(ReleaseRecorder.observe(release, scratch.resolve(release), shared))
                     .forEach(difference -> differences.add(release + " " + difference));
         }
         String notes = Files.readString(Path.of("src/docs/upgrade.md"));
