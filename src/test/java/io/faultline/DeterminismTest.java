@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /// The same seed gives the same history on every machine, so the sealed core may not use ambient time, chance, order or
 /// the outside world. A text that is stored, compared or read back may not depend on the language, the time zone or the
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Test;
 /// without a way out only makes people angry.
 @Tag("long")
 @Tag("essential")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeterminismTest {
 
     /// Rooms that make or read texts which outlive them: histories, verdicts, names, JSON, files.
@@ -242,16 +245,16 @@ class DeterminismTest {
                     "org.springframework.stereotype",
                     "jakarta"));
 
-    private static final JavaClasses SEALED = imported(CORE);
+    private final JavaClasses core = imported(CORE);
 
     @Test
     void theCoreUsesNothingThatDiffersFromRunToRun() {
-        assertThat(offencesIn(SEALED, BANS)).isEmpty();
+        assertThat(offencesIn(core, BANS)).isEmpty();
     }
 
     @Test
     void noTextOfACoreOrPlainRoomDependsOnTheMachinesLanguage() {
-        assertThat(offencesIn(SEALED, LANGUAGE))
+        assertThat(offencesIn(core, LANGUAGE))
                 .filteredOn(line -> !line.startsWith("io.faultline.kernel.Fingerprint")) // %x is 0 to f everywhere
                 .isEmpty();
         assertThat(offencesIn(imported(PLAIN), LANGUAGE))
@@ -304,7 +307,10 @@ class DeterminismTest {
 
     private static List<String> offencesIn(JavaClasses classes, List<Ban> bans) {
         return classes.stream()
-                .flatMap(each -> bans.stream().flatMap(ban -> ban.offencesIn(each)))
+                .flatMap(user -> {
+                    List<JavaCodeUnitAccess<?>> accesses = List.copyOf(user.getCodeUnitAccessesFromSelf());
+                    return bans.stream().flatMap(ban -> ban.offencesIn(user, accesses));
+                })
                 .distinct()
                 .sorted()
                 .toList();
@@ -350,17 +356,17 @@ class DeterminismTest {
                     instead,
                     because,
                     (pack, name) -> false,
-                    target -> target.getOwner().isAssignableTo(owner)
-                            && banned.contains(target.getName())
+                    target -> banned.contains(target.getName())
+                            && target.getOwner().isAssignableTo(owner)
                             && target.getRawParameterTypes().size() <= most);
         }
 
-        Stream<String> offencesIn(JavaClass user) {
+        Stream<String> offencesIn(JavaClass user, List<JavaCodeUnitAccess<?>> accesses) {
             var used = user.getDirectDependenciesFromSelf().stream()
                     .map(dependency -> dependency.getTargetClass().getBaseComponentType())
                     .filter(target -> type.test(target.getPackageName(), target.getName()))
                     .map(target -> target.getSimpleName());
-            var called = user.getCodeUnitAccessesFromSelf().stream()
+            var called = accesses.stream()
                     .filter(access -> call.test(access.getTarget()))
                     .map(access -> "%s.%s (line %d)"
                             .formatted(
