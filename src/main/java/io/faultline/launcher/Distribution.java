@@ -1,7 +1,6 @@
 package io.faultline.launcher;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -12,8 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
 
 /// Packs `target/faultline.jar` with the start scripts and the manual: once as a portable zip, and once with a Java
 /// runtime for the platform of the build.
@@ -25,16 +22,12 @@ final class Distribution {
 
     private final Project project;
     private final Path licenses;
-    private final boolean compressed;
     private final Progress progress = new Progress();
 
     /// Prepares archives that have the content of the folder `licenses` beside `LICENSE`.
-    ///
-    /// @param compressed false to store the files in the same formats, which is several times faster
-    Distribution(Project project, Path licenses, boolean compressed) {
+    Distribution(Project project, Path licenses) {
         this.project = project;
         this.licenses = licenses;
-        this.compressed = compressed;
     }
 
     /// Returns the modules of a runtime. `jdk.crypto.mscapi` reads the certificate store of Windows.
@@ -58,9 +51,7 @@ final class Distribution {
         Path portable = zip(content, folder.resolve(name + ".zip"));
         progress.phase("Linking the Java runtime");
         run(
-                Programs.jdkTool("jlink"),
-                "-J-XX:TieredStopAtLevel=1",
-                "-J-XX:+UseSerialGC",
+                Programs.jdkTool("jlink"), "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
                 "--add-modules",
                 String.join(",", modules(Programs.WINDOWS)),
                 "--no-header-files",
@@ -73,12 +64,7 @@ final class Distribution {
         if (Programs.WINDOWS) {
             zip(content, bundled);
         } else {
-            Path tar = folder.resolve(name + ".tar");
-            run("tar", "-cf", tar.toString(), "-C", folder.toString(), name);
-            try (var gzip = new GzipStream(Files.newOutputStream(bundled), compressed)) {
-                Files.copy(tar, gzip);
-            }
-            Files.delete(tar);
+            run("tar", "-czf", bundled.toString(), "-C", folder.toString(), name);
         }
         var archives = new LinkedHashSet<>(List.of(portable, bundled));
         if (windows.isPresent()) {
@@ -120,9 +106,9 @@ final class Distribution {
     }
 
     /// Marks the shell script as executable, also in a zip that is made on Windows.
-    private Path zip(Path content, Path archive) throws IOException {
-        try (FileSystem zip = FileSystems.newFileSystem(
-                archive, Map.of("create", true, "enablePosixFileAttributes", true, "noCompression", !compressed))) {
+    private static Path zip(Path content, Path archive) throws IOException {
+        try (FileSystem zip =
+                FileSystems.newFileSystem(archive, Map.of("create", true, "enablePosixFileAttributes", true))) {
             for (Path file : FileTrees.files(content)) {
                 String name =
                         content.resolveSibling("").relativize(file).toString().replace('\\', '/');
@@ -133,13 +119,6 @@ final class Distribution {
             }
         }
         return archive;
-    }
-
-    private static final class GzipStream extends GZIPOutputStream {
-        GzipStream(OutputStream target, boolean compressed) throws IOException {
-            super(target, 1 << 16);
-            def.setLevel(compressed ? Deflater.DEFAULT_COMPRESSION : Deflater.NO_COMPRESSION);
-        }
     }
 
     private static String platform() {

@@ -93,7 +93,7 @@ public final class Launcher {
                 Optional<WindowsRuntime> windows = windowsRuntime(rest);
                 new AppBuild(project).buildJar();
                 new Progress().phase("Collecting the licenses and the SBOM");
-                new Distribution(project, new Maven(project).collectLicenses(), true)
+                new Distribution(project, new Maven(project).collectLicenses())
                         .create(project.target("dist"), windows)
                         .forEach(System.out::println);
             }

@@ -1,8 +1,8 @@
 package io.faultline.launcher;
 
+import io.faultline.advisor.library.RuleLibrary;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.bench.learners.Learner;
 import io.faultline.journeys.FaultlineServer;
 import java.io.IOException;
@@ -22,25 +22,21 @@ import org.junit.jupiter.api.io.TempDir;
 /// Both archives, unpacked in a folder with a space in its name and started by their own script.
 @Tag("packaged")
 class DistributionIT {
-    private static final String JVM_OPTIONS =
-            "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=256m -Xms512m -Xmx512m";
-
     private static List<Path> archives = List.of();
 
     @BeforeAll
     static void createArchives(@TempDir Path folder) throws IOException {
         // LicensesIT checks the real files, which need Maven.
         FileTrees.write(folder.resolve("legal/licenses/MIT.txt"), "text");
-        archives = new Distribution(new Project(Path.of("")), folder.resolve("legal"), false)
+        archives = new Distribution(new Project(Path.of("")), folder.resolve("legal"))
                 .create(
                         folder.resolve("dist"),
                         Optional.of(
                                 WindowsRuntime.in(WindowsRuntimeTest.runtime(folder.resolve("jre"), "25.0.1", true))));
     }
 
-    /// The next test serves a lab from the same files, on a runtime with fewer modules.
     @Test
-    void thePortableZipHasTheSameProgramAndRunsOnTheInstalledJava(@TempDir Path folder) throws Exception {
+    void thePortableZipServesALabAndGivesAdvice(@TempDir Path folder) throws Exception {
         Path home = unpack(archives.getFirst(), folder);
 
         assertThat(home.resolve("runtime")).doesNotExist();
@@ -50,23 +46,14 @@ class DistributionIT {
         assertThat(home.resolve("deploy/haproxy.cfg")).hasSameTextualContentAs(Path.of("src/deploy/haproxy.cfg"));
         assertThat(run(home, System.getProperty("java.home"), "--version").output())
                 .matches("Faultline \\d[\\w.-]* \\(commit [\\w-]+\\)\n");
-        assertAdvises(home, System.getProperty("java.home"));
-
-        Path bundled = unpack(archives.get(1), Files.createDirectory(folder.resolve("bundled")));
-        FileTrees.delete(bundled.resolve("runtime"));
-        assertThat(FileTrees.files(home))
-                .hasSameSizeAs(FileTrees.files(bundled))
-                .allSatisfy(file -> assertThat(Files.mismatch(file, bundled.resolve(home.relativize(file))))
-                        .as("first difference in %s", file)
-                        .isEqualTo(-1));
+        servesAndAdvises(home, System.getProperty("java.home"));
     }
 
     @Test
     void theArchiveWithARuntimeUsesNoOtherJava(@TempDir Path folder) throws Exception {
         Path home = unpack(archives.get(1), folder);
 
-        assertAdvises(home, "none");
-        ProcessHandle.Info server = serveALab(home);
+        ProcessHandle.Info server = servesAndAdvises(home, "none");
 
         assertThat(FileTrees.files(home))
                 .as("the training has started")
@@ -116,13 +103,10 @@ class DistributionIT {
         Files.writeString(library.resolve("library.yaml"), "format: faultline/rules/1\nfactModel: 3\n");
     }
 
-    private static void assertAdvises(Path home, String javaHome) throws IOException {
+    private static ProcessHandle.Info servesAndAdvises(Path home, String javaHome) throws Exception {
         assertThat(run(home, javaHome, "advise", "examples/advise.yaml").output())
                 .contains("\"recommended\":[\"FAILOVER_CLUSTERING\"]");
-    }
-
-    private static ProcessHandle.Info serveALab(Path home) throws Exception {
-        try (var server = FaultlineServer.started(script(home, "none", "run", "--port", "0"))) {
+        try (var server = FaultlineServer.started(script(home, javaHome, "run", "--port", "0"))) {
             var learner =
                     Learner.join(URI.create(server.url()), server.classCode(), "Ada", "patch-a-host-without-downtime");
             assertThat(learner.type("Get-ClusterNode")).isPositive();
@@ -144,7 +128,7 @@ class DistributionIT {
         var builder = new ProcessBuilder(command).directory(home.toFile());
         builder.environment().put("JAVA_HOME", javaHome);
         builder.environment().put("FAULTLINE_CACHE", javaHome.equals("none") ? "" : "off");
-        builder.environment().put("FAULTLINE_OPTS", JVM_OPTIONS);
+        builder.environment().put("FAULTLINE_OPTS", "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=256m -Xms512m -Xmx512m");
         return builder;
     }
 
