@@ -28,7 +28,10 @@ final class Axe {
                 [this.r, this.g, this.b, this.alpha] = known.get(text);
                 return this;
               };
-              axe.configure({ allowedOrigins: ['<unsafe_all_origins>'] });
+              // A finding has the impact of its rule, so these rules cannot find anything serious.
+              const rules = axe._audit.rules.filter(rule => rule.impact === 'minor' || rule.impact === 'moderate')
+                .map(rule => ({ id: rule.id, enabled: false }));
+              axe.configure({ allowedOrigins: ['<unsafe_all_origins>'], rules });
               document.documentElement.knowsAxe = true;
             })()""";
 

@@ -42,7 +42,7 @@ final class Chromium {
                                     // Fewer processes, collections and compilations save CPU on short-lived pages.
                                     "--in-process-gpu",
                                     "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
-                                    "--js-flags=--no-opt --min-semi-space-size=32",
+                                    "--js-flags=--no-opt --invocation-count-for-maglev=8000 --min-semi-space-size=32",
                                     // Test servers have self-signed certificates. With Playwright's option, a
                                     // request restarts for each new connection, and can run out of restarts.
                                     "--ignore-certificate-errors",
