@@ -11,6 +11,7 @@ import com.vaadin.flow.component.button.Button;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.radiobutton.RadioButtonGroup;
+import com.vaadin.flow.component.select.Select;
 import com.vaadin.flow.dom.Element;
 import com.vaadin.flow.internal.CurrentInstance;
 import com.vaadin.flow.router.Location;
@@ -89,12 +90,18 @@ public final class SimulatedBrowser {
 
     /// Selects the item of an open menu whose text begins with these words.
     public SimulatedBrowser selectMenuItem(String words) {
+        return selectMenuItem("", words);
+    }
+
+    /// Selects such an item in the submenu whose name begins with `submenu`.
+    public SimulatedBrowser selectMenuItem(String submenu, String words) {
         return act(page -> {
             List<Element> menus = page.select(".menu");
             new ControlTester(page.find(
                             NativeButton.class,
                             "menu item '" + words + "'",
                             button -> "menuitem".equals(button.getElement().getAttribute("role"))
+                                    && PageContent.accessibleName(button.getParent().orElseThrow()).startsWith(submenu)
                                     && PageContent.accessibleName(button).startsWith(words)))
                     .click();
             menus.forEach(Element::removeFromParent); // in a browser, the menu reports that it has closed
@@ -127,6 +134,18 @@ public final class SimulatedBrowser {
                                 .select(".option-label").stream()
                                         .anyMatch(text -> text.getText().equals(label))))
                 .checkInput());
+    }
+
+    /// Selects the first item that contains a text in the drop-down list with this label.
+    public SimulatedBrowser selectListItem(String label, String text) {
+        return act(page -> {
+            Select<?> list = page.find(Select.class, "list '" + label + "'", field -> label.equals(field.getLabel()));
+            var tester = window.test(list);
+            tester.selectItem(tester.getSuggestions().stream()
+                    .filter(item -> item.contains(text))
+                    .findFirst()
+                    .orElseThrow());
+        });
     }
 
     /// Enters a line in the console of a lab.
@@ -174,11 +193,16 @@ public final class SimulatedBrowser {
 
     /// Waits until an assertion holds, for what the server shows after its response.
     public SimulatedBrowser await(Runnable assertion) {
+        return await(Duration.ofMillis(100), assertion);
+    }
+
+    public SimulatedBrowser await(Duration pollInterval, Runnable assertion) {
         Awaitility.await()
                 .atMost(TIMEOUT)
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
+                .pollInterval(pollInterval)
                 .untilAsserted(assertion::run);
         return this;
     }
