@@ -74,6 +74,15 @@ final class Hands {
 
     /// @param look before each thing that is done, once what it needs is open
     void follow(Way way, Runnable look) {
+        follow(way, look, Integer.MAX_VALUE);
+    }
+
+    /// Performs only the first commands, answers and waits of a solution.
+    void followFirst(int count, Way way) {
+        follow(way, () -> {}, count);
+    }
+
+    private void follow(Way way, Runnable look, int count) {
         if (way.lab().hasFabric()) {
             assertThat(page.locator(".bench-map :is(fabric-map, .list-twin, storage-pool, replica-grounds):visible")
                             .or(page.locator(".incident-status"))
@@ -81,7 +90,11 @@ final class Hands {
                     .containsText(Pattern.compile("HV01|No VMs are replicated"));
             stopTheClock();
         }
-        for (Optional<Way.Deed> next = way.next(now(way)); next.isPresent(); next = way.next(now(way))) {
+        for (int done = 0; done < count; done++) {
+            Optional<Way.Deed> next = way.next(now(way));
+            if (next.isEmpty()) {
+                return;
+            }
             Way.Deed deed = next.get();
             goOn();
             if (deed instanceof Way.Deed.Answer answer) {

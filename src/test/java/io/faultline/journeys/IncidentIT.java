@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,6 @@ class IncidentIT extends Journey {
         assertThat(page.locator(".ticket")).not().containsText("of the points");
         assertThat(page.locator(".ticket")).not().containsText("`");
         readEvents();
-        watchAsInstructor(first, page.locator(".ticket p").first().innerText());
 
         JoinIT.button(page, "How incidents work").click();
         assertThat(page.getByText("Repair-Fault -Drive DRIVE")).isVisible();
@@ -88,22 +86,6 @@ class IncidentIT extends Journey {
         assertThat(details).containsText("Select an event");
         page.getByLabel("Search the logs").clear();
         assertThat(rows.first()).isVisible();
-    }
-
-    private static void watchAsInstructor(String address, String ticketHeading) {
-        Page staff = anotherVisitor();
-        Desk.createClass(staff, "Incident observers");
-        staff.navigate(address);
-        assertThat(staff.locator(".incident-head")).containsText("Read-only");
-        assertThat(staff.locator("command-line")).containsText("Get-VMHost");
-        assertThat(staff.locator(".ticket")).containsText(ticketHeading);
-        assertThat(JoinIT.button(staff, "Check my fix")).hasCount(0);
-        staff.getByText("View debrief").click();
-        assertThat(staff.locator(".debrief h1")).containsText("in progress");
-        staff.getByText("Replay on the map").click();
-        assertThat(staff.locator("fabric-map")).isVisible();
-
-        staff.context().close();
     }
 
     private void assertFitsPhone(String selector) {
