@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// axe finds nothing serious: on every route, empty and full, with a dialog open, light and dark, during a migration.
+/// axe finds nothing serious: on every route, empty and full, with a dialog open, light and dark.
 class AxeIT extends Journey {
     private final List<String> found = new ArrayList<>();
 
@@ -30,14 +30,17 @@ class AxeIT extends Journey {
     @Test
     void noRouteOfAStrangerHasASeriousFault() {
         for (String route :
-                List.of("/", "/join", "/sign-in", "/advisor", "/ledger", "/glossary", "/labs/pull-the-plug")) {
+                List.of("/", "/join", "/sign-in", "/ledger", "/glossary", "/labs/pull-the-plug", "/advisor")) {
             open(route);
             page.locator("main, [role=main]").first().waitFor();
             check(route);
         }
-        open("/advisor");
         var flow = new DesignFlowPage(page);
-        flow.openExample("Unattended host failure");
+        flow.button("Examples").click();
+        flow.link("New scenario").waitFor();
+        check("the examples");
+        flow.link("Unattended host failure").click();
+        flow.assertStep("Options");
         flow.awaitSimulation();
         check("/advisor with an answer");
         JoinIT.button(page, "Failure details").click();
@@ -49,10 +52,6 @@ class AxeIT extends Journey {
     @Test
     void noPartOfAnAnswerHasASeriousFault() {
         var flow = new DesignFlowPage(page);
-        open("/advisor");
-        flow.button("Examples").click();
-        flow.link("New scenario").waitFor();
-        check("the examples");
         open("/advisor?case=payroll");
         flow.awaitSimulation();
         check("an answer with its verdicts");
@@ -84,11 +83,16 @@ class AxeIT extends Journey {
 
     @Test
     void aCutClusterAndItsReviewHaveNone() {
-        JoinIT.joinAndOpen(page, "Axel Review", "free");
+        JoinIT.join(page, "Axel Review");
+        check("/ of a learner");
+        JoinIT.button(page, "Open the sandbox").click();
+        page.waitForURL(Pattern.compile("/bench/\\d+$"));
         page.locator("fabric-map").getByText("HV04").first().waitFor();
         LabByConsoleIT.type(page, "Set-ClusterQuorum -FileShareWitness '\\\\FS1\\Witness'");
         LabByConsoleIT.type(page, "Invoke-Fault -Partition 'HV01,HV02','HV03,HV04'");
+        LabPage.runAt(page, 10);
         page.locator("fabric-map").getByText("Isolated").first().waitFor();
+        JoinIT.button(page, "Pause").click();
         check("a cut cluster");
         LabPage.tab(page, "Timeline").click();
         JoinIT.button(page, "Failover phases").click();
@@ -118,39 +122,13 @@ class AxeIT extends Journey {
     }
 
     @Test
-    void theBenchHasNoneWhileThingsMoveAndBreak() {
-        JoinIT.join(page, "Axel Bench");
-        check("/ of a learner");
+    void theGradesTheResultOfAnExamAndTheNotFoundPageHaveNone() {
+        JoinIT.signUp(page, "Axel Exam");
         open("/grades");
         page.getByText("You have no assignments.")
                 .or(page.locator(".my-grades table"))
                 .waitFor();
         check("/grades");
-        open("/");
-        JoinIT.button(page, "Open the sandbox").click();
-        page.waitForURL(Pattern.compile("/bench/\\d+$"));
-        page.locator("fabric-map").getByText("HV04").first().waitFor();
-        check("a quiet bench");
-        LabByConsoleIT.type(page, "Move-ClusterVirtualMachineRole -Name SQL01 -Node HV03 -MigrationType Live");
-        page.locator("fabric-map")
-                .getByText(Pattern.compile("pages left"))
-                .first()
-                .waitFor();
-        check("a migration");
-        page.getByLabel("Command line").press("Control+c"); // frees the prompt; the migration continues
-        LabByConsoleIT.type(page, "Invoke-Fault -PowerLoss HV02");
-        page.locator("fabric-map").getByText("Isolated").first().waitFor();
-        check("a lost host");
-        page.keyboard().press("Escape");
-        page.getByRole(AriaRole.BUTTON, new GetByRoleOptions().setName(Pattern.compile("^Inject fault")))
-                .click();
-        check("a menu");
-        assertThat(found).isEmpty();
-    }
-
-    @Test
-    void theResultOfAnExamAndTheNotFoundPageHaveNone() {
-        JoinIT.join(page, "Axel Exam");
         open("/?lab=pull-the-plug&mode=exam");
         JoinIT.button(page, "Start exam").click();
         page.locator(".list-twin").getByText("HV01").first().waitFor();

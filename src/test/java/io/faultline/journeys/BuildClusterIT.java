@@ -4,14 +4,18 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.MouseButton;
+import com.microsoft.playwright.options.FilePayload;
+import io.faultline.blueprint.edit.EnvironmentDocument;
+import io.faultline.blueprint.edit.ItemKind;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/// From an empty environment to a replicated VM on S2D and its failover, without the console.
+/// The keyboard operation and accessibility of the wizards that lead from three hosts to the failover of a VM on S2D.
 class BuildClusterIT extends Journey {
     /// A busy browser draws frames before it runs timers, such as the one that starts a dialog's focus trap.
     private static final String HOLD_TIMERS = """
@@ -25,35 +29,28 @@ class BuildClusterIT extends Journey {
             }""";
 
     private final List<String> accessibilityFindings = new ArrayList<>();
-    private boolean byKeyboard;
 
     @Test
-    void byMouse() {
-        buildAndFailOver("Mona Builder");
-    }
-
-    @Test
-    void byKeyboard() {
-        byKeyboard = true;
-        buildAndFailOver("Kim Builder");
-    }
-
-    private void buildAndFailOver(String learner) {
+    void aClusterIsBuiltAndItsVmFailsOverByKeyboard() {
         page.setViewportSize(1366, 768);
-        JoinIT.join(page, learner);
-        new EnvironmentEditorPage(page, byKeyboard)
-                .createEmpty()
-                .addHost("HV01", "Site1")
-                .addHost("HV02", "Site1")
-                .addSite("Site2")
-                .addHost("HV03", "Site2")
-                .addWanLink()
-                .start();
+        openThreeHosts();
         buildCluster();
         createVm();
         replicate();
         failOver();
         Assertions.assertThat(accessibilityFindings).isEmpty();
+    }
+
+    private void openThreeHosts() {
+        EnvironmentDocument document = EnvironmentDocument.empty();
+        for (ItemKind kind : List.of(ItemKind.HOST, ItemKind.HOST, ItemKind.SITE, ItemKind.HOST, ItemKind.WAN_LINK)) {
+            document = document.with(document.newItem(kind), Map.of());
+        }
+        JoinIT.joinAndOpen(page, "Kim Builder", "free");
+        page.waitForFileChooser(() -> JoinIT.button(page, "Open blueprint file…").click())
+                .setFiles(new FilePayload(
+                        "hosts.yaml", "application/yaml", document.yaml().getBytes(StandardCharsets.UTF_8)));
+        assertThat(mapItem("^Host HV03, .*in Site2")).isVisible();
     }
 
     private void buildCluster() {
@@ -115,18 +112,24 @@ class BuildClusterIT extends Journey {
     private void replicate() {
         openFromButton("Cluster…", "Configure Replica Broker");
         finish("Finish", "VMReplicaBroker");
+        mapItem("^Hyper-V Replica Broker BROKER1, Running").press("Shift+F10");
+        assertThat(Menus.item(page, "Replication Settings")).isVisible();
+        page.keyboard().press("Escape");
         openFromMap(2, false, "Replication Settings");
         check(field("enabled").locator("input"));
         check(field("kerberos").locator("input"));
 
         check(field("primaries").getByLabel("BROKER1"));
         selectFirst("storage");
+        inspect("replica-server");
         finish("OK", "Set-VMReplicationServer");
         openFromMap(2, false, "Firewall Rules");
         check(field("http").locator("input"));
+        inspect("replica-firewall");
         finish("OK", "Enable-NetFirewallRule");
         openFromMap(0, true, "Enable Replication");
         selectFirst("server");
+        inspect("replica-enable");
         finish("Finish", "Start-VMInitialReplication");
         LabPage.runAt(page, 60);
         press("Replica");
@@ -136,6 +139,7 @@ class BuildClusterIT extends Journey {
 
     private void failOver() {
         openFromButton("Inject fault", "Site failure");
+        inspect("site-failure");
         finish("Cut power to Site1", "Invoke-Fault -Site Site1");
         openFromMap(2, true, "Failover…");
         finish("Fail Over", "Start-VMFailover");
@@ -152,32 +156,24 @@ class BuildClusterIT extends Journey {
     private void openFromMap(int position, boolean ofVm, String item) {
         Locator host = mapItem("^Host ").nth(position);
         Locator target = ofVm ? host.getByLabel(Pattern.compile("^VM ")).first() : host;
-        if (byKeyboard) {
-            page.keyboard().press("Shift+M");
-            assertThat(page.locator("fabric-map:focus-within")).isVisible();
-            page.keyboard().press("Home");
-            for (int i = 0; i < position; i++) {
-                page.keyboard().press("ArrowRight");
-            }
-            // The Hyper-V Replica Broker comes before the VMs.
-            int rows = ofVm ? 1 + host.getByLabel(Pattern.compile("Broker")).count() : 0;
-            for (int i = 0; i < rows; i++) {
-                page.keyboard().press("ArrowDown");
-            }
-            assertThat(target).isFocused();
-            page.keyboard().press("Shift+F10");
-        } else {
-            target.click(new Locator.ClickOptions().setButton(MouseButton.RIGHT).setPosition(24, 10));
+        page.keyboard().press("Shift+M");
+        assertThat(page.locator("fabric-map:focus-within")).isVisible();
+        page.keyboard().press("Home");
+        for (int i = 0; i < position; i++) {
+            page.keyboard().press("ArrowRight");
         }
+        // The Hyper-V Replica Broker comes before the VMs.
+        int rows = ofVm ? 1 + host.getByLabel(Pattern.compile("Broker")).count() : 0;
+        for (int i = 0; i < rows; i++) {
+            page.keyboard().press("ArrowDown");
+        }
+        assertThat(target).isFocused();
+        page.keyboard().press("Shift+F10");
         select(item);
     }
 
     private void select(String item) {
-        if (byKeyboard) {
-            Menus.press(page, item);
-        } else {
-            Menus.click(page, item);
-        }
+        Menus.press(page, item);
         assertThat(page.locator(".form-panel:is(:focus-within, :not(:has(input)))"))
                 .isVisible();
     }
@@ -189,10 +185,8 @@ class BuildClusterIT extends Journey {
 
     private void enter(String key, String text) {
         Locator input = field(key).locator("input");
-        if (byKeyboard) {
-            hands().tabTo(input);
-            page.keyboard().press("ControlOrMeta+A");
-        }
+        hands().tabTo(input);
+        page.keyboard().press("ControlOrMeta+A");
         hands().fill(input, text);
     }
 
@@ -200,14 +194,10 @@ class BuildClusterIT extends Journey {
     private void choose(String key, String label) {
         Locator radios = field(key).getByRole(AriaRole.RADIO);
         Locator wanted = field(key).getByRole(AriaRole.RADIO, new Locator.GetByRoleOptions().setName(label));
-        if (byKeyboard) {
-            Locator selected = field(key).locator("input:checked");
-            check(selected.count() > 0 ? selected : radios.first());
-            for (int i = 0; i < radios.count() && !wanted.isChecked(); i++) {
-                page.keyboard().press("ArrowDown");
-            }
-        } else {
-            wanted.check();
+        Locator selected = field(key).locator("input:checked");
+        check(selected.count() > 0 ? selected : radios.first());
+        for (int i = 0; i < radios.count() && !wanted.isChecked(); i++) {
+            page.keyboard().press("ArrowDown");
         }
         assertThat(wanted).isChecked();
     }
@@ -217,23 +207,15 @@ class BuildClusterIT extends Journey {
         Locator value = field(key).locator("vaadin-select-value-button");
         hands().act(value);
         Locator options = page.getByRole(AriaRole.OPTION);
-        if (byKeyboard) {
-            assertThat(options.first()).isFocused();
-            page.keyboard().press("ArrowDown");
-            page.keyboard().press("Enter");
-        } else {
-            options.nth(1).click();
-        }
+        assertThat(options.first()).isFocused();
+        page.keyboard().press("ArrowDown");
+        page.keyboard().press("Enter");
         assertThat(value).not().hasText("None");
     }
 
     private void check(Locator box) {
-        if (byKeyboard) {
-            hands().tabTo(box);
-            page.keyboard().press("Space");
-        } else {
-            box.check();
-        }
+        hands().tabTo(box);
+        page.keyboard().press("Space");
     }
 
     /// Finishes the wizard, and verifies that the console receives the command that it previewed.
@@ -245,10 +227,8 @@ class BuildClusterIT extends Journey {
     }
 
     private void inspect(String name) {
-        if (!byKeyboard) {
-            picture(name);
-            accessibilityFindings.addAll(Axe.serious(page, name));
-        }
+        picture(name);
+        accessibilityFindings.addAll(Axe.serious(page, name));
     }
 
     private void press(String button) {
@@ -256,7 +236,7 @@ class BuildClusterIT extends Journey {
     }
 
     private Hands hands() {
-        return byKeyboard ? Hands.byKeys(page) : Hands.withMouse(page);
+        return Hands.byKeys(page);
     }
 
     private Locator field(String key) {

@@ -96,6 +96,11 @@ class JoinIT extends Journey {
         visitor.waitForURL(Pattern.compile("/bench/\\d+$"));
     }
 
+    /// Signs in as a new learner without loading a page.
+    static void signUp(Page visitor, String name) {
+        signUp(visitor, server().url(), name, classCode());
+    }
+
     private static void signUp(Page visitor, String url, String name, String code) {
         String cookies = LearnerSession.create(URI.create(url), code, name);
         visitor.context()

@@ -24,6 +24,7 @@ class LabByConsoleIT extends Journey {
         JoinIT.joinAndOpen(page, "Grace Console", "free");
         assertThat(page.locator("fabric-map")).containsText("HV04");
 
+        assertAccessible("a quiet bench");
         type(page, "Get-ClusterNode");
         assertThat(page.getByRole(AriaRole.COLUMNHEADER, new Page.GetByRoleOptions().setName("Type")))
                 .isInViewport();
@@ -35,6 +36,7 @@ class LabByConsoleIT extends Journey {
         type(page, "Stop-Cluster");
         assertThat(page.locator("command-line .queued")).containsText("Stop-Cluster");
         picture("bench-migrating");
+        assertAccessible("a migration");
         pace(60);
         assertThat(page.locator("command-line .queued")).hasCount(0, new HasCountOptions().setTimeout(30_000));
         assertThat(page.locator("command-line [role=log]")).containsText("[Y] Yes");
@@ -45,7 +47,13 @@ class LabByConsoleIT extends Journey {
         pace(10);
         type(page, "Invoke-Fault -PowerLoss HV02");
         assertThat(vm("APP01", "Unmonitored", "HV02")).isVisible(PATIENT);
+        assertThat(page.locator("fabric-map")).containsText("Isolated");
         picture("bench-host-lost");
+        assertAccessible("a lost host");
+        JoinIT.button(page, "Inject fault").click();
+        assertThat(page.getByRole(AriaRole.MENU)).isVisible();
+        assertAccessible("a menu");
+        page.keyboard().press("Escape");
         pace(60);
         assertThat(vm("APP01", "Running", "HV0[134]")).isVisible(PATIENT);
         LabPage.tab(page, "Timeline").click();
@@ -71,8 +79,15 @@ class LabByConsoleIT extends Journey {
     }
 
     @Test
-    void aScriptKeepsItsLinesAndObjectsArriveAsAFile() throws IOException {
+    void theConsoleHandlesScriptsPromptsAndAResynchronization() throws IOException {
         JoinIT.joinAndOpen(page, "Ada Script", "free");
+        aScriptKeepsItsLinesAndObjectsArriveAsAFile();
+        aDoubleClickAnswersOneConfirmation();
+        controlCFreesThePrompt();
+        theLabIsShownAgainAfterVaadinResynchronizesThePage();
+    }
+
+    private void aScriptKeepsItsLinesAndObjectsArriveAsAFile() throws IOException {
         Locator input = page.getByLabel("Command line");
         Locator log = page.locator("command-line [role=log]");
 
@@ -104,9 +119,29 @@ class LabByConsoleIT extends Journey {
         assertThat(log).hasText("");
     }
 
-    @Test
-    void theLabIsShownAgainAfterVaadinResynchronizesThePage() {
-        JoinIT.joinAndOpen(page, "Rita Resync", "free");
+    private void aDoubleClickAnswersOneConfirmation() {
+        Locator question = page.getByRole(AriaRole.GROUP, new Page.GetByRoleOptions().setName("Confirm the command"));
+        type(page, "Stop-VM DC01 -TurnOff -Confirm; Stop-VM DC02 -TurnOff -Confirm");
+        assertThat(page.locator("command-line")).containsText("[Y] Yes");
+        assertThat(question).containsText("DC01");
+        picture("confirmation");
+        JoinIT.button(page, "No").dblclick();
+        assertThat(question).containsText("DC02");
+        JoinIT.button(page, "Yes").click();
+        assertThat(question).hasCount(0);
+        type(page, "\"$((Get-VM DC01).State)/$((Get-VM DC02).State)\"");
+        assertThat(page.locator("command-line")).containsText("Running/Off");
+    }
+
+    private void controlCFreesThePrompt() {
+        type(page, "Move-ClusterVirtualMachineRole -Name SQL01 -Node HV03 -MigrationType Live");
+        assertThat(page.locator("command-line .progress")).isVisible();
+        page.getByLabel("Command line").press("Control+c");
+        type(page, "6 * 7007");
+        assertThat(page.locator("command-line")).containsText("42042");
+    }
+
+    private void theLabIsShownAgainAfterVaadinResynchronizesThePage() {
         assertThat(page.locator("fabric-map")).containsText("HV04");
         page.route(
                 Pattern.compile("v-r=uidl"),
@@ -121,6 +156,10 @@ class LabByConsoleIT extends Journey {
                         .click());
 
         assertThat(page.locator("fabric-map")).containsText("HV04");
+    }
+
+    private void assertAccessible(String screen) {
+        assertThat(Axe.serious(page, screen)).isEmpty();
     }
 
     private void pace(int factor) {

@@ -57,6 +57,10 @@ class LabByMouseIT extends Journey {
                 .click(new Locator.ClickOptions().setButton(MouseButton.RIGHT));
         assertThat(entry("Live Migration…")).isFocused();
         page.keyboard().press("Escape");
+        page.getByRole(AriaRole.TAB, new GetByRoleOptions().setName("Nodes")).click();
+        page.locator(".list-page").getByLabel("Actions for HV01").click();
+        entry("New Virtual Switch").click();
+        JoinIT.button(page, "Cancel").click();
 
         LabPage.tab(page, "Timeline").click();
         JoinIT.button(page, "History").click();

@@ -4,16 +4,14 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static io.faultline.journeys.JoinIT.button;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import io.faultline.course.roster.RosterFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/// The parts of the upload control and the confirmation dialog that run in the browser.
+/// The parts of the upload control that run in the browser.
 @NullMarked
 class SharedControlsIT extends Journey {
 
@@ -42,31 +40,6 @@ class SharedControlsIT extends Journey {
         drop(List.of("LIST.CSV"));
         assertThat(page.getByLabel("Learner list")).hasValue("Ada");
         picture("roster-upload");
-    }
-
-    @Test
-    void aConfirmationStartsOnCancelAndReturnsTheFocus() {
-        JoinIT.joinAndOpen(page, "Connie Confirm", "free");
-        String sandbox = page.url();
-        Locator reset = page.getByRole(AriaRole.BUTTON)
-                .filter(new Locator.FilterOptions().setHasText("Reset"))
-                .first();
-        Locator dialog = page.getByRole(AriaRole.ALERTDIALOG);
-
-        for (String key : List.of("Enter", "Escape")) {
-            reset.click();
-            assertThat(button(page, "Cancel")).isFocused();
-            assertThat(dialog).hasAccessibleDescription(Pattern.compile("returns to its initial state"));
-            page.keyboard().press(key);
-            assertThat(dialog).hasCount(0);
-            assertThat(reset).isFocused();
-            assertThat(page).hasURL(sandbox);
-        }
-
-        reset.click();
-        dialog.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Reset"))
-                .click();
-        page.waitForURL(url -> !url.equals(sandbox));
     }
 
     private void choose(byte[] content) {

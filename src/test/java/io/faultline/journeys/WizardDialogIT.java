@@ -6,14 +6,20 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page.GetByRoleOptions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.MouseButton;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /// The behavior that all wizards share: focus, Enter, pages, errors at the field and the PowerShell preview.
 class WizardDialogIT extends Journey {
     @Test
-    void aWrongValueIsExplainedAtItsFieldAndACorrectOneRuns() {
+    void aWizardAndAConfirmationHandleFocusAndEnter() {
         JoinIT.joinAndOpen(page, "Paula Properties", "free");
+        aWrongValueIsExplainedAtItsFieldAndACorrectOneRuns();
+        aConfirmationStartsOnCancelAndReturnsTheFocus();
+    }
+
+    private void aWrongValueIsExplainedAtItsFieldAndACorrectOneRuns() {
         JoinIT.button(page, "Cluster…").click();
         Menus.click(page, "Properties");
         Locator delay = page.getByLabel("SameSubnetDelay");
@@ -29,6 +35,29 @@ class WizardDialogIT extends Journey {
         delay.press("Enter");
         assertThat(page.locator("command-line")).containsText("(Get-Cluster).SameSubnetDelay = 500");
         assertThat(page.locator(".form-panel")).hasCount(0);
+    }
+
+    private void aConfirmationStartsOnCancelAndReturnsTheFocus() {
+        String sandbox = page.url();
+        Locator reset = page.getByRole(AriaRole.BUTTON)
+                .filter(new Locator.FilterOptions().setHasText("Reset"))
+                .first();
+        Locator dialog = page.getByRole(AriaRole.ALERTDIALOG);
+
+        for (String key : List.of("Enter", "Escape")) {
+            reset.click();
+            assertThat(JoinIT.button(page, "Cancel")).isFocused();
+            assertThat(dialog).hasAccessibleDescription(Pattern.compile("returns to its initial state"));
+            page.keyboard().press(key);
+            assertThat(dialog).hasCount(0);
+            assertThat(reset).isFocused();
+            assertThat(page).hasURL(sandbox);
+        }
+
+        reset.click();
+        dialog.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Reset"))
+                .click();
+        page.waitForURL(url -> !url.equals(sandbox));
     }
 
     @Test
