@@ -3,6 +3,7 @@ package io.faultline.journeys;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext.ClearCookiesOptions;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import io.faultline.Sweep;
 import java.util.ArrayList;
@@ -21,17 +22,18 @@ class FirstClickIT extends Journey {
     private static final String START = "Start";
     private static final String WARNING = "The connection was lost and the page was reloaded.";
 
+    /// [FirstSessionIT], [FirstPageIT] and [TourIT] check three fresh profiles in every run.
     static IntStream profiles() {
-        return IntStream.rangeClosed(1, Sweep.of(3, 20));
+        return IntStream.rangeClosed(1, Sweep.of(0, 17));
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("profiles")
     void aFreshProfileReachesTheTourWithoutAWarning() {
         open("/");
         JoinIT.button(page, START).click();
 
-        assertTourWithoutWarning();
+        assertTourWithoutWarning(page);
     }
 
     /// Leaving closes the push connection, so the old page checks the server. The new page arrives during that check.
@@ -50,7 +52,7 @@ class FirstClickIT extends Journey {
         }
         navigations.getFirst().resume();
 
-        assertTourWithoutWarning();
+        assertTourWithoutWarning(page);
     }
 
     @Test
@@ -82,7 +84,7 @@ class FirstClickIT extends Journey {
         return held;
     }
 
-    private void assertTourWithoutWarning() {
+    static void assertTourWithoutWarning(Page page) {
         assertThat(page.getByText("Chapter 1 of 5")).isVisible();
         assertThat(page.locator(".reconnected")).hasCount(0);
     }

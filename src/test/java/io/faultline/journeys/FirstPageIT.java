@@ -12,17 +12,11 @@ import org.junit.jupiter.api.Test;
 class FirstPageIT extends Journey {
 
     @Test
-    void aStrangerGetsAPageAndNoErrorOfAScript() {
-        var answer = page.navigate(server().url() + "/");
-        assertThat(answer.status()).isEqualTo(200);
-        page.locator("body :not(script):not(style)").first().waitFor();
-    }
-
-    @Test
     void aVisitorMigratesAVmWithTwoClicksAndNoTyping() {
         page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.NO_PREFERENCE));
         open("/");
         JoinIT.button(page, "Start").click();
+        FirstClickIT.assertTourWithoutWarning(page);
         JoinIT.button(page, "Next").click();
 
         page.locator("fabric-map [data-key='held:WEB01']").waitFor();
@@ -35,7 +29,7 @@ class FirstPageIT extends Journey {
     @Test
     void aFirstVisitIsLightAndSoIsTheWayIntoALab() {
         var traffic = Traffic.of(page);
-        page.navigate(server().url() + "/");
+        assertThat(page.navigate(server().url() + "/").status()).isEqualTo(200);
         page.getByLabel("Join a class").waitFor();
         long start = traffic.settled();
         page.navigate(server().url() + "/join?lab=pull-the-plug&code=" + JoinIT.classCode());

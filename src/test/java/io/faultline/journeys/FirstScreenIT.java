@@ -37,7 +37,7 @@ class FirstScreenIT extends Journey {
     @SuppressWarnings("unchecked")
     void aLabBeginsWithFewControlsNoOpenTabAndItsTaskInView() {
         page.setViewportSize(1366, 768);
-        JoinIT.join(page, "Fiona First");
+        JoinIT.signUp(page, "Fiona First");
         var softly = new SoftAssertions();
         List<String> labs = LabLibrary.shipped().offered();
         for (String lab : Sweep.every(8, labs)) {

@@ -18,6 +18,7 @@ class FirstSessionIT extends Journey {
     void aNewVisitorTriesItCompletesALabAndGetsARecommendation() {
         open("/");
         JoinIT.button(page, "Start").click();
+        FirstClickIT.assertTourWithoutWarning(page);
         JoinIT.button(page, "Next").click();
         assertThat(page.locator(".tour-narration")).containsText("Live migration moves a running VM");
 

@@ -52,7 +52,7 @@ class LabLayoutIT extends Journey {
     @Test
     void longCommandsRunningJobsAndTheExamButtonAreInView() {
         page.setViewportSize(1366, 768);
-        JoinIT.join(page, "Ava Azure");
+        JoinIT.signUp(page, "Ava Azure");
         open("/?lab=fail-over-to-azure&mode=guided");
         assertThat(page.locator(".run .unbroken").first()).isVisible();
         Assertions.assertThat(page.locator(".run .unbroken:not(:has-text('/'))")

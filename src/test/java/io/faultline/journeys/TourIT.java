@@ -17,6 +17,7 @@ class TourIT extends Journey {
         page.setViewportSize(390, 760);
         open("/");
         JoinIT.button(page, "Start").click();
+        FirstClickIT.assertTourWithoutWarning(page);
         JoinIT.button(page, "Next").focus();
 
         next(1);
