@@ -1,6 +1,7 @@
 package io.faultline.journeys;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.faultline.journeys.InAppNavigation.go;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,7 +17,7 @@ class AssignCourseIT extends Journey {
     void aDoubleClickAssignsTheCourseOnce() {
         ProblemGuard.allowNotifications("assignments were created in");
         String classUrl = Desk.createClass(page, "Whole course");
-        page.navigate(classUrl + "/assignments/new?course");
+        go(page, classUrl + "/assignments/new?course");
         page.getByText("Change selection").click();
         assertThat(page.locator(".schedule-table")).isVisible();
         int count = page.locator(".course-selection input:checked").count();
@@ -30,7 +31,7 @@ class AssignCourseIT extends Journey {
 
         page.waitForURL(Pattern.compile("/assignments$"));
         assertThat(page.locator(".given-card")).hasCount(count);
-        page.navigate(classUrl + "/grades");
+        go(page, classUrl + "/grades");
         JoinIT.button(page, "Release grades…").click();
         var list = page.locator(".release-choice .option-rows");
 

@@ -1,6 +1,7 @@
 package io.faultline.journeys;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.faultline.journeys.InAppNavigation.go;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
@@ -19,12 +20,12 @@ class AssignmentPageIT extends Journey {
         ProblemGuard.allowNotifications(
                 "was assigned to", "were updated.", "The settings were saved.", "The grades were released.");
         String classUrl = Desk.createClass(page, "One page");
-        page.navigate(classUrl + "/roster/list");
+        go(page, classUrl + "/roster/list");
         page.getByLabel("Learner list")
                 .fill("Name;Section\nAna Duarte;A\nBo Lind;A\nCy Montgomery-Wolfeschlegelsteinhausen;B");
         press("Add 3 learners");
         assertThat(JoinIT.button(page, "Done")).isVisible();
-        page.navigate(classUrl + "/assignments/new?lab=one-host-too-many");
+        go(page, classUrl + "/assignments/new?lab=one-host-too-many");
         choose("Exam");
         page.getByLabel("Time limit").fill("30");
         press("Create assignment");
@@ -49,14 +50,15 @@ class AssignmentPageIT extends Journey {
         page.getByLabel("Time limit").fill("45");
         press("Save settings");
         assertThat(page.getByText("The settings were saved.")).isVisible();
-        page.reload();
+
+        go(page, url.replace("/assignments/", "/exam/"));
+        assertThat(page.locator(".assignment-summary")).containsText("time limit 45 min");
+        releaseAndGrantMakeUp();
+
+        page.getByText("Assignment settings").click();
         assertThat(page.getByLabel("Open book")).isChecked();
         page.getByLabel("Open book").focus();
         picture("assignment-restrictions");
-
-        page.navigate(url.replace("/assignments/", "/exam/"));
-        assertThat(page.locator(".assignment-summary")).containsText("time limit 45 min");
-        releaseAndGrantMakeUp();
     }
 
     private void extendAllButOne() {

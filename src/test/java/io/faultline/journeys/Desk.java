@@ -4,25 +4,43 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.Cookie;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /// The instructor's way in.
 final class Desk {
     private static final String OWN = "four hosts and a witness";
 
-    private static boolean sharedPasswordChosen;
+    private static List<Cookie> sharedSignIn = List.of();
 
     private Desk() {}
 
     /// Signs in to the shared server, creates a class, and returns the address of its page.
     static String createClass(Page page, String name) {
-        if (sharedPasswordChosen) {
-            signInAgain(page, Journey.server());
-        } else {
-            signIn(page, Journey.server());
-            sharedPasswordChosen = true;
-        }
+        open(page, Journey.server().url() + "/teach");
         return addClass(page, name);
+    }
+
+    /// Opens a page of the shared server as its instructor. Only the first call uses the sign-in form; later ones
+    /// resume that sign-in in a new session.
+    static void open(Page page, String url) {
+        if (sharedSignIn.isEmpty()) {
+            signIn(page, Journey.server());
+        } else {
+            page.context().addCookies(sharedSignIn);
+            page.navigate(url);
+            page.locator(".teach").or(field(page, "Password")).waitFor();
+            if (field(page, "Password").isVisible()) { // The sign-in ends after 30 idle minutes.
+                signInAgain(page, Journey.server());
+            }
+        }
+        if (!page.url().equals(url)) {
+            page.navigate(url);
+        }
+        sharedSignIn = page.context().cookies().stream()
+                .filter(cookie -> !cookie.name.equals("JSESSIONID"))
+                .toList();
     }
 
     /// Creates a class for an instructor who is signed in, and returns the address of its page.

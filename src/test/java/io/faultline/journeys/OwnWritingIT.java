@@ -1,6 +1,7 @@
 package io.faultline.journeys;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.faultline.journeys.InAppNavigation.go;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -20,22 +21,23 @@ class OwnWritingIT extends Journey {
         ProblemGuard.allowNotifications("was assigned to “Local formats”.", "Set to 4.5 points.");
         var german = visitorFrom("de-DE");
         String classUrl = Desk.createClass(german, "Local formats");
-        german.navigate(classUrl + "/roster/list");
+        go(german, classUrl + "/roster/list");
         german.getByLabel("Learner list").fill("Name;Email address\nAna Duarte;ana@example.org\n");
         german.getByRole(AriaRole.BUTTON, new GetByRoleOptions().setName(Pattern.compile("^Add 1")))
                 .click();
         assertThat(JoinIT.button(german, "Done")).isVisible();
-        give(german, classUrl, "32.12." + NEXT, "31.12." + NEXT);
+        go(german, classUrl + "/assignments/new");
+        give(german, "32.12." + NEXT, "31.12." + NEXT);
         grade(german, "4,5");
+        german.close();
 
         var english = visitorFrom("en-US");
-        Desk.signInAgain(english, server());
-        give(english, classUrl, "12/32/" + NEXT, "12/31/" + NEXT);
+        Desk.open(english, classUrl + "/assignments/new");
+        give(english, "12/32/" + NEXT, "12/31/" + NEXT);
         grade(english, "4.5");
     }
 
-    private static void give(Page page, String classUrl, String wrong, String due) {
-        page.navigate(classUrl + "/assignments/new");
+    private static void give(Page page, String wrong, String due) {
         textbox(page, "Closes, date").fill("");
         textbox(page, "Due, date").fill(wrong);
         JoinIT.button(page, "Create assignment").click();
@@ -51,7 +53,7 @@ class OwnWritingIT extends Journey {
     }
 
     private static void grade(Page page, String points) {
-        page.navigate(page.url().replace("/assignments/", "/grades/").replace("/settings", ""));
+        go(page, page.url().replace("/assignments/", "/grades/").replace("/settings", ""));
         page.getByText("Ana Duarte").first().click();
         JoinIT.button(page, "Override final grade…").click();
         textbox(page, "Points").fill(points);

@@ -1,6 +1,7 @@
 package io.faultline.journeys;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.faultline.journeys.InAppNavigation.go;
 import static io.faultline.journeys.JoinIT.button;
 
 import com.microsoft.playwright.Locator;
@@ -29,10 +30,10 @@ class RecordedExerciseIT extends Journey {
     @Test
     void anExerciseIsPublishedWithin30ClicksAndGradedByItsResult() {
         ProblemGuard.allowNotifications("was assigned to");
-        String classPage = Desk.createClass(page, CLASS);
+        Desk.createClass(page, CLASS);
         String code = page.locator(".join-code").first().textContent();
         page.addInitScript(COUNT_CLICKS);
-        page.navigate(classPage);
+        page.evaluate(COUNT_CLICKS);
 
         breakAndRecord();
         describeExercise();
@@ -48,7 +49,7 @@ class RecordedExerciseIT extends Journey {
         button(page, "Create assignment").click();
         page.waitForURL(Pattern.compile("/assignments/\\d+$"));
 
-        page.navigate(form);
+        go(page, form);
         assertThat(page.getByText("Revision 1 is published.")).isVisible(SLOW);
         button(page, "Edit files").click();
         addQuestionInEditor();

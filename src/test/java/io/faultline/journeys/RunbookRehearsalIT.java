@@ -123,6 +123,8 @@ class RunbookRehearsalIT extends Journey {
                 skip.hover();
                 skip.press("Enter");
                 assertThat(status).not().containsText("Running", SIMULATED);
+            } else if (state.contains(result)) {
+                break;
             }
         }
         assertThat(status).containsText(result);
