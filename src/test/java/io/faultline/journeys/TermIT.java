@@ -1,6 +1,7 @@
 package io.faultline.journeys;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.faultline.journeys.InAppNavigation.go;
 import static io.faultline.journeys.JoinIT.button;
 
 import com.microsoft.playwright.Locator;
@@ -11,6 +12,7 @@ import com.microsoft.playwright.options.FilePayload;
 import io.faultline.authoring.AuthoringRoom;
 import io.faultline.database.DataFolder;
 import io.faultline.database.RecoveringDataSource;
+import io.faultline.testing.DraftLab;
 import io.faultline.testing.TestLtiPlatform;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -27,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// A whole term with two instructors and three learners. Ana and Bo come from a learning platform, and Cy from an
-/// imported list.
+/// The instructor's journey: a whole term with two instructors and three learners. Ana and Bo come from a learning
+/// platform, and Cy from an imported list. `RosterExamFlowTest` has the parts that need no browser.
 class TermIT extends Journey {
 
     private static final double SLOW_MILLIS = 60_000;
@@ -41,10 +43,12 @@ class TermIT extends Journey {
     private final Page colleague = anotherVisitor();
     private final Page ana = anotherVisitor();
     private final Page bo = anotherVisitor();
-    private final Page cy = anotherVisitor();
 
     @TempDir
     private Path data;
+
+    @TempDir
+    private Path labs;
 
     private FaultlineServer server;
     private TestLtiPlatform platform;
@@ -57,21 +61,28 @@ class TermIT extends Journey {
 
     @Test
     void aTermFromTheRosterToTheNextTerm() {
-        server = FaultlineServer.on(data);
+        DraftLab draft = DraftLab.asking(labs);
+        server = FaultlineServer.on(data, "--labs", labs.toString());
         platform = new TestLtiPlatform(server.url());
         platform.addUser("2", "Olga Owner", TestLtiPlatform.INSTRUCTOR);
         platform.addUser("3", "Ana Zeller", TestLtiPlatform.LEARNER);
         platform.addUser("4", "Bo Adler", TestLtiPlatform.LEARNER);
         Desk.signIn(page, server);
 
-        linkPlatform();
-        String signInCode = fillRoster();
         inviteColleague();
-        publishOwnLab();
+        startPublishing();
+        linkPlatform();
+        fillRoster();
+        awaitPublication();
         createExam();
-        sitExam(signInCode);
+        sitExam();
         markAndRelease();
-        checkTotalsAndPlatform();
+        checkTotals();
+        // A periodic job sends the scores to the platform meanwhile.
+        go(page, "/teach");
+        Desk.addClass(page, "Homework");
+        new GradedHomework(page).run(server, draft);
+        checkPlatform();
         sitMakeUp();
         copyToNextTerm();
         deleteLearner();
@@ -99,8 +110,7 @@ class TermIT extends Journey {
         page.waitForURL("**/teach/1**");
     }
 
-    /// Returns Cy's personal sign-in code.
-    private String fillRoster() {
+    private void fillRoster() {
         ProblemGuard.allowNotifications(
                 "The roster has been synchronized.", "New learners now need a personal sign-in code.");
         go(page, "/teach/1/platform");
@@ -110,18 +120,10 @@ class TermIT extends Journey {
         go(page, "/teach/1/roster/list");
         page.getByLabel("Learner list").fill("Name,Email address\nCy van Moor,cy@example.org\n");
         page.getByRole(AriaRole.BUTTON, named("^Add 1")).click();
-        String code = page.locator(".key-cards .key").textContent();
         button(page, "Done").click();
-        go(page, "/teach/1/roster");
+        button(page, "Go to roster").click();
         page.getByLabel("Only people on the roster can join").check();
         assertThat(page.getByText("Ana Zeller").first()).isVisible();
-
-        go(cy, "/join?code=" + server.classCode());
-        cy.getByLabel("Your name").fill("Moor, Cy");
-        button(cy, "Join").click();
-        assertThat(cy.getByText(Pattern.compile("roster")).first()).isVisible();
-        assertThat(cy.locator(".identity")).hasCount(0);
-        return code;
     }
 
     private void inviteColleague() {
@@ -140,8 +142,7 @@ class TermIT extends Journey {
         assertThat(colleague.getByText("Your role: Instructor")).isVisible();
     }
 
-    private void publishOwnLab() {
-
+    private void startPublishing() {
         link(colleague, "Own labs").click();
         colleague
                 .waitForFileChooser(() -> colleague.getByText("Upload zip…").click())
@@ -158,6 +159,9 @@ class TermIT extends Journey {
         text.fill(yaml.replace("Köln", "Lyon"));
         assertThat(colleague.getByText(Pattern.compile("^0 errors")).first()).isVisible(SLOW);
         button(colleague, "Publish").click();
+    }
+
+    private void awaitPublication() {
         assertThat(colleague.getByText("Revision 1 is published.")).isVisible(SLOW);
         check(colleague, "term-lab-editor");
     }
@@ -172,6 +176,7 @@ class TermIT extends Journey {
         colleague.getByLabel("Time limit").fill("30");
         button(colleague, "Create assignment").click();
         colleague.waitForURL("**/assignments/1");
+        colleague.navigate("about:blank"); // An open page would reload itself after the restart.
 
         page.navigate(platform.courseUrl("2"));
         link(page, TestLtiPlatform.SELECT_CONTENT).click();
@@ -181,14 +186,7 @@ class TermIT extends Journey {
         page.waitForCondition(() -> !platform.activities().isEmpty());
     }
 
-    private void sitExam(String signInCode) {
-        go(cy, "/join?first=" + signInCode);
-        button(cy, "Continue").click();
-        button(cy, "I have written it down").click();
-        start(cy);
-        Hands.withMouse(cy).handIn();
-        cy.close();
-
+    private void sitExam() {
         launch(bo, "4", EXAM);
         start(bo);
         drain(bo);
@@ -243,12 +241,13 @@ class TermIT extends Journey {
             }
         }
         server = FaultlineServer.started(FaultlineServer.command(
-                FaultlineServer.jvm("run"), List.of("run", "--port", port, "--data", data.toString())));
+                FaultlineServer.jvm("run"),
+                List.of("run", "--port", port, "--data", data.toString(), "--labs", labs.toString())));
     }
 
     private void markAndRelease() {
         ProblemGuard.allowNotifications("All answers to this question are graded.", "The grades were released.");
-        go(colleague, "/teach/1/marking/1");
+        colleague.navigate(server.url() + "/teach/1/marking/1");
         assertThat(colleague.getByText("So that its roles move away.").first()).isVisible();
         colleague.locator("body").press("1");
         assertThat(colleague.getByLabel("Points")).hasValue("6");
@@ -258,19 +257,21 @@ class TermIT extends Journey {
                 .as("before the release")
                 .isEmpty();
 
-        go(page, "/teach/1/grades/1");
+        page.navigate(server.url() + "/teach/1/grades/1");
         button(page, "Release grades…").click();
         assertThat(page.getByText("Releasing ends new attempts at this exam.")).isVisible();
         button(page, "Release grades for 1 assignment").click();
         assertThat(button(page, "Hide grades…")).isVisible();
     }
 
-    private void checkTotalsAndPlatform() {
+    private void checkTotals() {
         go(page, "/teach/1/grades");
         Locator rows = page.locator(".grade-matrix");
         assertThat(rows).containsText(Pattern.compile("Bo Adler.*90.*Cy van Moor.*0.*Ana Zeller.*96", Pattern.DOTALL));
         check(page, "gradebook");
+    }
 
+    private void checkPlatform() {
         page.waitForCondition(
                 () -> platform.services().scores().size() >= 2,
                 new Page.WaitForConditionOptions().setTimeout(SLOW_MILLIS));
@@ -293,13 +294,10 @@ class TermIT extends Journey {
         button(page, "Save exception").click();
         assertThat(page.getByText("make-up until")).isVisible();
 
-        String firstAttempt = ana.url().replace("/result/", "/bench/");
         go(ana, "/");
         ana.getByRole(AriaRole.BUTTON, named("^Try again.*: " + EXAM)).click();
         button(ana, "Start exam").click();
         assertThat(ana.locator(".time-left")).containsText("Time left");
-        ana.navigate(firstAttempt);
-        assertThat(ana.locator(".trouble")).containsText(Pattern.compile("closed until you submit.*Receipt: \\w{4}-"));
     }
 
     private void copyToNextTerm() {
@@ -315,10 +313,11 @@ class TermIT extends Journey {
         page.waitForURL("**/teach/*/assignments");
         assertThat(page.getByText("0 submitted, 0 started, 0 enrolled")).isVisible();
         picture("term-next");
-        colleague.navigate(page.url());
+        go(colleague, page.url());
         link(colleague, EXAM).click();
         link(colleague, "Assignment settings").click();
         assertThat(colleague.getByLabel("Time limit")).hasValue("30");
+        colleague.close();
 
         go(page, "/teach/1/settings");
         button(page, "Archive class…").click();
@@ -355,10 +354,6 @@ class TermIT extends Journey {
         visitor.navigate(platform.courseUrl(user));
         link(visitor, activity).click();
         visitor.waitForURL(url -> url.startsWith(server.url()) && !url.matches(".*/lti/(login|launch).*"));
-    }
-
-    private void go(Page visitor, String path) {
-        visitor.navigate(server.url() + path);
     }
 
     private void check(Page visitor, String name) {
