@@ -1,12 +1,19 @@
 package io.faultline.journeys;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.faultline.journeys.InAppNavigation.go;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Page.GetByRoleOptions;
+import com.microsoft.playwright.options.AriaRole;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// An instructor signs in, sees who is here, looks in, and renews a lost key.
+/// An instructor signs in, sees who is here, looks in, renews a lost key, and grades a scenario answer. The
+/// learner then reviews an incident; `AssignedIncidentFlowTest` has the instructor's side of that.
 class InstructorIT extends Journey {
 
     @Test
@@ -15,11 +22,7 @@ class InstructorIT extends Journey {
         assertThat(page.getByText("No learners have joined yet.")).isVisible();
 
         var learner = anotherVisitor();
-        learner.navigate(
-                server().url() + "/join?code=" + page.locator(".join-code").textContent());
-        learner.getByLabel("Your name").fill("Zoe");
-        JoinIT.button(learner, "Join").click();
-        JoinIT.button(learner, "I have written it down").click();
+        JoinIT.join(learner, "Zoe", page.locator(".join-code").textContent());
         JoinIT.button(learner, "Open the sandbox").click();
         learner.waitForURL(Pattern.compile("/bench/\\d+$"));
 
@@ -31,10 +34,12 @@ class InstructorIT extends Journey {
         page.waitForURL(learner.url());
 
         renewTheKey(classUrl, learner);
+        gradeAnswerBesideItsScenario(classUrl, learner);
+        reviewIncident(learner);
     }
 
     private void renewTheKey(String classUrl, Page learner) {
-        page.navigate(classUrl + "/roster");
+        go(page, classUrl + "/roster");
         JoinIT.button(page, "New code for Zoe").click();
         ProblemGuard.allowNotifications("Your session has ended.");
         ProblemGuard.allowEndedSession();
@@ -50,5 +55,81 @@ class InstructorIT extends Journey {
         JoinIT.button(learner, "I have written it down").click();
         learner.waitForURL(Pattern.compile("/bench/\\d+$"));
         assertThat(JoinIT.openMenu(learner)).containsText("Zoe");
+        learner.keyboard().press("Escape");
+    }
+
+    private void gradeAnswerBesideItsScenario(String classUrl, Page learner) {
+        ProblemGuard.allowNotifications("was assigned to “Live view”.", "All answers to this question are graded.");
+        go(page, classUrl + "/assignments/new");
+        page.locator(".assignment-form vaadin-select").first().click();
+        page.getByRole(AriaRole.OPTION, new GetByRoleOptions().setName("Choose a high availability"))
+                .click();
+        page.getByLabel("Title").fill("Choose, and say why");
+        JoinIT.button(page, "Create assignment").click();
+        page.waitForURL(Pattern.compile("/assignments/\\d+$"));
+        String assignmentUrl = page.url();
+
+        go(learner, "/");
+        learner.getByRole(AriaRole.BUTTON, new GetByRoleOptions().setName(Pattern.compile("^Start.*: Choose, and")))
+                .click();
+        learner.waitForURL(Pattern.compile("/bench/\\d+$"));
+        var title = learner.getByRole(AriaRole.REGION, new GetByRoleOptions().setName("Scenario"))
+                .getByRole(AriaRole.HEADING)
+                .first()
+                .textContent();
+        JoinIT.button(learner, "Next task").click();
+        Locator why = learner.locator(".asked-card:has(textarea)").first();
+        why.locator("textarea")
+                .fill("Because it is made for exactly this. " + "It meets every requirement. ".repeat(3));
+        why.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Save"))
+                .click();
+        Locator card = learner.getByRole(
+                        AriaRole.GROUP, new GetByRoleOptions().setName("Which technology do you recommend?"))
+                .first();
+        card.getByRole(AriaRole.RADIO).nth(2).check();
+        card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Submit answer"))
+                .click();
+        assertThat(card.locator(".question-note")).isVisible();
+        Hands.withMouse(learner).handIn();
+
+        go(page, assignmentUrl.replace("/assignments/", "/marking/"));
+        assertThat(page.getByText("Because it is made for exactly this.").first())
+                .isVisible();
+        assertThat(page.locator("iframe")).hasCount(0);
+        Locator beside = page.getByRole(AriaRole.REGION, new GetByRoleOptions().setName("Scenario"));
+        assertThat(beside).containsText(title);
+        assertThat(beside).containsText("Recommendation");
+        assertThat(beside.getByRole(AriaRole.HEADING, new Locator.GetByRoleOptions().setName("Storage Spaces")))
+                .containsText("your choice");
+        picture("desk-marking-situation");
+        org.assertj.core.api.Assertions.assertThat(Axe.serious(page, "marking a choice"))
+                .isEmpty();
+        page.locator("body").press("1");
+        page.keyboard().press("Control+Enter");
+        assertThat(page.getByText("1 of 1 answer graded")).isVisible();
+        go(page, assignmentUrl.replace("/assignments/", "/grades/"));
+        page.getByText("Zoe").first().click();
+        assertThat(page.getByRole(
+                        AriaRole.TABLE,
+                        new GetByRoleOptions().setName("Score sheet").setExact(true)))
+                .isVisible();
+        picture("desk-sheet-situation");
+    }
+
+    private static void reviewIncident(Page learner) {
+        go(learner, "/incidents");
+        JoinIT.button(learner, "Start standard: Live Migration").click();
+        JoinIT.button(learner, "Show solution").click();
+        JoinIT.button(learner, "Give up and show solution").click();
+        learner.locator(".debrief").waitFor();
+
+        go(learner, "/incidents");
+        assertThat(learner.locator(".incident-history")).containsText("Not solved");
+        learner.getByText("Topics and levels").press("Enter");
+        assertEquals(List.of(), Axe.seriousInBothThemes(learner, "the Incidents page"));
+        picture("incident-list", learner);
+        learner.setViewportSize(390, 844);
+        assertEquals(0, learner.evaluate("document.documentElement.scrollWidth - innerWidth"));
+        picture("incident-list-phone", learner);
     }
 }
