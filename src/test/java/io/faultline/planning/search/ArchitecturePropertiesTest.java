@@ -79,7 +79,7 @@ class ArchitecturePropertiesTest {
 
         DesignResult owned = ASSESSOR.assess(Scenario.of("owned.yaml", text)).recommended();
 
-        // No scenario key states the update that a campus cluster needs, so it remains the only condition.
+        // No key states the update or the racks of a campus cluster, and its round trip of 1 ms leaves no margin.
         boolean campus = owned.design().topology().campus();
         assertThat(owned.requirements().stream()
                         .flatMap(verdict -> verdict.trace().stream())
@@ -87,7 +87,7 @@ class ArchitecturePropertiesTest {
                         .map(Check::rule)
                         .distinct())
                 .as(text)
-                .containsExactlyElementsOf(campus ? List.of("DST-016") : List.of());
+                .containsExactlyElementsOf(campus ? List.of("DST-016", "DST-017", "DRP-004") : List.of());
         assertThat(owned.requirements()).as(text).allMatch(verdict -> verdict.conditions().isEmpty());
         assertThat(owned.state())
                 .as("%s %s %s for %s", owned.title(), Assessments.changes(owned), Assessments.questions(owned), text)
