@@ -74,15 +74,6 @@ final class Hands {
 
     /// @param look before each thing that is done, once what it needs is open
     void follow(Way way, Runnable look) {
-        follow(way, look, Integer.MAX_VALUE);
-    }
-
-    /// Performs only the first commands, answers and waits of a solution.
-    void followFirst(int count, Way way) {
-        follow(way, () -> {}, count);
-    }
-
-    private void follow(Way way, Runnable look, int count) {
         if (way.lab().hasFabric()) {
             assertThat(page.locator(".bench-map :is(fabric-map, .list-twin, storage-pool, replica-grounds):visible")
                             .or(page.locator(".incident-status"))
@@ -90,11 +81,7 @@ final class Hands {
                     .containsText(Pattern.compile("HV01|No VMs are replicated"));
             stopTheClock();
         }
-        for (int done = 0; done < count; done++) {
-            Optional<Way.Deed> next = way.next(now(way));
-            if (next.isEmpty()) {
-                return;
-            }
+        for (Optional<Way.Deed> next = way.next(now(way)); next.isPresent(); next = way.next(now(way))) {
             Way.Deed deed = next.get();
             goOn();
             if (deed instanceof Way.Deed.Answer answer) {

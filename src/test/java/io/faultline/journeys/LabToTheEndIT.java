@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Labs from the first page to their results, and once a wrong way. `./faultline bench journeys` takes any of them.
 class LabToTheEndIT extends Journey {
 
-    /// A normal run has one lab with the mouse, in [FirstSessionIT], and the start of one by keys, below.
+    /// A normal run has one lab with the mouse, in [FirstSessionIT], and one by keys, below.
     static List<Arguments> otherLabs() {
         return Sweep.of(
                 List.of(),
@@ -31,11 +31,10 @@ class LabToTheEndIT extends Journey {
         isWhole(lab, name, byKeys ? Hands.byKeys(page) : Hands.withMouse(page));
     }
 
-    /// Predicts, migrates and waits. `LabSolutionFlowTest` follows the whole solution.
     @Test
     void aWrongWayLosesWhatItShouldAndEachRowLeadsToItsSecond() {
         Hands hands = begin("Wanda Wrong", "patch-a-host-without-downtime");
-        hands.followFirst(3, Way.of("patch-a-host-without-downtime", "wrong-quick-migration"));
+        hands.follow(Way.of("patch-a-host-without-downtime", "wrong-quick-migration"));
         hands.handIn();
         assertThat(page.getByText("Failed").first()).isVisible();
         picture("result-wrong");
