@@ -193,16 +193,11 @@ public final class SimulatedBrowser {
 
     /// Waits until an assertion holds, for what the server shows after its response.
     public SimulatedBrowser await(Runnable assertion) {
-        return await(Duration.ofMillis(100), assertion);
-    }
-
-    public SimulatedBrowser await(Duration pollInterval, Runnable assertion) {
         Awaitility.await()
                 .atMost(TIMEOUT)
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
-                .pollInterval(pollInterval)
                 .untilAsserted(assertion::run);
         return this;
     }
