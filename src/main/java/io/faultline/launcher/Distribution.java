@@ -51,7 +51,9 @@ final class Distribution {
         Path portable = zip(content, folder.resolve(name + ".zip"));
         progress.phase("Linking the Java runtime");
         run(
-                Programs.jdkTool("jlink"), "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
+                Programs.jdkTool("jlink"),
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC",
                 "--add-modules",
                 String.join(",", modules(Programs.WINDOWS)),
                 "--no-header-files",

@@ -47,7 +47,8 @@ class BuildClusterIT extends Journey {
             document = document.with(document.newItem(kind), Map.of());
         }
         JoinIT.joinAndOpen(page, "Kim Builder", "free");
-        page.waitForFileChooser(() -> JoinIT.button(page, "Open blueprint file…").click())
+        page.waitForFileChooser(
+                        () -> JoinIT.button(page, "Open blueprint file…").click())
                 .setFiles(new FilePayload(
                         "hosts.yaml", "application/yaml", document.yaml().getBytes(StandardCharsets.UTF_8)));
         assertThat(mapItem("^Host HV03, .*in Site2")).isVisible();

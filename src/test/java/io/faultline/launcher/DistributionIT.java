@@ -1,8 +1,8 @@
 package io.faultline.launcher;
 
-import io.faultline.advisor.library.RuleLibrary;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.bench.learners.Learner;
 import io.faultline.journeys.FaultlineServer;
 import java.io.IOException;
@@ -128,7 +128,10 @@ class DistributionIT {
         var builder = new ProcessBuilder(command).directory(home.toFile());
         builder.environment().put("JAVA_HOME", javaHome);
         builder.environment().put("FAULTLINE_CACHE", javaHome.equals("none") ? "" : "off");
-        builder.environment().put("FAULTLINE_OPTS", "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=256m -Xms512m -Xmx512m");
+        builder.environment()
+                .put(
+                        "FAULTLINE_OPTS",
+                        "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=256m -Xms512m -Xmx512m");
         return builder;
     }
 

@@ -114,7 +114,8 @@ class DamageLevelsTest {
 
         assertThat(earned(lab, solved + damage + "; settle")).isEqualTo(85);
         assertThat(earned(lab, solved + mistake + "; settle")).isEqualTo(92);
-        assertThat(earned(lab, solved + mistake + "; settle; " + damage + "; settle")).isEqualTo(77);
+        assertThat(earned(lab, solved + mistake + "; settle; " + damage + "; settle"))
+                .isEqualTo(77);
     }
 
     @Test
@@ -123,7 +124,8 @@ class DamageLevelsTest {
         String stopped = SOLUTION + "; Stop-VM DC01 -TurnOff";
 
         assertThat(earned(lab, stopped)).isEqualTo(77);
-        assertThat(earned(lab, stopped + "; Move-ClusterGroup DC01 -Node HV03; settle")).isEqualTo(85);
+        assertThat(earned(lab, stopped + "; Move-ClusterGroup DC01 -Node HV03; settle"))
+                .isEqualTo(85);
     }
 
     @ParameterizedTest
@@ -141,7 +143,8 @@ class DamageLevelsTest {
         LabRun run = play(
                 files,
                 "Suspend-VMReplication DC01; Resume-VMReplication DC01; settle; "
-                        + "Set-VMReplication DC01 -ReplicationFrequencySec " + seconds + "; Suspend-VMReplication DC01");
+                        + "Set-VMReplication DC01 -ReplicationFrequencySec " + seconds
+                        + "; Suspend-VMReplication DC01");
         Damage.submit(run);
 
         assertThat(run.sheet().score().earned()).isEqualTo(points);

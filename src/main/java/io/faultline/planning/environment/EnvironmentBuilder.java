@@ -62,7 +62,8 @@ final class EnvironmentBuilder {
     /// The names that must be unique across the environments of one blueprint.
     record NameSpaces(UniqueNames computers, UniqueNames volumes) {}
 
-    EnvironmentBuilder(Inventory inventory, ClusterMembers members, Scenario scenario, NameSpaces names, ProductLimits limits) {
+    EnvironmentBuilder(
+            Inventory inventory, ClusterMembers members, Scenario scenario, NameSpaces names, ProductLimits limits) {
         this.inventory = inventory;
         this.members = members;
         this.scenario = scenario;
@@ -197,7 +198,9 @@ final class EnvironmentBuilder {
         boolean twoSites = have.overriddenBy(secondSite).told(SECOND_SITE) == Told.YES;
         List<ScenarioField<?>> needed = new ArrayList<>(List.of(WINDOWS, GUEST_BOOT, STORAGE_NETWORK));
         assumeUnless(WINDOWS, "Windows Server 2025 is assumed.");
-        assumeUnless(GUEST_BOOT, "Each VM is assumed to boot in " + Units.duration(limits.get(ProductLimit.GUEST_BOOT)) + ".");
+        assumeUnless(
+                GUEST_BOOT,
+                "Each VM is assumed to boot in " + Units.duration(limits.get(ProductLimit.GUEST_BOOT)) + ".");
         assumeUnless(STORAGE_NETWORK, "The network between the hosts is assumed to run at 10 Gbit/s.");
         if (!cluster.storageSpacesDirect()) {
             needed.add(SHARED_STORAGE);

@@ -54,9 +54,8 @@ final class HostResolver {
                 .flatMap(host -> Stream.ofNullable(host.source().memoryBytes()))
                 .min(Long::compare)
                 .filter(bytes -> bytes >= fullestHost);
-        long assumedMemory = smallestKnown.orElse(Math.ceilDiv(
-                        needed + Math.max(1, answers.hostReserveBytes(limits)), MEMORY_STEP)
-                * MEMORY_STEP);
+        long assumedMemory = smallestKnown.orElse(
+                Math.ceilDiv(needed + Math.max(1, answers.hostReserveBytes(limits)), MEMORY_STEP) * MEMORY_STEP);
         boolean hasSites =
                 hosts.stream().map(host -> host.source().site()).distinct().count() > 1;
         Map<String, String> sites = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

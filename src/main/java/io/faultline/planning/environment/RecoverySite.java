@@ -49,8 +49,8 @@ record RecoverySite(ClusterMembers members, Environment environment, Holdings va
             ImportRemarks remarks) {
         var names = new EnvironmentBuilder.NameSpaces(computers, UniqueNames.ofLabels("Volume"));
         var noAnswers = new Scenario("", Map.of(), Holdings.UNKNOWN, List.of());
-        Environment environment =
-                new EnvironmentBuilder(inventory, members, noAnswers, names, limits).build(includePoweredOff, Optional.empty());
+        Environment environment = new EnvironmentBuilder(inventory, members, noAnswers, names, limits)
+                .build(includePoweredOff, Optional.empty());
         Holdings own = environment.scenario().have();
         Holdings values = Holdings.UNKNOWN
                 .with(SECOND_SITE, true)

@@ -75,7 +75,8 @@ final class VmSelection {
         tierNames = tiers(included);
         long usualMemory = limits.changed(ProductLimit.VM_MEMORY).orElse(USUAL_MEMORY);
         memory = figure(vm -> source(vm).memoryBytes(), Map.of(), VM_MEMORY, usualMemory, 2 * MB, remarks);
-        disks = figure(vm -> diskBytes(source(vm)), Map.of(), VM_STORAGE, limits.get(ProductLimit.VM_DISK), MB, remarks);
+        disks = figure(
+                vm -> diskBytes(source(vm)), Map.of(), VM_STORAGE, limits.get(ProductLimit.VM_DISK), MB, remarks);
         writesInScope = writes(false, remarks);
         boolean sampled = included.stream().anyMatch(vm -> vm.source().writeSamples() != null);
         writesToday = sampled ? writes(true, new ImportRemarks()) : writesInScope;
@@ -246,7 +247,8 @@ final class VmSelection {
                 List<Optional<Long>> listed = own.stream()
                         .map(vm -> Optional.ofNullable(simulatedWrites(source(vm))))
                         .toList();
-                var shares = new VmFigure(listed, Map.of(), tier.writes().optional(), limits.get(ProductLimit.VM_AVERAGE_WRITES), 1);
+                var shares = new VmFigure(
+                        listed, Map.of(), tier.writes().optional(), limits.get(ProductLimit.VM_AVERAGE_WRITES), 1);
                 shares.scaleTo(tier.writes().or(0L));
                 IntStream.range(0, own.size()).forEach(vm -> rates.put(own.get(vm), shares.of(vm)));
                 remarks.assume("The stated write rate of the tier " + tier.name() + " is divided among its VMs.");

@@ -181,7 +181,8 @@ public final class AdviceSummary {
     /// An upgrade of something that the customer owns needs its reason.
     private String change(Change change) {
         boolean upgrade = change.kind() == ChangeKind.LINK || change.kind() == ChangeKind.HOST_PARTS;
-        return change.text() + "." + DesignCondition.remarkIfOptional(change, design.requirements()) + (upgrade && !change.reason().isEmpty() ? " Reason: " + change.reason() : "");
+        return change.text() + "." + DesignCondition.remarkIfOptional(change, design.requirements())
+                + (upgrade && !change.reason().isEmpty() ? " Reason: " + change.reason() : "");
     }
 
     /// Workloads with the same result share a line.

@@ -172,7 +172,9 @@ public record DesignResult(
     /// Returns whether a value was set after the ranking. Such changes come last, and no requirement needs them.
     public boolean isSetAfterRanking(ScenarioField<?> field) {
         return changes.stream()
-                .dropWhile(change -> change.kind() != ChangeKind.HOST_MODEL && !isAdvisedWitness(change) && !change.topic().equals(Change.SIZING_FREQUENCY))
+                .dropWhile(change -> change.kind() != ChangeKind.HOST_MODEL
+                        && !isAdvisedWitness(change)
+                        && !change.topic().equals(Change.SIZING_FREQUENCY))
                 .anyMatch(change -> change.values().has(field));
     }
 

@@ -7,7 +7,6 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.BackupTransfer;
-import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.fabric.Witness;
 import io.faultline.planning.assessment.check.NewSiteHosts;

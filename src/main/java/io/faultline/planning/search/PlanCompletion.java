@@ -1,7 +1,5 @@
 package io.faultline.planning.search;
 
-import java.util.List;
-import io.faultline.planning.result.verdict.ChangeSubject;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
@@ -15,7 +13,9 @@ import io.faultline.planning.assessment.check.Requirement;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
+import io.faultline.planning.result.verdict.ChangeSubject;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -52,8 +52,13 @@ final class PlanCompletion {
     /// The setting has the causes of the link's order, and serves the same needs.
     private static DesignPlan withFrequencyFor(Change order, DesignPlan plan) {
         Change frequency = Remedies.frequency(ReplicationLink.sizingFrequency(plan.context()));
-        var setting = new Change(frequency.piece(), frequency.text(), order.causes(),
-                new ChangeSubject(frequency.kind(), frequency.subject().site(), Change.SIZING_FREQUENCY), frequency.values(), List.of());
+        var setting = new Change(
+                frequency.piece(),
+                frequency.text(),
+                order.causes(),
+                new ChangeSubject(frequency.kind(), frequency.subject().site(), Change.SIZING_FREQUENCY),
+                frequency.values(),
+                List.of());
         Map<String, Set<Need>> needs = new HashMap<>(plan.needsByTopic());
         needs.put(setting.topic(), needs.getOrDefault(order.topic(), Set.of()));
         return plan.with(setting).serving(needs);

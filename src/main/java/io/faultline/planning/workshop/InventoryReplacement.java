@@ -45,7 +45,8 @@ public final class InventoryReplacement {
         matchClusters(names);
         WorkshopAnswers answers =
                 before.inventory().isEmpty() ? WorkshopAnswers.of(before.given()) : carryOver(names.getFirst());
-        after = WorkshopInputs.of(before.revision() + 1, answers, Optional.of(inventory), before.today(), before.limits());
+        after = WorkshopInputs.of(
+                before.revision() + 1, answers, Optional.of(inventory), before.today(), before.limits());
     }
 
     public WorkshopInputs before() {

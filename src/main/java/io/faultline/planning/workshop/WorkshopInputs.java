@@ -41,7 +41,12 @@ public record WorkshopInputs(
         }
     }
 
-    static WorkshopInputs of(int revision, WorkshopAnswers answers, Optional<Inventory> inventory, LocalDate today, ProductLimits limits) {
+    static WorkshopInputs of(
+            int revision,
+            WorkshopAnswers answers,
+            Optional<Inventory> inventory,
+            LocalDate today,
+            ProductLimits limits) {
         Optional<InventoryClusters> clusters = inventory.map(listed -> InventoryClusters.of(listed, limits));
         Optional<Environment> environment = Optional.empty();
         String problem = "";

@@ -88,16 +88,20 @@ final class EnvironmentHealth {
 
     /// Returns the health after the damaged nodes, VMs and replications are started and resumed.
     EnvironmentHealth withRepaired(List<HealthReading> damage) {
-        BiPredicate<HealthFact, String> isLost = (fact, name) ->
-                damage.stream().anyMatch(lost -> lost.fact() == fact && lost.name().equals(name));
+        BiPredicate<HealthFact, String> isLost = (fact, name) -> damage.stream()
+                .anyMatch(lost -> lost.fact() == fact && lost.name().equals(name));
         ForkBudget.Fork fork = returnToService(node ->
                 isLost.test(HealthFact.HOST_ONLINE, node.name()) || isLost.test(HealthFact.NODE_ACTIVE, node.name()));
         for (VmFamily family : families) {
             VmId vm = family.active().id();
             if (isLost.test(HealthFact.VM_ONLINE, family.original().title())) {
-                fork.submit(family.active().isPaused() ? new OperatorCommand.ResumeVm(vm) : new OperatorCommand.StartVm(vm));
+                fork.submit(
+                        family.active().isPaused()
+                                ? new OperatorCommand.ResumeVm(vm)
+                                : new OperatorCommand.StartVm(vm));
             }
-            if (isLost.test(HealthFact.REPLICATION, family.original().title()) && family.replication().isPresent()) {
+            if (isLost.test(HealthFact.REPLICATION, family.original().title())
+                    && family.replication().isPresent()) {
                 fork.submit(new ReplicationCommand.ResumeReplication(vm, false, null));
             }
         }

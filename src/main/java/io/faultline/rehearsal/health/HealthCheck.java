@@ -106,7 +106,9 @@ public final class HealthCheck {
         Set<String> checks = new TreeSet<>(links.checks(charged));
         checks.removeIf(check -> !lab.check(check).orElseThrow().isAcceptance());
         if (checks.isEmpty()
-                || charged.stream().noneMatch(loss -> EnvironmentHealth.REPAIRABLE.contains(loss.reading().fact()))) {
+                || charged.stream()
+                        .noneMatch(loss -> EnvironmentHealth.REPAIRABLE.contains(
+                                loss.reading().fact()))) {
             return Set.of();
         }
         EnvironmentHealth repaired = end.withRepaired(links.effectsOf(charged));
@@ -116,13 +118,15 @@ public final class HealthCheck {
                 .map(loss -> loss.reading().key())
                 .toList();
         links.checks(charged.stream()
-                        .filter(loss -> !EnvironmentHealth.REPAIRABLE.contains(loss.reading().fact())
+                        .filter(loss -> !EnvironmentHealth.REPAIRABLE.contains(
+                                        loss.reading().fact())
                                 || links.effectsOf(List.of(loss)).stream()
-                                .anyMatch(effect -> remaining.contains(effect.key())))
+                                        .anyMatch(effect -> remaining.contains(effect.key())))
                         .toList())
                 .forEach(checks::remove);
         if (!checks.isEmpty()) {
-            List<TestResult> retests = new AcceptanceRunner(start, repaired, grading.variant(), console, eventLimit).run(lab);
+            List<TestResult> retests =
+                    new AcceptanceRunner(start, repaired, grading.variant(), console, eventLimit).run(lab);
             for (int i = 0; i < retests.size(); i++) {
                 TestResult first = grading.tests().get(i);
                 TestResult second = retests.get(i);
@@ -130,7 +134,8 @@ public final class HealthCheck {
                     checks.remove(first.check());
                 }
             }
-            checks.removeIf(check -> retests.stream().allMatch(test -> !test.check().equals(check) || test.hasPassed()));
+            checks.removeIf(
+                    check -> retests.stream().allMatch(test -> !test.check().equals(check) || test.hasPassed()));
         }
         return checks;
     }

@@ -49,9 +49,10 @@ record SeparateMistakes(HealthGrading grading, List<HealthReading> damage) {
 
     /// Returns whether a task has never passed and lacks something that the damage did not prevent.
     boolean leftUnfinished(String id) {
-        return grading.failingAnyway().contains(id) || (grading.isPending(id)
-                && check(id).tense() instanceof Tense.Now now
-                && failsWithoutDamage(now.condition(), false));
+        return grading.failingAnyway().contains(id)
+                || (grading.isPending(id)
+                        && check(id).tense() instanceof Tense.Now now
+                        && failsWithoutDamage(now.condition(), false));
     }
 
     private Check check(String id) {
@@ -144,7 +145,11 @@ record SeparateMistakes(HealthGrading grading, List<HealthReading> damage) {
         for (String drawn : grading.variant().values().keySet()) {
             text = text.replaceAll("(?<![\\w.])" + Pattern.quote(drawn) + "\\b", "''");
         }
-        return FIELD.matcher(text).results().map(match -> match.group(1)).distinct().toList();
+        return FIELD.matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .distinct()
+                .toList();
     }
 
     private static boolean areSettings(List<String> fields) {

@@ -66,30 +66,57 @@ class CustomLimitsTest {
     @ParameterizedTest
     @CsvSource({"65, 32, true", "65, 64, false", "64, 32, false"})
     void aDivisionWarnsOfAnotherNodeLimit(int hosts, String limit, boolean warns) {
-        List<String> warnings = environment(TestInventories.cluster(hosts, hosts), "clusterNodes", limit).warnings();
+        List<String> warnings = environment(TestInventories.cluster(hosts, hosts), "clusterNodes", limit)
+                .warnings();
 
-        assertThat(warnings.stream().anyMatch(text -> text.contains("rule folder's limit"))).isEqualTo(warns);
+        assertThat(warnings.stream().anyMatch(text -> text.contains("rule folder's limit")))
+                .isEqualTo(warns);
     }
 
     @ParameterizedTest
-    @CsvSource({"8, 8, true, false", "8, 9, false, false", "16, 17, false, false", "20, 16, true, false", "20, 17, false, true"})
+    @CsvSource({
+        "8, 8, true, false",
+        "8, 9, false, false",
+        "16, 17, false, false",
+        "20, 16, true, false",
+        "20, 17, false, true"
+    })
     void drivesAreCalculatedUpToTheServerLimit(String limit, String hosts, boolean calculated, boolean warns) {
-        Scenario drives = NO_ANSWERS.with("hosts", hosts).with("capacityDrives", "4").with("capacityDriveSize", "4TB");
+        Scenario drives =
+                NO_ANSWERS.with("hosts", hosts).with("capacityDrives", "4").with("capacityDriveSize", "4TB");
 
         assertThat(PoolBreakdown.of(drives, limits("s2dMaximumNodes", limit))
                         .filter(pool -> pool.rows().containsKey("As dual parity"))
                         .isPresent())
                 .isEqualTo(calculated);
-        assertThat(PoolBreakdown.findLimitWarning(drives, limits("s2dMaximumNodes", limit)).isPresent())
+        assertThat(PoolBreakdown.findLimitWarning(drives, limits("s2dMaximumNodes", limit))
+                        .isPresent())
                 .isEqualTo(warns);
     }
 
     @ParameterizedTest
-    @CsvSource({"vmMemory, 8GB, 4 GB", "vmMemory, 12GB, 12 GB", "vmDisk, 60GB, 60 GiB", "vmDisk, 90GB, 90 GiB", "vmAverageWrites, 300KB/s, 300 KB/s"})
+    @CsvSource({
+        "vmMemory, 8GB, 4 GB",
+        "vmMemory, 12GB, 12 GB",
+        "vmDisk, 60GB, 60 GiB",
+        "vmDisk, 90GB, 90 GiB",
+        "vmAverageWrites, 300KB/s, 300 KB/s"
+    })
     void aVmWithoutFiguresHasThePlanningValues(String key, String value, String assumed) {
-        var vm = new InventoryVm("app", "", "", InventoryVm.Status.RUNNING, null, 2, InventoryVm.Disks.UNKNOWN, null, "", InventoryVm.Settings.UNKNOWN);
+        var vm = new InventoryVm(
+                "app",
+                "",
+                "",
+                InventoryVm.Status.RUNNING,
+                null,
+                2,
+                InventoryVm.Disks.UNKNOWN,
+                null,
+                "",
+                InventoryVm.Settings.UNKNOWN);
 
-        assertThat(environment(TestInventories.of(List.of(), List.of(vm)), key, value).assumptions())
+        assertThat(environment(TestInventories.of(List.of(), List.of(vm)), key, value)
+                        .assumptions())
                 .anyMatch(text -> text.contains(" " + assumed));
     }
 }

@@ -88,7 +88,9 @@ class ArchitecturePropertiesTest {
                         .distinct())
                 .as(text)
                 .containsExactlyElementsOf(campus ? List.of("DST-016", "DST-017", "DRP-004") : List.of());
-        assertThat(owned.requirements()).as(text).allMatch(verdict -> verdict.conditions().isEmpty());
+        assertThat(owned.requirements())
+                .as(text)
+                .allMatch(verdict -> verdict.conditions().isEmpty());
         assertThat(owned.state())
                 .as("%s %s %s for %s", owned.title(), Assessments.changes(owned), Assessments.questions(owned), text)
                 .isEqualTo(campus ? VerdictState.MET_IF : VerdictState.MET);

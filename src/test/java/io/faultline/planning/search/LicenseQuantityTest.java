@@ -44,7 +44,12 @@ class LicenseQuantityTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 5, STANDARD_LICENSE", "1, 6, DATACENTER_LICENSE", "3, 15, STANDARD_LICENSE", "3, 16, DATACENTER_LICENSE"})
+    @CsvSource({
+        "1, 5, STANDARD_LICENSE",
+        "1, 6, DATACENTER_LICENSE",
+        "3, 15, STANDARD_LICENSE",
+        "3, 16, DATACENTER_LICENSE"
+    })
     void theEditionFollowsTheLimitOfTheRuleFolder(int limit, int vms, String edition, @TempDir Path folder)
             throws IOException {
         Files.writeString(
@@ -55,7 +60,11 @@ class LicenseQuantityTest {
                 "vcpus: 16, vmMemory: 48GB, vmStorage: 1TB, sharedStorage: yes, vmCount: " + vms,
                 "target: { hosts: 2 }");
 
-        assertThat(new Assessor(Advisor.of(RuleLibrary.in(folder))).assess(scenario).recommended().bill().lines())
+        assertThat(new Assessor(Advisor.of(RuleLibrary.in(folder)))
+                        .assess(scenario)
+                        .recommended()
+                        .bill()
+                        .lines())
                 .filteredOn(line -> line.kind().isLicense())
                 .extracting(line -> line.kind().name())
                 .containsExactly(edition);

@@ -27,7 +27,8 @@ class ReplicatedPoolTest {
         assertThat(Assessments.ASSESSOR.assess(scenario).designs())
                 .filteredOn(design ->
                         design.changes().stream().anyMatch(change -> change.kind() == ChangeKind.STORAGE_REPLICA))
-                .map(design -> Change.applyAll(scenario, design.changes()).have().sharedStorage())
+                .map(design ->
+                        Change.applyAll(scenario, design.changes()).have().sharedStorage())
                 .containsOnly(sharedStorage);
     }
 

@@ -89,7 +89,10 @@ class ClusterAnswersTest {
         WorkshopInputs reloaded = store.inputs(header);
         assertThat(reloaded.clusterNames())
                 .hasSize(2)
-                .allSatisfy(name -> assertThat(reloaded.forCluster(name).environment().orElseThrow().assumptions())
+                .allSatisfy(name -> assertThat(reloaded.forCluster(name)
+                                .environment()
+                                .orElseThrow()
+                                .assumptions())
                         .contains("Each VM is assumed to boot in 50 s."));
     }
 

@@ -37,7 +37,13 @@ public final class WorkshopServicesFixture {
         var advisors = new Advisors(Optional.empty(), Runnable::run, accounts.clock);
         changes = new WorkshopChanges(feed);
         var store = new WorkshopStore(
-                accounts.database.sql(), accounts.database.transactions(), changes, feed, accounts.clock, workbench, advisors);
+                accounts.database.sql(),
+                accounts.database.transactions(),
+                changes,
+                feed,
+                accounts.clock,
+                workbench,
+                advisors);
         workshops = new Workshops(store, accounts.current);
         facilitation = new Facilitation(store, accounts.current, workbench, Optional.empty());
         participation = new Participation(store);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.account.InstructorFixture;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.course.store.StaffTable;
-import io.faultline.lab.Check;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
@@ -23,7 +22,8 @@ class IncidentObserverFlowTest extends AbstractBrowserlessFlow {
     void anInstructorReadsTheConsoleTheDebriefAndTheReplay() {
         SimulatedBrowser learner = newLearner("Ina Incident").open("/?lab=incidents-live-migration-standard");
         learner.await(() -> assertThat(learner.texts(".incident-status td")).isNotEmpty());
-        learner.enterCommand("Get-VMHost -ComputerName " + learner.texts(".incident-status td").getFirst());
+        learner.enterCommand("Get-VMHost -ComputerName "
+                + learner.texts(".incident-status td").getFirst());
         awaitText(learner, "command-line", "LogicalProcessorCount");
 
         SimulatedBrowser staff = signInAsObserver().open(learner.path());

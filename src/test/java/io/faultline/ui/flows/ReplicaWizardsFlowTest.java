@@ -28,7 +28,8 @@ class ReplicaWizardsFlowTest extends AbstractBrowserlessFlow {
     ReplicaWizardsFlowTest(ApplicationContext beans) {
         super(beans);
         learner = newLearner("Wanda Wizard");
-        var sandbox = learner.onView(Object.class, _ -> beans.getBean(Workbench.class).openFile("replica.yaml", BLUEPRINT));
+        var sandbox =
+                learner.onView(Object.class, _ -> beans.getBean(Workbench.class).openFile("replica.yaml", BLUEPRINT));
         learner.open("/bench/" + sandbox.join().id());
     }
 

@@ -101,7 +101,9 @@ public final class SimulatedBrowser {
                             NativeButton.class,
                             "menu item '" + words + "'",
                             button -> "menuitem".equals(button.getElement().getAttribute("role"))
-                                    && PageContent.accessibleName(button.getParent().orElseThrow()).startsWith(submenu)
+                                    && PageContent.accessibleName(
+                                                    button.getParent().orElseThrow())
+                                            .startsWith(submenu)
                                     && PageContent.accessibleName(button).startsWith(words)))
                     .click();
             menus.forEach(Element::removeFromParent); // in a browser, the menu reports that it has closed

@@ -99,7 +99,8 @@ record EquipmentFigures(DesignFigures figures, CheckContext context, Infrastruct
                         && !context.values.isProposed(link.field())
                         && link.requiredAfterGrowthAsConfigured(context) > link.required())
                 .ifPresent(link -> figures.add(
-                        new LinkGrowth(link.name(), link.bitsPerSecond(), link.requiredAfterGrowthAsConfigured(context)),
+                        new LinkGrowth(
+                                link.name(), link.bitsPerSecond(), link.requiredAfterGrowthAsConfigured(context)),
                         requirement -> target == ReplicaTarget.SECONDARY_SITE
                                 ? requirement.usesSecondSite()
                                 : requirement.uses(Technology.AZURE_SITE_RECOVERY)));

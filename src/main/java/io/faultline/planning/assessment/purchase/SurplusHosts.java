@@ -60,7 +60,8 @@ public record SurplusHosts(CheckContext context, List<Change> changes) {
                 && !context.isPooled()
                 && !context.design.technologies().contains(Technology.STORAGE_REPLICA)
                 && context.values.isStated(VM_COUNT)
-                && context.values.get(VM_COUNT) <= (needed - context.spareHosts()) * CoreLicenses.mostVmsForStandard(context.limits);
+                && context.values.get(VM_COUNT)
+                        <= (needed - context.spareHosts()) * CoreLicenses.mostVmsForStandard(context.limits);
         return Optional.of(new PurchaseNote(
                 PurchaseNote.Kind.HOSTS,
                 "Using only " + needed + " of the " + hosts + " would save " + saved + " core licenses.",

@@ -1,11 +1,11 @@
 package io.faultline.planning.result.verdict;
 
-import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
+import io.faultline.advisor.facts.CheckOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -57,8 +57,11 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
     /// Returns the sentence to append to a witness that is only advised; empty for any other change.
     public static String remarkIfOptional(Change change, List<RequirementVerdict> requirements) {
         boolean optional = change.kind() == ChangeKind.WITNESS
-                && change.causes().stream().noneMatch(cause -> cause.result() == CheckOutcome.FAILED || cause.result() == CheckOutcome.OPEN)
-                && requirements.stream().flatMap(verdict -> verdict.conditions().stream())
+                && change.causes().stream()
+                        .noneMatch(
+                                cause -> cause.result() == CheckOutcome.FAILED || cause.result() == CheckOutcome.OPEN)
+                && requirements.stream()
+                        .flatMap(verdict -> verdict.conditions().stream())
                         .noneMatch(needed -> needed.kind() == ChangeKind.WITNESS);
         return optional ? " Recommended; no verdict depends on it." : "";
     }

@@ -85,10 +85,7 @@ final class HostRemedies {
                 .filter(_ -> !site.areListed())
                 .filter(_ -> primary || !new NewSiteHosts(context).areProvided())
                 .flatMap(now -> request.least(
-                        now / CORE_STEP * CORE_STEP,
-                        CORE_STEP,
-                        MOST_CORES,
-                        cores -> site.equipWithCores((int) cores)));
+                        now / CORE_STEP * CORE_STEP, CORE_STEP, MOST_CORES, cores -> site.equipWithCores((int) cores)));
         return request.cheapestFirst(
                 Stream.concat(acceptsHosts() ? moreHosts().stream() : Stream.empty(), processors.stream())
                         .toList());

@@ -153,7 +153,8 @@ public final class RemedySizer {
         boolean settlesStorage = context.isPooled() && context.values.given().sharedStorage() == Told.UNKNOWN;
         Change change = Change.of(
                 Piece.SETTING,
-                "Replicate the " + (settlesStorage ? "pool's " : "") + "volumes to the second site with Storage Replica",
+                "Replicate the " + (settlesStorage ? "pool's " : "")
+                        + "volumes to the second site with Storage Replica",
                 COPIED_DISKS,
                 true);
         return settlesStorage ? change.and(SHARED_STORAGE, false) : change;

@@ -206,7 +206,9 @@ public final class HardwareTrial {
         Holdings usual = Holdings.NEW;
         if (replaces()) {
             usual = usual.with(WINDOWS, WindowsVersion.WS2025)
-                    .with(DATACENTER_EDITION, !suitsStandardEdition(sized, CoreLicenses.mostVmsForStandard(context.limits)))
+                    .with(
+                            DATACENTER_EDITION,
+                            !suitsStandardEdition(sized, CoreLicenses.mostVmsForStandard(context.limits)))
                     .with(
                             HOST_SOCKETS,
                             sized.get(HOST_CORES)

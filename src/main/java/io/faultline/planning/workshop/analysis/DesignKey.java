@@ -1,6 +1,5 @@
 package io.faultline.planning.workshop.analysis;
 
-import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.design.DesignHost;
@@ -8,6 +7,7 @@ import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.Topology;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.ChangeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -91,7 +91,9 @@ public record DesignKey(SortedSet<String> technologies, String configuration, St
                         && !field.equals(ScenarioField.SITE_LINK_NOTIFICATION))
                 // Nor did Storage Replica state the kind of storage, which the configuration has anyway.
                 .filter(field -> !field.equals(ScenarioField.SHARED_STORAGE)
-                        || assessed.changes().stream().noneMatch(change -> change.kind() == ChangeKind.STORAGE_REPLICA && change.values().has(field)))
+                        || assessed.changes().stream()
+                                .noneMatch(change -> change.kind() == ChangeKind.STORAGE_REPLICA
+                                        && change.values().has(field)))
                 .map(field -> field.key() + "=" + design.get(field));
         return Integer.toHexString(
                 Stream.concat(coverage, changes).sorted().toList().hashCode());

@@ -1,6 +1,5 @@
 package io.faultline.planning.report.summary;
 
-import io.faultline.planning.workshop.analysis.DesignKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
@@ -17,6 +16,7 @@ import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.hardware.CapacitySum;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.search.Assessor;
+import io.faultline.planning.workshop.analysis.DesignKey;
 import io.faultline.planning.workshop.edit.ScenarioProperty;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +80,9 @@ class GrowthStatementsTest {
         String yaml = SITE.replace("8MB/s", "12MB/s");
 
         assertThat(DesignKey.of(recommend(yaml)).variant())
-                .isEqualTo(DesignKey.of(recommend(yaml.replace("growthPercent: 25", "growthPercent: 25, replicationFrequency: 30s"))).variant());
+                .isEqualTo(DesignKey.of(recommend(
+                                yaml.replace("growthPercent: 25", "growthPercent: 25, replicationFrequency: 30s")))
+                        .variant());
     }
 
     @Test

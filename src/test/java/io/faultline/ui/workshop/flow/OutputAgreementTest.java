@@ -42,7 +42,8 @@ class OutputAgreementTest extends FlowFixture {
 
     /// Seed 25 has a witness that is only advised.
     static LongStream seeds() {
-        return LongStream.concat(LongStream.range(0, Sweep.of(9, 300)), LongStream.of(25)).distinct();
+        return LongStream.concat(LongStream.range(0, Sweep.of(9, 300)), LongStream.of(25))
+                .distinct();
     }
 
     /// Every third scenario asks for new hosts, which are then no condition.
