@@ -50,7 +50,7 @@ record ConditionParts(Scene scene, Predicate<Expression> excused) {
             return fails.test(text.substring(1, text.length() - 1));
         }
         List<String> instances = expandAll(condition);
-        return instances.isEmpty() || instances.size() > expansions
+        return (instances.isEmpty() || instances.size() > expansions)
                 ? isFalseAsAWhole(condition)
                 : instances.stream().anyMatch(part -> isFalse(condition.withText(part), expansions / instances.size()));
     }
