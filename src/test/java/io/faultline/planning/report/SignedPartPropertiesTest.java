@@ -13,6 +13,7 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.RandomScenarios;
 import java.math.BigDecimal;
@@ -126,9 +127,8 @@ class SignedPartPropertiesTest {
             }
             boolean billed =
                     change.isOnBill() && !change.text().matches("(Choose a second site|Order the replacement).*");
-            assertThat(conditions.contains(change.text() + "."))
-                    .as(change.text())
-                    .isEqualTo(!billed);
+            String sentence = change.text() + "." + DesignCondition.remarkIfOptional(change, design.requirements());
+            assertThat(conditions.contains(sentence)).as(sentence).isEqualTo(!billed);
             if (billed) {
                 assertThat(bill.items()).as(change.text()).isNotEmpty();
             }
