@@ -3,10 +3,12 @@ package io.faultline.testing;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.coordination.Deployment;
 import io.faultline.coordination.JobLocks;
+import io.faultline.workbench.library.Advisors;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -49,6 +51,10 @@ public final class Wiring {
             if (type.isInstance(single)) {
                 return type.cast(single);
             }
+        }
+        if (type == Advisors.class) {
+            var shipped = new Advisors(Optional.empty(), Runnable::run, get(InstantSource.class));
+            return with(shipped).get(type);
         }
         if (Modifier.isAbstract(type.getModifiers())) {
             return type.cast(all(type).stream()
