@@ -6,6 +6,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Situation;
 import io.faultline.lab.Variant;
 import io.faultline.lab.incident.IncidentDraw;
+import io.faultline.source.ProblemException;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
@@ -89,7 +90,12 @@ public final class Regrader {
 
     /// Returns whether the attempt did something that only the scoring rules under which it was taken allow.
     private boolean reliesOnEarlierRules(Opening opening, Written stored, Lab revised, Sheet regraded) {
-        Lab original = around.tasks().revision(revised.id(), opening.hash());
+        Lab original;
+        try {
+            original = around.tasks().revision(revised.id(), opening.hash());
+        } catch (ProblemException unreadable) {
+            return false; // The journal replays under the revised lab, which is all that a regrade needs.
+        }
         if (original.scoring().rules().allowsSkipping()
                         == revised.scoring().rules().allowsSkipping()
                 || !(around.replay().of(around.tasks().of(opening), stored) instanceof Replay.Result.Equal(var run))) {

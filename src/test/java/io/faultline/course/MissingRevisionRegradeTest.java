@@ -1,0 +1,33 @@
+package io.faultline.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.course.regrades.RegradeResult;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class MissingRevisionRegradeTest {
+
+    @Test
+    void anAttemptIsRegradedEvenIfItsOriginalRevisionCannotBeRead() {
+        var course = new CourseRoom().started();
+        var learner = course.learners("Learner").getFirst();
+        var assignment = course.assign(course.plan());
+        long attempt = course.judged(assignment, learner, 1, List.of()).value();
+        var sql = course.accounts.database.batches();
+        sql.update("update attempt set content_hash = 'missing' where id = ?", attempt);
+        sql.update("""
+                insert into attempt_line (attempt_id, seq, at_micros, kind, line, spoiled)
+                values (?, 1, 1000000, 'HAND_IN', 'ABCD-EFGH', '')""", attempt);
+
+        var started = (RegradeResult.Begun)
+                course.regrades.dryRun(assignment.id(), assignment.lab().hash());
+        course.work();
+
+        var job = course.regrades.find(started.job().id());
+        assertThat(job.judged()).isEqualTo(1);
+        assertThat(job.diverged()).isZero();
+    }
+}
