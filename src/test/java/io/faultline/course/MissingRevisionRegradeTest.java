@@ -13,7 +13,7 @@ class MissingRevisionRegradeTest {
     @Test
     void anAttemptIsRegradedEvenIfItsOriginalRevisionCannotBeRead() {
         var course = new CourseRoom().started();
-        var learner = course.learners("Learner").getFirst();
+        var learner = course.learners("Ada").getFirst();
         var assignment = course.assign(course.plan());
         long attempt = course.judged(assignment, learner, 1, List.of()).value();
         var sql = course.accounts.database.batches();
