@@ -30,6 +30,8 @@ record OutputSummary(BehaviorRecord record, String caseName) {
                     caseName,
                     "totals",
                     join(TOTAL.matcher(result.err()).results().limit(2).map(MatchResult::group)));
+        } else if (command.getFirst().equals("what-if") && result.out().startsWith("{")) {
+            addShape("JSON of what-if", "$", JsonMapper.shared().readTree(result.out()));
         } else if (result.out().startsWith("{")) {
             addAdvice(JsonMapper.shared().readTree(result.out()));
         }

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The databases of all releases pass the checks with which the server opens its data and writes a backup.
 @Tag("long")
-@Tag("essential")
 class ReleasedDatabaseStartTest {
 
     @ParameterizedTest
@@ -24,7 +23,8 @@ class ReleasedDatabaseStartTest {
                 "2caa9699/data/term",
                 "d2f01924/data/term",
                 "0b365305/data/term",
-                "06b16967/data/term"
+                "06b16967/data/term",
+                "d440a997/data/term"
             })
     void itOpensAndItsBackupHasEveryRow(String name, @TempDir Path folder) throws IOException {
         var data = new DataFolder(Files.createDirectory(folder.resolve("data")));

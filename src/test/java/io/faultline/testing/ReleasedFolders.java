@@ -11,7 +11,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 /// The complete `labs` and `rules` folders of earlier releases, kept as the output of `git archive RELEASE FOLDER`.
 public final class ReleasedFolders {
     /// The commits of all releases, the oldest first.
-    public static final List<String> RELEASES = List.of("51d5e79", "2caa9699", "d2f01924", "0b365305", "06b16967");
+    public static final List<String> RELEASES =
+            List.of("51d5e79", "2caa9699", "d2f01924", "0b365305", "06b16967", "d440a997");
 
     private ReleasedFolders() {}
 

@@ -66,7 +66,8 @@ class ReleasedDataTest {
                 "2caa9699/data/term",
                 "d2f01924/data/term",
                 "0b365305/data/term",
-                "06b16967/data/term"
+                "06b16967/data/term",
+                "d440a997/data/term"
             })
     void everyAttemptGoesOnWhereItWas(String name) throws IOException {
         assertAttemptsResume(name);

@@ -34,7 +34,13 @@ class ReleasedLabsTest {
     private Path directory = Path.of("");
 
     @ParameterizedTest
-    @CsvSource({"51d5e79, 14, W020 W021", "2caa9699, 26, ''", "d2f01924, 28, ''", "0b365305, 30, ''", "06b16967, 32, ''"
+    @CsvSource({
+        "51d5e79, 14, W020 W021",
+        "2caa9699, 26, ''",
+        "d2f01924, 28, ''",
+        "0b365305, 30, ''",
+        "06b16967, 32, ''",
+        "d440a997, 36, ''"
     })
     void everyLabPassesAndIsOffered(String release, int count, String corrections) throws IOException {
         LabLibrary library = LabLibrary.in(ReleasedFolders.extract(release, "labs", directory));
