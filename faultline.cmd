@@ -1,6 +1,6 @@
 @echo off
 rem Starts Faultline from a checkout or an unpacked archive; "faultline help" lists the commands.
-rem This script and ./faultline only find Java and start it. The rest is in the package io.faultline.launcher.
+rem This script and ./faultline only find or download Java and start it. The rest is in the package io.faultline.launcher.
 setlocal EnableExtensions DisableDelayedExpansion
 set "ROOT=%~dp0"
 set "ROOT=%ROOT:~0,-1%"
@@ -13,11 +13,25 @@ set "JDK="
 call :try "%ROOT%\runtime"
 if defined JAVA_HOME call :try "%JAVA_HOME:"=%"
 for %%J in (java.exe) do if not "%%~$PATH:J"=="" call :try "%%~$PATH:J\..\.."
+if defined FAULTLINE_JDK_SEARCH goto searchGiven
 for %%V in ("Eclipse Adoptium" "Microsoft" "Java" "Zulu" "Amazon Corretto" "BellSoft") do call :search "%ProgramFiles%\%%~V"
 call :search "%LOCALAPPDATA%\Programs\Eclipse Adoptium"
 call :search "%USERPROFILE%\.jdks"
+goto download
+
+:searchGiven
+call :try "%FAULTLINE_JDK_SEARCH:"=%"
+call :search "%FAULTLINE_JDK_SEARCH:"=%"
+call :search "%USERPROFILE%\.jdks" faultline-
+
+:download
+if defined JDK goto found
+if not "%TOOL%"=="javac" goto noJava
+powershell.exe -NoProfile -NonInteractive -ExecutionPolicy Bypass -File "%ROOT%\.mvn\jdk\install.ps1" <nul
+call :search "%USERPROFILE%\.jdks" faultline-
 if not defined JDK goto noJava
 
+:found
 set "OPTIONS=cli.options"
 set "CACHE="
 if "%~1"=="run" set "OPTIONS=server.options"
@@ -103,7 +117,7 @@ exit /b 0
 :search
 if not exist "%~1" exit /b 0
 pushd "%~1"
-for /d %%D in (*) do call :try "%%~fD"
+for /d %%D in (%2*) do call :try "%%~fD"
 popd
 exit /b 0
 

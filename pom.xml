@@ -13,7 +13,7 @@
 
   <groupId>io.faultline</groupId>
   <artifactId>faultline</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <name>Faultline</name>
   <description>Learn Hyper-V high availability by breaking a simulated cluster.</description>
   <licenses>
@@ -310,6 +310,36 @@
   </dependencies>
 
   <profiles>
+    <profile>
+      <id>old-jdk</id>
+      <activation>
+        <jdk>(,25)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>25</version>
+                      <message>Faultline needs JDK 25 or newer, but Maven runs on ${java.home}.
+Type ./faultline run or ./faultline test (on Windows: .\faultline.cmd), which finds or downloads one.
+To use Maven directly, set JAVA_HOME to that JDK. A downloaded one is in ${user.home}${file.separator}.jdks.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The tests with the tag "database" once more, on PostgreSQL; left out where single tests are named. -->
       <id>postgresql</id>

@@ -37,6 +37,7 @@ public final class Launcher {
               test              run the unit and architecture tests, the labs, the rule suites, one browser journey,
                                 the format check, and the linters on changed files
                   [--full]                                then all other tests, until a tier fails; the default if CI is set
+                  [--keep-going]                          with --full: run the later tiers after a failure too
                   [--exhaustive]                          as --full, with every variant of each sweep
                   [--quick]                               only the short unit tests, and the linters on changed files
                   [--failed]                              repeat the classes and checks that failed and have not passed since

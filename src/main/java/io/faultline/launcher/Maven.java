@@ -37,7 +37,7 @@ final class Maven {
     private static final String COMPILE_OPTIONS = "-XX:TieredStopAtLevel=4 -XX:-UseSerialGC -XX:+UseParallelGC";
 
     /// A commit in which every file is formatted by the current formatter.
-    private static final String FORMATTED_COMMIT = "0b3653053";
+    private static final String FORMATTED_COMMIT = "d440a9975";
 
     private final Project project;
     private final Map<String, String> environment;

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 /// @param checks     whether the formatter and the linters run
 /// @param needsJar   whether a test starts or reads the packaged program
 /// @param strict     whether a skipped test fails the run
+/// @param keepGoing  whether later tiers run after a failure
 record TestPlan(
         Tier tier,
         List<String> names,
@@ -24,16 +25,18 @@ record TestPlan(
         boolean checks,
         boolean needsJar,
         boolean exhaustive,
-        boolean strict) {
+        boolean strict,
+        boolean keepGoing) {
+    private static final String KEEP_GOING = "--keep-going";
     private static final String USAGE =
-            "Usage: faultline test [--quick | --full | --exhaustive], or faultline test (NAME... | --failed) [--exhaustive]";
+            "Usage: faultline test [--quick | --full | --exhaustive] [--keep-going], or faultline test (NAME... | --failed) [--exhaustive]";
 
     private static final String PACKAGED = "\n@Tag(\"packaged\")";
 
     enum Tier {
         NAMED(""),
         QUICK("the long tests, the browser, packaging and PostgreSQL"),
-        ESSENTIAL("the other browser journeys, long sweeps, lab and rule lint, archives and PostgreSQL"),
+        ESSENTIAL("the other browser journeys, slow classes, lab and rule lint, archives and PostgreSQL"),
         FULL("");
 
         private final String leftOut;
@@ -52,11 +55,13 @@ record TestPlan(
     ///
     /// @throws LauncherException for an unknown option or class
     static TestPlan of(Project project, List<String> arguments, Map<String, String> environment) throws IOException {
-        boolean ci = !environment.getOrDefault("CI", "").matches("(?i)|0|false");
+        boolean ci = isCi(environment);
         List<String> names =
                 arguments.stream().filter(word -> !word.startsWith("-")).toList();
-        String options =
-                arguments.stream().filter(word -> word.startsWith("-")).sorted().collect(Collectors.joining(" "));
+        String options = arguments.stream()
+                .filter(word -> word.startsWith("-") && !word.equals(KEEP_GOING))
+                .sorted()
+                .collect(Collectors.joining(" "));
         Tier tier = switch (options + (names.isEmpty() ? "" : " NAME")) {
             case "" -> ci ? Tier.FULL : Tier.ESSENTIAL;
             case "--quick" -> Tier.QUICK;
@@ -82,7 +87,18 @@ record TestPlan(
             }
         }
         return new TestPlan(
-                tier, patterns, List.of(), tier != Tier.NAMED, needsJar, options.contains("--exhaustive"), ci);
+                tier,
+                patterns,
+                List.of(),
+                tier != Tier.NAMED,
+                needsJar,
+                options.contains("--exhaustive"),
+                ci,
+                arguments.contains(KEEP_GOING));
+    }
+
+    static boolean isCi(Map<String, String> environment) {
+        return !environment.getOrDefault("CI", "").matches("(?i)|0|false");
     }
 
     private static TestPlan ofFailed(Project project, boolean exhaustive, boolean strict) throws IOException {
@@ -104,7 +120,8 @@ record TestPlan(
                 failed.entries().contains(FailedTests.CHECKS),
                 needsJar,
                 exhaustive,
-                strict);
+                strict,
+                true);
     }
 
     /// Finds test classes by a simple name, a qualified name or a path, in any case and with `*` as a wildcard.

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the programs that tests and benchmarks use, and installs them where `apt-get` needs no password.
+/// Finds the programs that tests and benchmarks use, and offers to install missing ones.
 final class TestPrograms {
     /// Chromium without its user interface, which needs much less CPU time for each new window.
     private static final String HEADLESS_SHELL = "chromium-headless-shell";
@@ -18,9 +18,14 @@ final class TestPrograms {
 
     static Optional<Path> findBrowser() {
         Stream<Path> onPath = Stream.of(
-                        HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
+                        HEADLESS_SHELL,
+                        "chromium",
+                        "chromium-browser",
+                        "google-chrome",
+                        "google-chrome-stable",
+                        "microsoft-edge")
                 .flatMap(name -> Programs.find(name).stream());
-        Stream<Path> onMac = Stream.of("Google Chrome", "Chromium")
+        Stream<Path> onMac = Stream.of("Google Chrome", "Chromium", "Microsoft Edge")
                 .map(name -> Path.of("/Applications", name + ".app", "Contents/MacOS", name));
         Stream<Path> onWindows = Stream.of(
                         "Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe")
@@ -32,11 +37,8 @@ final class TestPrograms {
     }
 
     static Optional<Path> findOrInstallBrowser() throws IOException {
-        if (Programs.find(HEADLESS_SHELL).isEmpty()) {
-            install(HEADLESS_SHELL, "the browser tests");
-        }
         if (findBrowser().isEmpty()) {
-            install("chromium", "the browser tests");
+            PackageInstaller.ofThisComputer().offer("Chromium, Chrome or Edge", HEADLESS_SHELL, "chromium");
         }
         return findBrowser();
     }
@@ -44,14 +46,14 @@ final class TestPrograms {
     /// Returns the folder that has `initdb` and `postgres`.
     static Optional<Path> findOrInstallPostgres() throws IOException {
         if (findPostgres().isEmpty()) {
-            install("postgresql", "the database tests");
+            PackageInstaller.ofThisComputer().offer("PostgreSQL", "postgresql");
         }
         return findPostgres();
     }
 
     static Optional<Path> findOrInstallHaproxy() throws IOException {
         if (findHaproxy().isEmpty()) {
-            install("haproxy", "the cluster benchmark");
+            PackageInstaller.ofThisComputer().offer("HAProxy", "haproxy");
         }
         return findHaproxy();
     }
@@ -94,30 +96,5 @@ final class TestPrograms {
         return Stream.of("ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA")
                 .flatMap(name -> Stream.ofNullable(System.getenv(name)))
                 .map(Path::of);
-    }
-
-    private static void install(String debianPackage, String purpose) throws IOException {
-        boolean root = System.getProperty("user.name").equals("root");
-        if (Programs.find("apt-get").isEmpty()
-                || (!root
-                        && (Programs.find("sudo").isEmpty()
-                                || !Programs.capture(new ProcessBuilder("sudo", "-n", "true"))
-                                        .succeeded()))) {
-            return;
-        }
-        System.err.println("Installing " + debianPackage + " for " + purpose + " ...");
-        if (!aptGet(root, "install", "-y", debianPackage).succeeded()) {
-            aptGet(root, "update");
-            var result = aptGet(root, "install", "-y", debianPackage);
-            if (!result.succeeded()) {
-                System.err.print(result.output());
-            }
-        }
-    }
-
-    private static Programs.Result aptGet(boolean root, String... arguments) throws IOException {
-        var command = new ArrayList<>(root ? List.of("apt-get", "-qq") : List.of("sudo", "-n", "apt-get", "-qq"));
-        command.addAll(List.of(arguments));
-        return Programs.capture(new ProcessBuilder(command));
     }
 }

@@ -51,6 +51,7 @@ final class TestRun {
     /// Returns whether everything passed.
     boolean run() throws IOException {
         FileTrees.delete(reports);
+        findPrograms();
         boolean built = step("The build", this::build);
         if (built) {
             test();
@@ -64,7 +65,7 @@ final class TestRun {
 
     private String remark() {
         return stoppedEarly
-                ? ". The later tiers did not run. Repeat the failures with test --failed, then run test --full again."
+                ? ". The later tiers did not run. Repeat the failures with test --failed, or add --keep-going."
                 : plan.tier().remark();
     }
 
@@ -80,11 +81,11 @@ final class TestRun {
         FailedTests.update(project, outcomes);
     }
 
-    /// Returns whether the next tier may start, which it may not after a failed test or check.
+    /// Returns whether the next tier may start, which after a failed test or check needs `--keep-going`.
     private boolean mayContinue() throws IOException {
         var soFar = new TestResults();
         soFar.read(reports);
-        stoppedEarly = soFar.hasFailures() || results.hasFailures();
+        stoppedEarly = !plan.keepGoing() && (soFar.hasFailures() || results.hasFailures());
         return !stoppedEarly;
     }
 
@@ -163,14 +164,9 @@ final class TestRun {
     }
 
     private void runNamedTests() throws IOException {
-        if (Stream.concat(plan.names().stream(), plan.namesOnPostgres().stream())
-                .anyMatch(name -> name.matches(".*IT(#.*)?"))) {
-            useBrowser();
-            if (!new FrontendBundle(project).isFresh()) {
-                results.fail("The frontend bundle", FrontendBundle.STALE);
-            }
+        if (namesIntegrationTest() && !new FrontendBundle(project).isFresh()) {
+            results.fail("The frontend bundle", FrontendBundle.STALE);
         }
-        TestPrograms.findPostgres().ifPresent(folder -> properties.add("-Dfaultline.postgresql=" + folder));
         if (plan.needsJar()) {
             trainCaches().join();
         }
@@ -188,16 +184,13 @@ final class TestRun {
         }
     }
 
-    private void runEssentialTests() throws IOException {
-        useBrowser();
+    private void runEssentialTests() {
         runTests("essential", List.of("surefire:test@essential"));
     }
 
     private void runRemainingTests() throws IOException {
         CompletableFuture<Boolean> training = trainCaches();
-        Optional<Path> postgres = TestPrograms.findOrInstallPostgres();
-        if (postgres.isPresent()) {
-            properties.add("-Dfaultline.postgresql=" + postgres.get());
+        if (TestPrograms.findPostgres().isPresent()) {
             // The training uses one core, and each further JVM would start its own PostgreSQL.
             runTests("PostgreSQL", List.of("surefire:test@postgresql"), Math.max(1, forks() - 1));
         } else {
@@ -209,9 +202,19 @@ final class TestRun {
         }
     }
 
-    private void useBrowser() throws IOException {
-        properties.add("-Dfaultline.chromium="
-                + TestPrograms.findOrInstallBrowser().map(Path::toString).orElse("none"));
+    /// Runs before the build, so that a question about a missing program does not come minutes later.
+    private void findPrograms() throws IOException {
+        if (plan.tier() == Tier.ESSENTIAL || plan.tier() == Tier.FULL || namesIntegrationTest()) {
+            properties.add("-Dfaultline.chromium="
+                    + TestPrograms.findOrInstallBrowser().map(Path::toString).orElse("none"));
+        }
+        (plan.tier() == Tier.FULL ? TestPrograms.findOrInstallPostgres() : TestPrograms.findPostgres())
+                .ifPresent(folder -> properties.add("-Dfaultline.postgresql=" + folder));
+    }
+
+    private boolean namesIntegrationTest() {
+        return Stream.concat(plan.names().stream(), plan.namesOnPostgres().stream())
+                .anyMatch(name -> name.matches(".*IT(#.*)?"));
     }
 
     private CompletableFuture<Boolean> trainCaches() {

@@ -26,6 +26,8 @@ class TestPlanTest {
         "'', false, ESSENTIAL, false",
         "'', true, FULL, false",
         "--full, '', FULL, false",
+        "--keep-going, true, FULL, false",
+        "--keep-going --exhaustive, '', FULL, true",
         "--exhaustive, '', FULL, true",
         "--quick, true, QUICK, false",
         "TestPlanTest, true, NAMED, false",
@@ -37,6 +39,7 @@ class TestPlanTest {
 
         assertThat(plan.tier()).isEqualTo(tier);
         assertThat(plan.exhaustive()).isEqualTo(exhaustive);
+        assertThat(plan.keepGoing()).isEqualTo(arguments.contains("--keep-going"));
         assertThat(plan.strict()).isEqualTo(ci.equals("true"));
     }
 
