@@ -1,6 +1,6 @@
 import { LitElement } from 'lit';
 import { property } from 'lit/decorators.js';
-import { mergePatch } from './merge-patch.js';
+import { mergePatch, parseJson } from './merge-patch.js';
 
 /** What the server pushes: a view in full on attach or after a gap, and then what changed. */
 export type Frame<V> = { seq: number; view: V } | { seq: number; diff: unknown };
@@ -14,7 +14,8 @@ export abstract class LiveElement<V extends object> extends LitElement {
   private seq = -1;
   private gap = false;
 
-  receive(frame: Frame<V>): void {
+  receive(json: string): void {
+    const frame = parseJson(json) as Frame<V>;
     if ('view' in frame) {
       this.seq = frame.seq;
       this.gap = false;

@@ -4,13 +4,19 @@ export type Json = null | boolean | number | string | Json[] | { [key: string]: 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** Copies an object without its prototype, so that `__proto__` and `constructor` are names like any other. */
+const dictionary = (entries: object): Record<string, unknown> => Object.assign(Object.create(null), entries);
+
+/** Parses JSON whose keys can be users' names. */
+export const parseJson = (json: string): unknown => JSON.parse(json, (_, value) => (isObject(value) ? dictionary(value) : value));
+
 /**
  * RFC 7396 (JSON Merge Patch): objects merge key by key, null removes, anything else replaces.
  * Untouched branches keep their identity, so an element can compare by reference. The twin is ViewDiff.java.
  */
 export function mergePatch<T>(target: T, patch: unknown): T {
   if (!isObject(patch)) return patch as T;
-  const merged: Record<string, unknown> = isObject(target) ? { ...target } : {};
+  const merged = dictionary(isObject(target) ? target : {});
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) delete merged[key];
     else merged[key] = mergePatch(merged[key], value);

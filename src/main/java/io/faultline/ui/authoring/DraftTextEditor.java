@@ -91,7 +91,7 @@ final class DraftTextEditor extends Div {
                 .filter(finding -> finding.file().equals(path) && finding.line() > 0)
                 .forEach(finding ->
                         markers.addObject().put("line", finding.line()).put("error", finding.blocksPublishing()));
-        getElement().executeJs(MODULE + ".then(() => this.editor.mark($0))", markers);
+        getElement().executeJs(MODULE + ".then(() => this.editor.mark(JSON.parse($0)))", markers.toString());
     }
 
     /// Moves the focus and the cursor to a line, and selects the value if it is there.

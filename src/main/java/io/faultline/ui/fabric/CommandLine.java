@@ -66,7 +66,12 @@ public class CommandLine extends LiveElement<ConsoleView> implements Focusable<C
                     marked.add(choice.line());
                 }
             }
-            getElement().callJsFunction("completions", question.id(), list, marked);
+            getElement()
+                    .executeJs(
+                            "this.completions($0, JSON.parse($1), JSON.parse($2))",
+                            question.id(),
+                            list.toString(),
+                            marked.toString());
         });
     }
 

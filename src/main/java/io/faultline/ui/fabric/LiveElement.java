@@ -45,8 +45,9 @@ public abstract class LiveElement<V extends Record> extends Component implements
         frames.whole().ifPresent(this::send);
     }
 
+    /// Sends a string, because the keys are users' names, and Vaadin would interpret one such as `@v-node`.
     private void send(ObjectNode frame) {
-        getElement().callJsFunction("receive", frame);
+        getElement().callJsFunction("receive", frame.toString());
     }
 
     /// Hears one of the element's events, with its detail as a record.

@@ -23,6 +23,7 @@ import io.faultline.workbench.Attempt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Says changes of state, what was decided, and that the clock stands, to those who do not see the screen: politely,
 /// a few sentences a second, and each of them.
@@ -30,7 +31,7 @@ final class Announcer extends Div implements Pane {
     /// What comes faster than it can be said waits; of a flood the end counts. Only the latest state of the
     /// clock is said, because an earlier one is no longer true.
     private static final String SPEAK = """
-            this.waiting = (this.waiting ?? []).concat($0);
+            this.waiting = (this.waiting ?? []).concat(JSON.parse($0));
             if ($1) this.clock = $1;
             if (this.speaks) return;
             this.speaks = true;
@@ -69,7 +70,7 @@ final class Announcer extends Div implements Pane {
         Optional<String> pace =
                 attempt.lab().filter(lab -> !lab.hasFabric()).isEmpty() ? clock.news(glance.view()) : Optional.empty();
         if (!said.isEmpty() || pace.isPresent()) {
-            getElement().executeJs(SPEAK, said, pace.orElse(""));
+            getElement().executeJs(SPEAK, JsonMapper.shared().writeValueAsString(said), pace.orElse(""));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.faultline.bench.learners;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.DeserializationFeature;
@@ -26,8 +27,7 @@ record ConsoleAnswer(String problem) {
             return Optional.empty();
         }
         // A pushed message has its length in front.
-        for (JsonNode entries :
-                JSON.readTree(message.substring(message.indexOf('{'))).findValues("entries")) {
+        for (JsonNode entries : findEntries(JSON.readTree(message.substring(message.indexOf('{'))))) {
             for (Map.Entry<String, JsonNode> entry : entries.properties()) {
                 if (entry.getValue().path("text").asString("").equals(line)) {
                     JsonNode output = entries.path(Long.toString(Long.parseLong(entry.getKey()) + 1));
@@ -40,5 +40,17 @@ record ConsoleAnswer(String problem) {
             }
         }
         return Optional.empty();
+    }
+
+    /// A frame is a string, but an object if the server is a baseline of 0.6.0 or earlier.
+    private static List<JsonNode> findEntries(JsonNode message) {
+        return message.path("execute")
+                .valueStream()
+                .flatMap(JsonNode::valueStream)
+                .map(argument -> argument.isString() && argument.asString().startsWith("{\"seq\":")
+                        ? JSON.readTree(argument.asString())
+                        : argument)
+                .flatMap(frame -> frame.findValues("entries").stream())
+                .toList();
     }
 }

@@ -27,6 +27,7 @@ class ConsoleAnswerTest {
     }
 
     private static String pushed(String entries) {
-        return "120|for(;;);[{\"execute\":[[{\"seq\":2,\"diff\":{\"entries\":{" + entries + "}}}]]}]";
+        String frame = "{\"seq\":2,\"diff\":{\"entries\":{" + entries + "}}}";
+        return "120|for(;;);[{\"execute\":[[\"" + frame.replace("\"", "\\\"") + "\"]]}]";
     }
 }

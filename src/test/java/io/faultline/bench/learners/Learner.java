@@ -141,7 +141,8 @@ public final class Learner {
                     .orElse("");
         }
         Awaited now = awaited;
-        if (now != null && message.contains(now.text())) {
+        // A frame is a string with escaped quotes, except on a baseline of 0.6.0 or earlier.
+        if (now != null && message.replace("\\\"", "\"").contains(now.text())) {
             awaited = null;
             now.shown().complete(new Answer(System.nanoTime(), message));
         }
