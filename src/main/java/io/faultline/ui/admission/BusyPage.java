@@ -1,5 +1,6 @@
 package io.faultline.ui.admission;
 
+import io.faultline.ui.error.StandalonePage;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,26 +21,10 @@ public final class BusyPage {
             new SignInLink("Join a class", "/join"),
             new SignInLink("Sign in as an instructor", "/sign-in?way=password"));
 
-    private static final String HTML =
-            """
-            <!doctype html>
-            <html lang="en"><head><meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <link rel="icon" href="data:,"><title>{title} · Faultline</title>
-            <style>
-            :root { color-scheme: light dark; background: light-dark(#f0f0eb, #121618);
-              color: light-dark(#14181a, #eceeeb); font: 16px/1.5 "IBM Plex Sans", system-ui, sans-serif; }
-            main { max-width: 38rem; margin: 12vh auto 0; padding: 0 16px; }
-            b { border-left: 3px solid #d63f17; padding-left: 10px; }
-            h1 { margin: 32px 0 0; font-size: 2rem; line-height: 1.15; letter-spacing: -.02em; }
-            a { display: inline-block; margin: 0 8px 8px 0; padding: 8px 14px; border: 1px solid;
-              border-radius: 4px; color: inherit; text-decoration: none; }
-            a:hover { text-decoration: underline; }
-            section { margin-top: 24px; border-top: 1px solid light-dark(#bfc1bb, #3b444a); }
-            </style></head>
-            <body><main><b>Faultline</b><h1>{title}</h1><p>{text}</p><a href="">{retry}</a>{exam}</main>
-            <script nonce="{nonce}">setTimeout(() => location.reload(), {seconds}000)</script></body></html>
-            """.replace("{title}", TITLE).replace("{text}", TEXT).replace("{retry}", RETRY);
+    private static final String HTML = StandalonePage.of(TITLE, """
+            <p>%s</p><a href="">%s</a>{exam}
+            <script nonce="{nonce}">setTimeout(() => location.reload(), {seconds}000)</script>""".formatted(TEXT, RETRY));
+
     private static final String EXAM_HTML = SIGN_IN_LINKS.stream()
             .map(link -> "<a href=\"" + link.path() + "\">" + link.label() + "</a>")
             .collect(Collectors.joining("", "<section><p>" + EXAM + "</p>", "</section>"));
