@@ -165,6 +165,8 @@ public final class Restore implements AutoCloseable {
             DataFolder.migrate(pool);
             try (var connection = pool.getConnection();
                     var statement = connection.createStatement()) {
+                // A removal may have been undone after the backup was written, so its undo period starts again.
+                statement.execute("update undoable_action set done_at = greatest(done_at, current_timestamp)");
                 readAll(connection);
                 statement.execute("shutdown");
             }
