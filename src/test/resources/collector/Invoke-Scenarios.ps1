@@ -14,7 +14,7 @@ function Invoke-Scenario($Estate, $File, $Arguments = @{}) {
     $global:Estate = $estates[$Estate]
     $global:Seconds = 0
     $env:COMPUTERNAME = $global:Estate.Computer
-    & $Script @Arguments -Path "$Folder/$File.json" -WarningAction SilentlyContinue 6> $null
+    & $Script @Arguments -Path "$Folder/$File.json" 3> "$Folder/$($File -replace '/')-warnings.txt" 6> $null
 }
 
 # The collector must not rely on the caller's preference.
@@ -55,6 +55,12 @@ $estates.pooled.Flattened = $false
 Invoke-Scenario pooled 'sampled' @{ SampleMinutes = 60 }
 $null = Invoke-Scenario pooled 'sampled-anonymized' @{ SampleMinutes = 20; Anonymize = $true }
 try { Invoke-Scenario pooled 'too-short' @{ SampleMinutes = 9 } } catch { Set-Content "$Folder/too-short.txt" $_.Exception.Message }
+$counters = $estates.pooled.Counters
+$estates.pooled.Counters = { @{ 'D:-Images-setup.iso' = 1 } }
+try { Invoke-Scenario pooled 'no-counters' @{ SampleMinutes = 60 } } catch { Set-Content "$Folder/no-counters.txt" "$global:Seconds s: $_" }
+$estates.pooled.Counters = { @{ 'C:-ClusterStorage-Fast-ADDS-2-os.vhdx' = 1; 'C:-ClusterStorage-Fast-LEDGER-os.vhdx' = 0 } }
+Invoke-Scenario pooled 'some-counters' @{ SampleMinutes = 10 }
+$estates.pooled.Counters = $counters
 # The copy is what a process leaves that is killed in the fifth interval.
 $global:WhileSleeping = {
     if ($global:Seconds -gt 1200) {

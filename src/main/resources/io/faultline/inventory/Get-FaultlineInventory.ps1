@@ -568,6 +568,7 @@ function Read-WriteRates([string[]] $Computers) {
     $className = 'Win32_PerfRawData_Counters_HyperVVirtualStorageDevice'
     $previous = $script:Counters
     $script:Counters = @{}
+    $script:CountedDisks = @{}
     $rates = @{}
     $disks = @{}
     foreach ($computer in $Computers) {
@@ -584,6 +585,7 @@ function Read-WriteRates([string[]] $Computers) {
                 $now = @{ bytes = [double] $counter.WriteBytesPersec; seconds = $counter.Timestamp_PerfTime / $counter.Frequency_PerfTime }
                 $last = $previous[$computer + '|' + $counter.Name]
                 $script:Counters[$computer + '|' + $counter.Name] = $now
+                if ($owner -and $owner['own']) { $script:CountedDisks[$key + '|' + $owner['vm']] = $owner['vm'] }
                 # A counter starts again when its VM starts or moves.
                 if ($owner -and $last -and $now['bytes'] -ge $last['bytes'] -and $now['seconds'] -gt $last['seconds']) {
                     $rates[$owner['vm']] += ($now['bytes'] - $last['bytes']) / ($now['seconds'] - $last['seconds'])
@@ -647,6 +649,22 @@ function Get-Problems {
     return $problems
 }
 
+# Names the running VMs that lack the counter of a disk in the last reading, and stops if no VM can be measured.
+function Test-WriteCounters($VMs) {
+    $counted = @{}
+    foreach ($key in $script:CountedDisks.Keys) { $counted[$script:CountedDisks[$key]] += 1 }
+    $missing = @()
+    $measured = 0
+    for ($vm = 0; $vm -lt $VMs.Count; $vm += 1) {
+        if ($VMs[$vm]['state'] -ne 'Running' -or $script:DiskCounts[$vm] -eq 0) { continue }
+        if ($counted[$vm] -and $counted[$vm] -ge $script:DiskCounts[$vm]) { $measured += 1 } else { $missing += $VMs[$vm]['name'] }
+    }
+    if ($missing) { Write-Warning ('These running VMs cannot be measured, because a disk has no performance counter: {0}.' -f ($missing -join ', ')) }
+    if (-not $measured) {
+        throw ('No running VM has performance counters for all its disks, so sampling has stopped. The inventory is in {0}. On a host, check Hyper-V Virtual Storage Device in Performance Monitor.' -f $Path)
+    }
+}
+
 # Appends one line for each sample to the open list in the file, and closes the file with a summary.
 function Add-WriteSamples([string[]] $Computers, $VMs) {
     $samples = @()
@@ -657,6 +675,7 @@ function Add-WriteSamples([string[]] $Computers, $VMs) {
         $start = (Get-Date).ToUniversalTime()
         $last = $start
         $null = Read-WriteRates $Computers
+        Test-WriteCounters $VMs
         while (($last - $start).TotalSeconds + $SampleSeconds / 2 -lt $SampleMinutes * 60) {
             Write-Progress -Activity $Activity -Status ('Disk writes: {0:0} of {1} minutes' -f ($last - $start).TotalMinutes, $SampleMinutes)
             $wait = $SampleSeconds - ((Get-Date).ToUniversalTime() - $last).TotalSeconds
@@ -682,9 +701,11 @@ function Add-WriteSamples([string[]] $Computers, $VMs) {
         $summary = Get-WriteSummary $samples $VMs
         Add-Output ($unsaved + [Environment]::NewLine + '], "writeSummary": ' + (ConvertTo-Json -Depth 10 -InputObject $summary) + '}')
         $all = $summary['together']
-        Write-Host ('Disk writes of {0} VMs in {1} samples: {2:0.00} MB/s on average, and a peak of {3:0.00} MB/s for {4:0} minutes.' -f $summary['vms'].Count,
-            $samples.Count, ($all['averageBytesPerSecond'] / 1048576),
-            ($all['peakBytesPerSecond'] / 1048576), ($all['peakSeconds'] / 60))
+        if ($samples.Count) {
+            Write-Host ('Disk writes of {0} VMs in {1} samples: {2:0.00} MB/s on average, and a peak of {3:0.00} MB/s for {4:0} minutes.' -f $summary['vms'].Count,
+                $samples.Count, ($all['averageBytesPerSecond'] / 1048576),
+                ($all['peakBytesPerSecond'] / 1048576), ($all['peakSeconds'] / 60))
+        }
     }
 }
 

@@ -84,6 +84,19 @@ class CollectorScriptTest {
     }
 
     @Test
+    void runningVmsWithoutACounterAreNamedAndSamplingStopsIfNoneHasOne() {
+        assertThat(output.resolve("no-counters.txt")).content().startsWith("0 s: No running VM has");
+        assertThat(imported("no-counters").vms())
+                .isEqualTo(imported("s2d-cluster").vms());
+        // LEDGER has a counter for only one of its two disks.
+        assertThat(output.resolve("some-counters-warnings.txt"))
+                .content()
+                .contains("LEDGER", "ADDS-1")
+                .doesNotContain("ADDS-2");
+        assertThat(output.resolve("sampled-warnings.txt")).content().doesNotContain("LEDGER", "ADDS");
+    }
+
+    @Test
     void propertiesThatCannotBeReadAreRecordedAndShown() {
         assertThat(imported("flattened").notes())
                 .contains(
