@@ -44,6 +44,7 @@ class ReleasedLibrariesTest {
     private Advisor third = Advisor.shipped();
     private Advisor fourth = Advisor.shipped();
     private Advisor fifth = Advisor.shipped();
+    private Advisor sixth = Advisor.shipped();
 
     @BeforeAll
     void extractReleases(@TempDir Path directory) throws IOException {
@@ -54,6 +55,7 @@ class ReleasedLibrariesTest {
         third = Advisor.of(RuleLibrary.in(ReleasedFolders.extract("d2f01924", "rules", directory)));
         fourth = Advisor.of(RuleLibrary.in(ReleasedFolders.extract("0b365305", "rules", directory)));
         fifth = Advisor.of(RuleLibrary.in(ReleasedFolders.extract("06b16967", "rules", directory)));
+        sixth = Advisor.of(RuleLibrary.in(ReleasedFolders.extract("d440a997", "rules", directory)));
     }
 
     @Test
@@ -74,7 +76,12 @@ class ReleasedLibrariesTest {
         assertThat(fourth.compiled().oldestModel()).isEqualTo(FactModel.V4);
         assertThat(fifth.library().rules()).hasSize(538);
         assertThat(RuleLint.failures(fifth)).isEmpty();
+        assertThat(RuleLint.outdatedCopies(fifth.library())).singleElement().matches(RuleFinding::warning);
         assertThat(fifth.compiled().oldestModel()).isEqualTo(FactModel.V5);
+
+        assertThat(sixth.library().rules()).hasSize(567);
+        assertThat(RuleLint.failures(sixth)).isEmpty();
+        assertThat(sixth.compiled().oldestModel()).isEqualTo(FactModel.V6);
     }
 
     @Test
@@ -83,7 +90,7 @@ class ReleasedLibrariesTest {
                 .allMatch(RuleFinding::warning)
                 .anyMatch(finding -> finding.problem().message().contains("plannedSiteMove"));
         assertThat(RuleSpace.check(second, SCENARIOS)).allMatch(RuleFinding::warning);
-        assertThat(List.of(third, fourth, fifth))
+        assertThat(List.of(third, fourth, fifth, sixth))
                 .flatMap(advisor -> RuleSpace.check(advisor, Sweep.of(100, LINT_SCENARIOS)))
                 .filteredOn(finding -> Sweep.EXHAUSTIVE || !finding.code().equals("R050"))
                 .allMatch(RuleFinding::warning);
@@ -92,7 +99,7 @@ class ReleasedLibrariesTest {
     @Test
     void theShippedDesignRulesJudgeTheirDesigns() {
         String have = "windows: 2022, hosts: 3, hostCores: 16, sharedStorage: yes, spareMemoryForOneHost: yes, vcpus: ";
-        for (Advisor advisor : List.of(first, second, third, fourth, fifth)) {
+        for (Advisor advisor : List.of(first, second, third, fourth, fifth, sixth)) {
             Assessor assessor = new Assessor(advisor);
             assertThat(assessor.assess(scenario("unplannedHostFailure: yes", have + 128))
                             .recommended()
@@ -111,7 +118,7 @@ class ReleasedLibrariesTest {
     @Test
     void theirFormAndSourcesAreStillValid() {
         Facts facts = Facts.load();
-        for (Advisor advisor : List.of(first, second, third, fourth, fifth)) {
+        for (Advisor advisor : List.of(first, second, third, fourth, fifth, sixth)) {
             assertThat(advisor.library().rules())
                     .flatMap(rule -> RuleForm.check(rule, facts))
                     .isEmpty();

@@ -163,6 +163,11 @@ public final class RuleLibrary {
         return overrides.custom();
     }
 
+    /// Returns a warning if the folder has unchanged copies of released rules that have been updated since.
+    public Optional<Problem> outdatedCopies() {
+        return overrides.outdatedCopies();
+    }
+
     /// Returns the shipped rules that also run because they are newer than the folder.
     public Map<String, RuleFile> inheritedRules() {
         return overrides.inherited();

@@ -4,6 +4,7 @@ import io.faultline.advisor.Advice;
 import io.faultline.advisor.drools.DesignChoice;
 import io.faultline.advisor.drools.FactModel;
 import io.faultline.advisor.history.RuleHistory;
+import io.faultline.source.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ final class RuleOverrides {
     private final Map<String, RuleFile> expected = new TreeMap<>();
     private final Set<String> disabledSuccessors = new TreeSet<>();
     private final List<Advice.Replacement> replacements = new ArrayList<>();
+    private final List<RuleFile> outdated = new ArrayList<>();
 
     /// Compares the rules of a folder with the shipped ones, both by ID.
     ///
@@ -33,10 +35,13 @@ final class RuleOverrides {
             Map<String, RuleFile> shipped, Map<String, RuleFile> own, Optional<FactModel> declared, boolean complete) {
         own.forEach((id, rule) -> {
             RuleFile original = shipped.get(id);
-            boolean unchanged = (original != null
-                            && RuleHistory.checksum(original.rule()).equals(RuleHistory.checksum(rule.rule())))
-                    || (complete && RuleHistory.wasReleased(rule.id(), rule.rule()));
-            if (!unchanged) {
+            boolean current =
+                    original != null && RuleHistory.checksum(original.rule()).equals(RuleHistory.checksum(rule.rule()));
+            boolean released = RuleHistory.wasReleased(rule.id(), rule.rule());
+            if (released && !current) {
+                outdated.add(rule);
+            }
+            if (!current && !(complete && released)) {
                 custom.put(id, rule);
             }
         });
@@ -102,6 +107,22 @@ final class RuleOverrides {
     /// Returns the removed or replaced design rules whose checks still need evidence.
     Map<String, RuleFile> expected() {
         return Collections.unmodifiableMap(expected);
+    }
+
+    Optional<Problem> outdatedCopies() {
+        String others = outdated.size() > 1 ? " The folder has " + outdated.size() + " such copies." : "";
+        return outdated.stream()
+                .findFirst()
+                .map(
+                        rule -> Problem.at(
+                                        rule.path(),
+                                        0,
+                                        rule.id(),
+                                        rule.id()
+                                                + " is a copy from an earlier release and lacks later corrections, so verdicts can be wrong."
+                                                + others)
+                                .maybe(
+                                        "Keep only your own rules in the folder, without index.txt. The current shipped rules then apply too."));
     }
 
     List<Advice.Replacement> replacements() {

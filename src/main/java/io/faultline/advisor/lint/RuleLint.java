@@ -46,6 +46,12 @@ public final class RuleLint {
         return List.copyOf(lint.findings);
     }
 
+    /// Returns the warning about copies of released rules that have been updated since, if there are any.
+    public static List<RuleFinding> outdatedCopies(RuleLibrary library) {
+        return library.outdatedCopies().map(problem -> new RuleFinding("R014", problem, true)).stream()
+                .toList();
+    }
+
     /// What keeps rules from taking over: those that do not compile, and the cases that fail. Quick enough to be asked
     /// whenever a folder changes.
     public static List<RuleFinding> failures(Advisor advisor) {
@@ -56,6 +62,7 @@ public final class RuleLint {
 
     /// @return whether there is anything that can be run
     private boolean oneByOne() {
+        findings.addAll(outdatedCopies(library));
         for (RuleFile file : library.rules()) {
             findings.addAll(RuleForm.check(file, facts));
             if (library.isShared(file.id())) {

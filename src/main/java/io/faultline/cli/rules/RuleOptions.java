@@ -4,6 +4,7 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.IsoDate;
 import io.faultline.advisor.library.RuleLibrary;
+import io.faultline.cli.Answers;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.YamlNode;
@@ -45,7 +46,9 @@ public final class RuleOptions {
     private @Nullable String date;
 
     public Advisor loadAdvisor() {
-        return rules == null ? Advisor.shipped() : Advisor.of(RuleLibrary.in(rules));
+        Advisor advisor = rules == null ? Advisor.shipped() : Advisor.of(RuleLibrary.in(rules));
+        advisor.library().outdatedCopies().ifPresent(Answers::warn);
+        return advisor;
     }
 
     public Optional<Path> policyFile() {

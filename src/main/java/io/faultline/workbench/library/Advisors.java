@@ -45,7 +45,7 @@ public final class Advisors extends BeforeVisitors {
         this.clock = clock;
         if (fixed.isPresent()) {
             current = fixed.get().advisor();
-            last = new Read(RuleProof.Phase.IN_FORCE, List.of(), Optional.of(clock.instant()));
+            last = inForce();
         }
     }
 
@@ -91,6 +91,7 @@ public final class Advisors extends BeforeVisitors {
                         "The rules in {} are now active, revision {}",
                         own,
                         fresh.library().revision());
+                return inForce();
             }
         } catch (ProblemException unreadable) {
             findings = unreadable.problems().stream()
@@ -103,17 +104,18 @@ public final class Advisors extends BeforeVisitors {
                     Problem.at(own.toString(), 0, "", "The rules could not be validated: " + odd.getMessage())
                             .maybe("Check for a rule that loops forever or reads a field of a null value.")));
         }
-        if (!findings.isEmpty()) {
-            LOG.warn(
-                    "The rules in {} were rejected ({} findings, the first: {})",
-                    own,
-                    findings.size(),
-                    findings.getFirst());
-        }
-        return new Read(
-                findings.isEmpty() ? RuleProof.Phase.IN_FORCE : RuleProof.Phase.REFUSED,
-                findings,
-                Optional.of(clock.instant()));
+        LOG.warn(
+                "The rules in {} were rejected ({} findings, the first: {})",
+                own,
+                findings.size(),
+                findings.getFirst());
+        return new Read(RuleProof.Phase.REFUSED, findings, Optional.of(clock.instant()));
+    }
+
+    private Read inForce() {
+        List<RuleFinding> warnings = RuleLint.outdatedCopies(current.library());
+        warnings.forEach(warning -> LOG.warn("The rule folder has outdated copies of shipped rules: {}", warning));
+        return new Read(RuleProof.Phase.IN_FORCE, warnings, Optional.of(clock.instant()));
     }
 
     @Override
