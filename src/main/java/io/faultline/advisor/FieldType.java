@@ -9,6 +9,7 @@ import io.faultline.source.Quantity;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import io.faultline.spaces.MediaType;
+import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// How the value of a [ScenarioField] is read from a scenario file, written to one, and displayed.
@@ -82,9 +84,9 @@ public record FieldType<T>(
             List.of(MediaType.values()));
     static final FieldType<Witness.Kind> WITNESS = new FieldType<>(
             Kind.CHOICE,
-            node -> node.oneOf(Witness.Kind.class),
+            node -> node.oneOf(Witness.Kind.class, FieldType::witnessName),
             ScenarioText::camel,
-            kind -> kind == Witness.Kind.DISK ? "Disk Witness" : kind.toString(),
+            FieldType::witnessName,
             List.of(Witness.Kind.values()));
     static final FieldType<WindowsVersion> WINDOWS = new FieldType<>(
             Kind.CHOICE,
@@ -126,10 +128,22 @@ public record FieldType<T>(
         }
     }
 
-    static FieldType<Integer> count(int least, int most) {
+    /// Returns the type of a number of things.
+    ///
+    /// @param nouns what may follow the number, in the singular
+    public static FieldType<Integer> count(int least, int most, String... nouns) {
+        Pattern units = Pattern.compile("(?i)|(?:" + String.join("|", nouns) + ")s?");
         return new FieldType<>(
                 Kind.COUNT,
-                node -> (int) readBetween(Kind.COUNT, node, least, most, String::valueOf),
+                node -> {
+                    int count = (int) readBetween(Kind.COUNT, node, least, most, String::valueOf);
+                    if (node.isText()
+                            && !units.matcher(node.text().replaceAll("\\P{L}", ""))
+                                    .matches()) {
+                        node.warn(Plural.of(count, nouns[0]) + ".", "Check the value, and remove its unit.");
+                    }
+                    return count;
+                },
                 String::valueOf,
                 String::valueOf,
                 List.of(),
@@ -151,7 +165,7 @@ public record FieldType<T>(
         return size(GB, most);
     }
 
-    static FieldType<Long> size(long least, long most) {
+    public static FieldType<Long> size(long least, long most) {
         return size(least, most, bytes -> Units.withTebibytes(Sizes.words(bytes)));
     }
 
@@ -164,7 +178,7 @@ public record FieldType<T>(
         return new FieldType<>(
                 Kind.SIZE,
                 node -> readBetween(Kind.SIZE, node, least, most, bytes -> Quantity.print(bytes)),
-                Quantity::printDecimal,
+                QuantityText::size,
                 formatter,
                 List.of(),
                 least / GB + " GB to " + Sizes.words(most));
@@ -191,7 +205,11 @@ public record FieldType<T>(
 
     static FieldType<Duration> oneOf(List<Duration> permitted) {
         Function<YamlNode, Duration> reader = node -> {
-            Duration value = readDuration(node);
+            // Hyper-V states a frequency as a number of seconds.
+            Duration value = permitted.stream()
+                    .filter(time -> node.isText() && node.text().equals(String.valueOf(time.toSeconds())))
+                    .findFirst()
+                    .orElseGet(() -> readDuration(node));
             if (!permitted.contains(value)) {
                 node.report(
                         node.path() + " '" + node.text() + "' is not a supported value.",
@@ -224,6 +242,10 @@ public record FieldType<T>(
                     "Check the value and its unit.");
         }
         return value;
+    }
+
+    private static String witnessName(Witness.Kind kind) {
+        return kind == Witness.Kind.DISK ? "Disk Witness" : kind.toString();
     }
 
     private static String yesOrNo(boolean yes) {

@@ -1,9 +1,11 @@
 package io.faultline.advisor;
 
+import io.faultline.units.Units;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.Optional;
 
 /// The bandwidth that replication requires, and the data loss to expect on a link. Compression is not counted.
 public final class LinkSizing {
@@ -64,5 +66,17 @@ public final class LinkSizing {
 
     private static BigDecimal headroomFactor(ProductLimits limits) {
         return BigDecimal.valueOf(100L + limits.get(ProductLimit.LINK_HEADROOM_PERCENT), 2);
+    }
+
+    /// Returns a warning if the peak alone writes more than the average does in a day, beyond 2% for rounded inputs.
+    public static Optional<String> peakContradiction(Holdings have) {
+        long average = have.get(ScenarioField.AVERAGE_WRITES).orElse(0L);
+        double daily = 86_400.0 * average;
+        double peak = have.get(ScenarioField.WRITES).orElse(0L).doubleValue()
+                * have.get(ScenarioField.PEAK_DURATION).orElse(Duration.ZERO).toSeconds();
+        return average > 0 && peak > daily * 1.02
+                ? Optional.of("The peak writes " + Units.size(peak) + ", which contradicts " + Units.size(daily)
+                        + " of changes a day; the figures hold only if the peak is rare.")
+                : Optional.empty();
     }
 }

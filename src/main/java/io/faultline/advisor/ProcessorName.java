@@ -4,10 +4,11 @@ import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.processor.CpuCompatibility;
+import io.faultline.processor.ProcessorMentions;
 import io.faultline.processor.ProcessorModel;
 import io.faultline.processor.ProcessorNames;
+import io.faultline.source.Quantity;
 import io.faultline.source.YamlNode;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -31,15 +32,9 @@ public record ProcessorName(String text, Processor processor) {
         return ProcessorNames.interpret(text).map(model -> named(text, model));
     }
 
-    /// Returns whether a text lists processors of different generations, of which [#parse] would read only one.
+    /// Returns whether a text names several processors, of which [#parse] would read only one.
     public static boolean namesSeveral(String text) {
-        return Arrays.stream(text.split("[,;>→]| (?:and|to|vs\\.?) ", 10))
-                        .flatMap(part -> parse(part).stream())
-                        .map(ProcessorName::processor)
-                        .filter(processor -> !processor.generation().isEmpty())
-                        .distinct()
-                        .count()
-                > 1;
+        return text.length() <= Quantity.LONGEST_TEXT && ProcessorMentions.areSeveral(text);
     }
 
     private static ProcessorName named(String text, ProcessorModel model) {
@@ -82,8 +77,12 @@ public record ProcessorName(String text, Processor processor) {
                 + (generation.isEmpty() ? "" : ", generation: " + ScenarioText.quoted(generation)) + " }";
     }
 
-    /// Returns a warning when a model was named and only its vendor was recognized.
+    /// Returns a warning when a model was named and only its vendor was recognized, or several were named.
     public Optional<String> warning() {
+        if (namesSeveral(text)) {
+            return Optional.of("\"" + text + "\" names several processors, but is read as " + processor.words()
+                    + " only. List each processor separately.");
+        }
         return text.isEmpty() || !processor.generation().isEmpty()
                 ? Optional.empty()
                 : Optional.of("The processor model \"" + text + "\" is not recognized. It is treated as an "

@@ -1,13 +1,18 @@
 package io.faultline.advisor;
 
 import io.faultline.advisor.FieldType.Kind;
+import io.faultline.source.Excerpt;
 import io.faultline.source.Quantity;
+import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import io.faultline.typed.Typed;
 import io.faultline.typed.Writing;
+import io.faultline.units.Units;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.text.Normalizer;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +24,6 @@ import java.util.regex.Pattern;
 public final class QuantityParser {
 
     private static final int LONGEST_TEXT = 60;
-    private static final int LONGEST_TEXT_IN_FILE = 1_000;
     private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE / 1_000);
     private static final int LONGEST_QUOTE = 40;
     private static final Writing NUMBERS = new Writing(Locale.ROOT);
@@ -29,15 +33,18 @@ public final class QuantityParser {
     private static final Pattern TERM = Pattern.compile("\\G([^\\p{L}%]+)([\\p{L}%/ ]*)");
 
     private static final Pattern COUNTED =
-            Pattern.compile("(?i)|(?:vm|vcpu|host|node|server|core|drive|disk|volume)s?");
-    private static final Pattern BYTES = Pattern.compile("(?i)([kmgtp]?)(i?)b(?:ytes?)?");
+            Pattern.compile("(?i)|(?:vm|vcpu|host|node|server|core|drive|disk|volume|socket|year|network|point)s?");
+    private static final Pattern BYTES = Pattern.compile("(?i)([kmgtp]?)(i?)(?:b(?:ytes?)?|(?<=[kmgtp]))");
     private static final Pattern RATE = Pattern.compile(
-            "(?i)([kmgtp]?)i?(b|bits?|bytes?)(?:ps|(?:/|per)(s|sec|second|min|minute|h|hr|hour|d|day|week))");
+            "(?i)([kmgtp]?)i?(b|bits?|bytes?)(?:ps|(?:/|per|an?|each|every)(s|sec|second|min|minute|h|hr|hour|d|day|week))");
+
+    /// A time span as PowerShell prints it: `00:15:00` or `1.12:00:00`.
+    private static final Pattern TIME_SPAN = Pattern.compile("^(?:(\\d+)\\.)?(\\d{1,2}):([0-5]\\d):([0-5]\\d)$");
 
     private final Kind kind;
     private final String example;
 
-    /// In a file, a point is always a decimal point, so `1.024TB` is not ambiguous.
+    /// A file keeps the meaning that releases gave to an ambiguous text, such as `1.024TB`, and gets a warning.
     private final boolean inFile;
 
     private QuantityParser(Kind kind, String example, boolean inFile) {
@@ -52,6 +59,11 @@ public final class QuantityParser {
     public static <T> Typed<T> parse(FieldType<T> type, String text, String example) {
         var parser = new QuantityParser(type.kind(), example, false);
         return parser.amount(text).then(amount -> parser.validate(type, text.strip(), amount));
+    }
+
+    /// Returns whether a text names no unit, so that a field or an option may add its own.
+    public static boolean isBareNumber(String text) {
+        return text.chars().noneMatch(each -> Character.isLetter(each) || each == '%' || each == ':');
     }
 
     /// Reads a value of a file in its smallest unit; empty after a problem has been reported on the node.
@@ -75,24 +87,75 @@ public final class QuantityParser {
                             .filter(why -> !why.contains(problem))
                             .orElse("Use a value such as " + example + "."));
         }
+        amount.value().ifPresent(value -> parser.warnIfAmbiguous(node, value));
         return amount.value();
     }
 
-    private Typed<Long> amount(String typed) {
-        String text = Normalizer.normalize(typed, Normalizer.Form.NFKC)
+    /// Warns wherever a form would refuse the text or read another value.
+    private void warnIfAmbiguous(YamlNode node, long value) {
+        String text = normalize(node.text());
+        Typed<Long> inForm = new QuantityParser(kind, example, false).amount(text);
+        if (inForm.value().equals(Optional.of(value))) {
+            if (kind == Kind.BANDWIDTH && Quantity.oneOfSeveralLinks(text).isPresent()) {
+                node.warn(
+                        display(value) + ". " + LinkSizing.ONE_LINK_COUNTS,
+                        "To calculate with the sum of the links, state the sum.");
+            }
+        } else if (kind == Kind.WRITE_RATE && text.endsWith("b/s")) {
+            node.warn(
+                    Units.byteRate(value) + ": bytes, not bits.",
+                    "If the value is in bits, divide it by 8. For bytes, use a capital B.");
+        } else if (kind == Kind.BANDWIDTH && text.contains("Bps")) {
+            node.warn(
+                    display(value) + ": bits, not bytes.",
+                    "If the value is in bytes, multiply it by 8. For bits, write bit/s.");
+        } else {
+            node.warn(display(value) + ".", inForm.fault().orElse("Use a value such as " + example + "."));
+        }
+    }
+
+    private String display(long value) {
+        return switch (kind) {
+            case SIZE -> Units.size(value);
+            case DECIMAL_SIZE -> QuantityText.displayDecimalSize(value);
+            case BANDWIDTH -> Units.bitRate(value);
+            case WRITE_RATE -> Units.byteRate(value) + " (" + Units.size(86_400.0 * value) + " a day)";
+            case DURATION -> Times.words(Duration.of(value, ChronoUnit.MICROS));
+            case COUNT, PERCENT, YES_NO, CHOICE, PROCESSOR, PROCESSOR_LIST, PURCHASE_LIST -> String.valueOf(value);
+        };
+    }
+
+    private static String normalize(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC)
                 .replaceAll("\\p{Cf}", "")
                 .replaceAll("[\\s\\p{Z}]+", " ")
                 .strip();
+    }
+
+    /// Rewrites other notations as numbers with unit symbols.
+    private String withSymbols(String text) {
+        String figure = text.replaceAll("(?<=\\p{L})\\.(?= |$)", "")
+                .replaceFirst("(?i)(?:(k)ilo|(m)ega|(g)iga|(t)era)(?=b)", "$1$2$3$4")
+                .replaceFirst("(?i)daily$", "/day");
+        if (kind == Kind.BANDWIDTH) {
+            // Data sheets write 10-Gigabit.
+            return Quantity.oneOfSeveralLinks(figure).orElse(figure).replaceFirst("(?<=\\d)-(?=\\p{L})", "");
+        }
+        return kind == Kind.DURATION ? TIME_SPAN.matcher(figure).replaceFirst("0$1d$2h$3m$4s") : figure;
+    }
+
+    private Typed<Long> amount(String typed) {
+        if (typed.length() > Quantity.LONGEST_TEXT) {
+            return error(typed, "is too long.");
+        }
+        String text = normalize(typed);
         if (text.isEmpty()) {
             return new Typed.Blank<>();
         }
-        if (text.length() > (inFile ? LONGEST_TEXT_IN_FILE : LONGEST_TEXT)) {
+        if (!inFile && text.length() > LONGEST_TEXT) {
             return error(text, "is too long.");
         }
-        String figure =
-                kind == Kind.BANDWIDTH ? Quantity.oneOfSeveralLinks(text).orElse(text) : text;
-        // Data sheets write 10-Gigabit.
-        return total(text, kind == Kind.BANDWIDTH ? figure.replaceFirst("(?<=\\d)-(?=\\p{L})", "") : figure)
+        return total(text, withSymbols(text))
                 .then(total -> total.abs().compareTo(LARGEST) > 0
                         ? error(text, kind == Kind.COUNT ? "is out of range." : "is too large.")
                         : new Typed.Read<>(
@@ -104,12 +167,19 @@ public final class QuantityParser {
         Matcher term = TERM.matcher(figure);
         BigDecimal total = BigDecimal.ZERO;
         int end = 0;
+        long previousUnit = Long.MAX_VALUE;
         while ((end == 0 || kind == Kind.DURATION) && term.find()) {
             String unit = term.group(2).replace(" ", "");
             Typed<BigDecimal> amount = number(text, term.group(1)).then(number -> scale(text, number, unit));
             if (!(amount instanceof Typed.Read<BigDecimal>(BigDecimal value))) {
                 return amount;
             }
+            // In "1h,30m" the comma is no decimal sign, and "5 min 10 min" is not one duration.
+            long length = microseconds(unit).orElse(0L);
+            if (!inFile && end > 0 && (length >= previousUnit || term.group(1).matches("[.,].*"))) {
+                return unreadable(text);
+            }
+            previousUnit = length;
             total = total.add(value);
             end = term.end();
         }
@@ -159,7 +229,7 @@ public final class QuantityParser {
                         factor(kind == Kind.DECIMAL_SIZE && parts.group(2).isEmpty(), parts.group(1))));
     }
 
-    /// Files read `MBps` as bits, with a warning; see `ScenarioReader.warnings`.
+    /// Files read `MBps` as bits, with a warning.
     private Typed<BigDecimal> linkSpeed(String text, BigDecimal number, String unit) {
         Matcher parts = RATE.matcher(unit);
         if (parts.matches() && !(inFile && unit.matches("(?i).?bps"))) {
@@ -174,7 +244,7 @@ public final class QuantityParser {
         }
     }
 
-    /// Files read `Mb/s` as bytes, with a warning; see `ScenarioReader.warnings`.
+    /// Files read `Mb/s` as bytes, with a warning.
     private Typed<BigDecimal> rate(String text, BigDecimal number, Matcher parts) {
         String prefix = parts.group(1);
         if (!isBits(parts.group(2)) || (inFile && text.endsWith("b/s"))) {
@@ -226,6 +296,13 @@ public final class QuantityParser {
 
     /// Passes the value through the file reader, so that the form accepts exactly what a file may contain.
     private <T> Typed<T> validate(FieldType<T> type, String text, long amount) {
+        if (kind == Kind.COUNT) {
+            YamlNode count = Yaml.read("value", '"' + normalize(text) + '"');
+            var _ = type.reader().apply(count);
+            if (!count.warnings().isEmpty()) {
+                return error(text, "counts something else.");
+            }
+        }
         return type.parse(amount + baseUnit())
                 .<Typed<T>>map(Typed.Read::new)
                 .orElseGet(() -> error(text, "is out of range (" + type.range() + ")."));
@@ -261,6 +338,6 @@ public final class QuantityParser {
     }
 
     public static String quote(String text) {
-        return "“" + (text.length() > LONGEST_QUOTE ? text.substring(0, LONGEST_QUOTE) + "…" : text) + "”";
+        return "“" + Excerpt.of(text.length() > LONGEST_QUOTE ? text.substring(0, LONGEST_QUOTE) + "…" : text) + "”";
     }
 }

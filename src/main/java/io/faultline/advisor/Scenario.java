@@ -255,7 +255,11 @@ public record Scenario(
                 .filter(exemption -> !disabled.contains(exemption.rule()))
                 .map(exemption -> "The exception for " + exemption.rule() + " expired on "
                         + exemption.expires().orElseThrow() + ", so the rule applies again.");
-        return Stream.of(processors, expired, target.warning(have, actual).stream())
+        return Stream.of(
+                        processors,
+                        expired,
+                        target.warning(have, actual).stream(),
+                        LinkSizing.peakContradiction(have).stream())
                 .flatMap(warnings -> warnings)
                 .distinct()
                 .toList();

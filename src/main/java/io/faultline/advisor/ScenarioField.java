@@ -53,21 +53,25 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Boolean> DATACENTER_EDITION =
             field("datacenterEdition", Group.HOSTS, "Datacenter edition on every host", FieldType.YES_NO);
     public static final ScenarioField<Integer> HOSTS = field(
-            "hosts", Group.HOSTS, "Hosts at the primary site", FieldType.count(1, 1_000), "1, 2, 3, 4, 6, 8, 12, 16");
+            "hosts",
+            Group.HOSTS,
+            "Hosts at the primary site",
+            FieldType.count(1, 1_000, "host", "node", "server"),
+            "1, 2, 3, 4, 6, 8, 12, 16");
     public static final ScenarioField<Long> HOST_MEMORY = field(
             "hostMemory",
             Group.HOSTS,
             "Memory per host",
             FieldType.size(LARGEST_HOST),
             "128 GB, 256 GB, 384 GB, 512 GB, 768 GB, 1 TB, 2 TB");
-    public static final ScenarioField<Integer> HOST_CORES =
-            field("hostCores", Group.HOSTS, "Cores per host", FieldType.count(1, 2_048), "16, 24, 32, 48, 64, 128");
+    public static final ScenarioField<Integer> HOST_CORES = field(
+            "hostCores", Group.HOSTS, "Cores per host", FieldType.count(1, 2_048, "core"), "16, 24, 32, 48, 64, 128");
     public static final ScenarioField<Integer> HOST_SOCKETS =
-            field("hostSockets", Group.HOSTS, "Sockets per host", FieldType.count(1, 8), "1, 2, 4");
+            field("hostSockets", Group.HOSTS, "Sockets per host", FieldType.count(1, 8, "socket"), "1, 2, 4");
     public static final ScenarioField<Long> HOST_MEMORY_RESERVE = field(
             "hostMemoryReserve", Group.HOSTS, "Memory reserved per host", FieldType.size(0, 1L << 40), "8 GB, 32 GB");
     public static final ScenarioField<Integer> HOST_CORE_RESERVE =
-            field("hostCoreReserve", Group.HOSTS, "Cores reserved per host", FieldType.count(0, 64), "0, 2, 4");
+            field("hostCoreReserve", Group.HOSTS, "Cores reserved per host", FieldType.count(0, 64, "core"), "0, 2, 4");
     public static final ScenarioField<List<ProcessorName>> PROCESSORS =
             field("processors", Group.HOSTS, "Processors", FieldType.PROCESSOR_LIST);
     public static final ScenarioField<ProcessorName> NEW_HOSTS =
@@ -77,15 +81,23 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Boolean> DOMAIN =
             field("domain", Group.HOSTS, "Hosts are joined to a domain", FieldType.YES_NO);
 
-    public static final ScenarioField<Integer> VM_COUNT =
-            field("vmCount", Group.VMS, "Number of VMs", FieldType.count(1, 50_000), "10, 25, 50, 100, 250, 500, 1000");
+    public static final ScenarioField<Integer> VM_COUNT = field(
+            "vmCount",
+            Group.VMS,
+            "Number of VMs",
+            FieldType.count(1, 50_000, "VM", "server"),
+            "10, 25, 50, 100, 250, 500, 1000");
     public static final ScenarioField<Integer> VCPUS = field(
-            "vcpus", Group.VMS, "Total vCPUs of all VMs", FieldType.count(1, MOST_VCPUS), "50, 100, 200, 500, 1000");
+            "vcpus",
+            Group.VMS,
+            "Total vCPUs of all VMs",
+            FieldType.count(1, MOST_VCPUS, "vCPU", "core"),
+            "50, 100, 200, 500, 1000");
     public static final ScenarioField<Integer> PEAK_CPU_CORES = field(
             "peakCpuCores",
             Group.VMS,
             "Physical cores busy at peak, all hosts",
-            FieldType.count(0, MOST_VCPUS),
+            FieldType.count(0, MOST_VCPUS, "core"),
             "8, 16, 32, 64, 128");
     public static final ScenarioField<Long> VM_MEMORY = field(
             "vmMemory",
@@ -133,7 +145,7 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Integer> GROWTH_PERCENT = field(
             "growthPercent", Group.VMS, "Expected growth", FieldType.percent(0, 1_000), "0%, 10%, 20%, 50%, 100%");
     public static final ScenarioField<Integer> GROWTH_YEARS =
-            field("growthYears", Group.VMS, "Years of growth at that rate", FieldType.count(1, 10), "1, 3, 5");
+            field("growthYears", Group.VMS, "Years of growth at that rate", FieldType.count(1, 10, "year"), "1, 3, 5");
     public static final ScenarioField<Duration> GUEST_BOOT =
             field("guestBoot", Group.VMS, "VM boot time", FieldType.DURATION, "30 s, 45 s, 1 min, 2 min, 5 min");
     public static final ScenarioField<Boolean> MACHINES_APART =
@@ -147,7 +159,7 @@ public final class ScenarioField<T> {
             "secondSiteHosts",
             Group.SECOND_SITE,
             "Hosts at the second site",
-            FieldType.count(1, 1_000),
+            FieldType.count(1, 1_000, "host", "node", "server"),
             "1, 2, 3, 4, 6, 8");
     public static final ScenarioField<Long> SECOND_SITE_HOST_MEMORY = field(
             "secondSiteHostMemory",
@@ -159,7 +171,7 @@ public final class ScenarioField<T> {
             "secondSiteHostCores",
             Group.SECOND_SITE,
             "Cores per host at the second site",
-            FieldType.count(1, 2_048),
+            FieldType.count(1, 2_048, "core"),
             "16, 24, 32, 48, 64, 128");
     public static final ScenarioField<Long> SECOND_SITE_STORAGE = field(
             "secondSiteStorage",
@@ -202,7 +214,7 @@ public final class ScenarioField<T> {
             "sharedVolumes",
             Group.STORAGE,
             "Cluster Shared Volumes (CSV)",
-            FieldType.count(1, 1_000),
+            FieldType.count(1, 1_000, "volume", "disk"),
             "1, 2, 3, 4, 6, 8, 16");
     public static final ScenarioField<Boolean> REFS =
             field("refs", Group.STORAGE, "ReFS on the shared volumes", FieldType.YES_NO);
@@ -219,7 +231,11 @@ public final class ScenarioField<T> {
             field("decimalDriveSizes", Group.POOL, "Drive sizes are decimal, as on data sheets", FieldType.YES_NO);
 
     public static final ScenarioField<Integer> CAPACITY_DRIVES = field(
-            "capacityDrives", Group.POOL, "Capacity drives per host", FieldType.count(1, 400), "4, 6, 8, 12, 16, 24");
+            "capacityDrives",
+            Group.POOL,
+            "Capacity drives per host",
+            FieldType.count(1, 400, "drive", "disk"),
+            "4, 6, 8, 12, 16, 24");
     public static final ScenarioField<Long> CAPACITY_DRIVE_SIZE = field(
             "capacityDriveSize",
             Group.POOL,
@@ -228,8 +244,8 @@ public final class ScenarioField<T> {
             "1 TB, 2 TB, 4 TB, 8 TB, 16 TB");
     public static final ScenarioField<MediaType> CAPACITY_MEDIA =
             field("capacityMedia", Group.POOL, "Capacity drive type", FieldType.MEDIA);
-    public static final ScenarioField<Integer> CACHE_DRIVES =
-            field("cacheDrives", Group.POOL, "Cache drives per host", FieldType.count(0, 100), "0, 2, 4, 6");
+    public static final ScenarioField<Integer> CACHE_DRIVES = field(
+            "cacheDrives", Group.POOL, "Cache drives per host", FieldType.count(0, 100, "drive", "disk"), "0, 2, 4, 6");
     public static final ScenarioField<Long> CACHE_DRIVE_SIZE = field(
             "cacheDriveSize", Group.POOL, "Cache drive size", FieldType.storage(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
     public static final ScenarioField<Resiliency> RESILIENCY =
@@ -256,12 +272,16 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Boolean> STANDBY_HOST =
             field("standbyHost", Group.CLUSTER, "One host is kept free for failover", FieldType.YES_NO);
     public static final ScenarioField<Integer> CLUSTER_NETWORKS = field(
-            "clusterNetworks", Group.CLUSTER, "Cluster networks for heartbeats", FieldType.count(1, 100), "1, 2, 3, 4");
+            "clusterNetworks",
+            Group.CLUSTER,
+            "Cluster networks for heartbeats",
+            FieldType.count(1, 100, "network"),
+            "1, 2, 3, 4");
     public static final ScenarioField<Integer> CONCURRENT_VM_STARTS = field(
             "concurrentVmStarts",
             Group.CLUSTER,
             "Concurrent VM starts per host",
-            FieldType.count(1, 1_024),
+            FieldType.count(1, 1_024, "VM"),
             "4, 8, 16, 32, 64");
     public static final ScenarioField<Duration> RESILIENCY_PERIOD = field(
             "resiliencyPeriod",
@@ -326,7 +346,7 @@ public final class ScenarioField<T> {
             "recoveryPoints",
             Group.RECOVERY,
             "Hourly recovery points to keep",
-            FieldType.count(0, 1_000),
+            FieldType.count(0, 1_000, "point"),
             "0, 4, 8, 12, 24");
     public static final ScenarioField<Duration> INITIAL_REPLICATION_WINDOW = field(
             "initialReplicationWindow",

@@ -4,11 +4,13 @@ import io.faultline.fabric.Cpu;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.fabric.Processors;
 import io.faultline.processor.CpuCompatibility;
+import io.faultline.processor.ProcessorMentions;
 import io.faultline.processor.ProcessorModel;
 import io.faultline.processor.ProcessorNames;
 import io.faultline.source.Nearest;
 import io.faultline.source.Problem;
 import io.faultline.source.Problems;
+import io.faultline.source.Quantity;
 import io.faultline.source.YamlNode;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,7 +70,8 @@ final class ProcessorReader {
 
     private static Cpu named(YamlNode node, Cpu usual) {
         String text = node.text();
-        Optional<ProcessorModel> model = ProcessorNames.identify(text);
+        Optional<ProcessorModel> model =
+                text.length() > Quantity.LONGEST_TEXT ? Optional.empty() : ProcessorNames.identify(text);
         if (model.isEmpty()) {
             if (node.isText()) {
                 node.report(
@@ -107,6 +110,18 @@ final class ProcessorReader {
     }
 
     private static Optional<Problem> warning(YamlNode name) {
+        Optional<ProcessorModel> read = ProcessorNames.identify(name.text())
+                .filter(model -> !model.generation().isEmpty());
+        if (read.isPresent()
+                && (ProcessorMentions.areSeveral(name.text()) || !read.equals(ProcessorNames.interpret(name.text())))) {
+            return Optional.of(new Problem(
+                    name.file(),
+                    name.line(),
+                    name.text(),
+                    "Only part of the processor '" + name.text() + "' is read. It is simulated as "
+                            + read.get().generation() + ".",
+                    ACCEPTED));
+        }
         return ProcessorNames.identify(name.text())
                 .filter(model -> model.generation().isEmpty())
                 .map(model -> new Problem(

@@ -1,6 +1,7 @@
 package io.faultline.cli;
 
 import io.faultline.cli.whatif.WhatIfCommand;
+import io.faultline.source.Excerpt;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -9,6 +10,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 
 /// The main class of the jar. A verb that fails ends the process with its code; `run` returns 0 and leaves the
@@ -70,10 +72,20 @@ public final class Main {
         var line = new CommandLine(new Main());
         (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
         var usage = line.getParameterExceptionHandler();
-        line.setParameterExceptionHandler(
-                (failure, given) -> usage.handleParseException(DatabaseOption.withoutPassword(failure, given), given));
+        line.setParameterExceptionHandler((failure, given) ->
+                usage.handleParseException(shortened(DatabaseOption.withoutPassword(failure, given), given), given));
         return line.setExecutionExceptionHandler((failure, _, _) -> FailureReport.print(failure))
                 .execute(args);
+    }
+
+    private static ParameterException shortened(ParameterException failure, String... arguments) {
+        String message = String.valueOf(failure.getMessage());
+        for (String argument : arguments) {
+            message = Excerpt.within(message, argument.substring(argument.indexOf('=') + 1));
+        }
+        return message.equals(failure.getMessage())
+                ? failure
+                : new ParameterException(failure.getCommandLine(), message);
     }
 
     /// The version and commit that the jar's manifest names.

@@ -55,7 +55,7 @@ public final class ProcessorNames {
     ///
     /// Blueprints do not use it, because a stored attempt must replay on the generation that it was recorded with.
     public static Optional<ProcessorModel> interpret(String text) {
-        Optional<ProcessorModel> exact = identify(text);
+        Optional<ProcessorModel> exact = identify(modelWords(text));
         if (exact.filter(model -> !model.generation().isEmpty()).isPresent()) {
             return exact;
         }
@@ -73,9 +73,13 @@ public final class ProcessorNames {
                         : model);
     }
 
+    private static String modelWords(String text) {
+        return ProcessorMentions.withVersionAtModel(normalize(ProcessorMentions.withoutSpecifications(text)));
+    }
+
     /// Returns the words of a name without a leading quantity, and with the brand apart from the number.
     static String informalWords(String text) {
-        String words = QUANTITY.matcher(normalize(text)).replaceFirst("");
+        String words = QUANTITY.matcher(modelWords(text)).replaceFirst("");
         return JOINED_BRAND.matcher(words).replaceAll("$1 ");
     }
 

@@ -6,6 +6,11 @@ import java.util.Collection;
 /// `line` counts from 1; 0 means that no single line can be named. `maybe` is empty where nothing useful can be said.
 public record Problem(String file, int line, String value, String message, String maybe) {
 
+    public Problem {
+        message = Excerpt.within(message, value);
+        maybe = Excerpt.within(maybe, value);
+    }
+
     public static Problem at(String file, int line, String value, String message) {
         return new Problem(file, line, value, message, "");
     }
@@ -23,8 +28,9 @@ public record Problem(String file, int line, String value, String message, Strin
     /// `file:line: message`, then the suggestion on its own line where there is one.
     @Override
     public String toString() {
-        String place = line > 0 ? file + ":" + line : file;
-        String named = value.isEmpty() || message.contains(value) ? message : message + " (" + value + ")";
+        String place = Excerpt.within(file, "") + (line > 0 ? ":" + line : "");
+        String shown = Excerpt.of(value);
+        String named = message.contains(shown) ? message : message + " (" + shown + ")";
         return place + ": " + named + (maybe.isEmpty() ? "" : "\n" + maybe);
     }
 }

@@ -12,11 +12,22 @@ public final class Problems {
     private static final int LIMIT = 100;
 
     private final List<Problem> found = new ArrayList<>();
+    private final List<Problem> warnings = new ArrayList<>();
 
     public void add(Problem problem) {
         if (found.size() < LIMIT && !found.contains(problem)) {
             found.add(problem);
         }
+    }
+
+    void warn(Problem warning) {
+        if (warnings.size() < LIMIT && !warnings.contains(warning)) {
+            warnings.add(warning);
+        }
+    }
+
+    List<Problem> warnings() {
+        return warnings.stream().sorted(Comparator.comparingInt(Problem::line)).toList();
     }
 
     public boolean isEmpty() {

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 /// Amounts with units as authors write them. Sizes are binary, as PowerShell's `8GB` is (2^30 each); bandwidth is
 /// decimal, as network cards are sold. A bare number is refused: nobody can tell what it counts.
 public final class Quantity {
+    /// The most characters of one value in a file, a link or an option.
+    public static final int LONGEST_TEXT = 1_000;
 
     private static final Pattern DURATION =
             Pattern.compile("(?:\\d{1,15}(?:\\.\\d{1,9})? ?(?:d|h|min|ms|us|m|s) ?)+", Pattern.CASE_INSENSITIVE);
@@ -35,7 +37,7 @@ public final class Quantity {
     /// `240s`, `5m`, `1h30m`, `75ms`, `2d`. @throws IllegalArgumentException with a sentence, if it is not one
     public static Duration duration(String text) {
         String trimmed = text.strip();
-        if (!DURATION.matcher(trimmed).matches()) {
+        if (trimmed.length() > LONGEST_TEXT || !DURATION.matcher(trimmed).matches()) {
             throw refused("a duration", text, "240s, 5m, 1h30m or 75ms");
         }
         BigDecimal micros = BigDecimal.ZERO;
@@ -144,12 +146,12 @@ public final class Quantity {
 
     private static long whole(String kind, String text, BigDecimal amount) {
         if (amount.compareTo(BigDecimal.valueOf(Long.MAX_VALUE / 1_000)) > 0) {
-            throw new IllegalArgumentException("'" + text + "' is too large for " + kind + ".");
+            throw new IllegalArgumentException("'" + Excerpt.of(text) + "' is too large for " + kind + ".");
         }
         return amount.setScale(0, RoundingMode.HALF_UP).longValueExact();
     }
 
     private static IllegalArgumentException refused(String kind, String text, String examples) {
-        return new IllegalArgumentException("'" + text + "' is not " + kind + " such as " + examples + ".");
+        return new IllegalArgumentException("'" + Excerpt.of(text) + "' is not " + kind + " such as " + examples + ".");
     }
 }

@@ -164,10 +164,16 @@ public final class YamlNode {
 
     /// A constant by its name; letter case, dashes, underscores and spaces do not matter.
     public <E extends Enum<E>> E oneOf(Class<E> type) {
+        return oneOf(type, Enum::toString);
+    }
+
+    /// Also accepts the label under which a constant is displayed.
+    public <E extends Enum<E>> E oneOf(Class<E> type, Function<E, String> label) {
         E[] constants = type.getEnumConstants();
         String text = text();
         for (E constant : constants) {
-            if (plain(constant.name()).equals(plain(text))) {
+            if (plain(constant.name()).equals(plain(text))
+                    || plain(label.apply(constant)).equals(plain(text))) {
                 return constant;
             }
         }
@@ -257,6 +263,16 @@ public final class YamlNode {
         problems.add(problem);
     }
 
+    /// Records that this value is accepted, but may not be read as its author means it.
+    public void warn(String reading, String suggestion) {
+        problems.warn(new Problem(file, line, text(), name() + " '" + text() + "' is read as " + reading, suggestion));
+    }
+
+    /// Returns the warnings of the whole file so far.
+    public List<Problem> warnings() {
+        return problems.warnings();
+    }
+
     /// This value names something that is not known.
     public void reportUnknown(String what, Collection<String> known) {
         report(Problem.unknown(file, line, what, node instanceof ScalarNode scalar ? scalar.getValue() : "", known));
@@ -297,6 +313,10 @@ public final class YamlNode {
     private <T> T parsed(String kind, Function<String, String> maybe, Function<String, T> parser, T otherwise) {
         if (!isText()) {
             expected(kind);
+            return otherwise;
+        }
+        if (text().length() > Quantity.LONGEST_TEXT) {
+            report(name() + " '" + text() + "' is too long.", maybe.apply(""));
             return otherwise;
         }
         try {

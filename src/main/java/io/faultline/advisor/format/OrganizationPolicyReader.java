@@ -2,13 +2,14 @@ package io.faultline.advisor.format;
 
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleExemption;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.architecture.StandardArchitecture;
-import io.faultline.fabric.Witness;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import io.faultline.spaces.Resiliency;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -80,13 +81,15 @@ public final class OrganizationPolicyReader {
                 limit(node, "oldestWindows").map(ScenarioReader::windows),
                 limit(node, "requireSupportedWindows").map(YamlNode::bool).orElse(false),
                 limit(node, "witnessTypes")
-                        .map(types -> allowed(types, Witness.Kind.class))
+                        .map(types ->
+                                allowed(types, ScenarioField.WITNESS_KIND.type().reader()))
                         .orElse(List.of()),
                 limit(node, "resiliencyTypes")
-                        .map(types -> allowed(types, Resiliency.class))
+                        .map(types -> allowed(types, type -> type.oneOf(Resiliency.class)))
                         .orElse(List.of()),
                 limit(node, "preferredArchitectures")
-                        .map(names -> allowed(names, StandardArchitecture.class))
+                        .map(names -> allowed(
+                                names, name -> name.oneOf(StandardArchitecture.class, StandardArchitecture::title)))
                         .orElse(List.of()));
     }
 
@@ -132,8 +135,8 @@ public final class OrganizationPolicyReader {
         return value;
     }
 
-    private static <E extends Enum<E>> List<E> allowed(YamlNode node, Class<E> type) {
+    private static <E extends Enum<E>> List<E> allowed(YamlNode node, Function<YamlNode, E> reader) {
         return (node.isText() ? List.of(node) : node.list())
-                .stream().map(item -> item.oneOf(type)).toList();
+                .stream().map(reader).toList();
     }
 }

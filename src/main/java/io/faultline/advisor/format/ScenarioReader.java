@@ -5,7 +5,6 @@ import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Holdings;
-import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Scenario;
@@ -15,11 +14,9 @@ import io.faultline.advisor.Told;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.source.Problem;
-import io.faultline.source.Quantity;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlEntry;
 import io.faultline.source.YamlNode;
-import io.faultline.units.Units;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -46,60 +43,14 @@ public final class ScenarioReader {
         return Yaml.read(file, text, root -> scenario(root, false));
     }
 
-    /// Returns warnings about the notation of a file that [#read] accepts: a write rate such as `80Mb/s` looks like
-    /// bits but is read as bytes, as it always has been, and of `2x25G` one link counts. A group's `no` does not
-    /// cancel a requirement for all VMs. See also [Scenario#warnings].
+    /// Returns a warning for each value of a valid file that may not be read as its author means it. See also
+    /// [Scenario#warnings].
     public static List<Problem> warnings(String file, String text) {
         YamlNode root = Yaml.read(file, text);
-        return Stream.of(
-                        rateWarnings(file, root),
-                        speedWarnings(file, root),
-                        WorkloadText.warnings(root),
-                        UnitPricesText.warnings(root))
+        scenario(root, false);
+        return Stream.of(root.warnings().stream(), WorkloadText.warnings(root), UnitPricesText.warnings(root))
                 .flatMap(found -> found)
                 .toList();
-    }
-
-    private static Stream<Problem> speedWarnings(String file, YamlNode root) {
-        return ScenarioField.all().stream()
-                .filter(field -> field.type().kind() == FieldType.Kind.BANDWIDTH)
-                .flatMap(field -> Stream.of("have", "target")
-                        .flatMap(key -> root
-                                .optional(key)
-                                .filter(YamlNode::isMap)
-                                .flatMap(section -> section.optional(field.key()))
-                                .stream()))
-                .filter(speed -> !isUnknown(speed))
-                .flatMap(speed -> speedWarning(file, speed).stream());
-    }
-
-    private static Optional<Problem> speedWarning(String file, YamlNode speed) {
-        String reading = speed.path() + " '" + speed.text() + "' is read as "
-                + Units.bitRate(FieldType.BANDWIDTH.reader().apply(speed));
-        if (speed.text().contains("Bps")) {
-            return Optional.of(Problem.at(file, speed.line(), speed.text(), reading + ": bits, not bytes.")
-                    .maybe("If the value is in bytes, multiply it by 8. For bits, write bit/s."));
-        }
-        return Quantity.oneOfSeveralLinks(speed.text())
-                .map(_ -> Problem.at(file, speed.line(), speed.text(), reading + ". " + LinkSizing.ONE_LINK_COUNTS)
-                        .maybe("To calculate with the sum of the links, state the sum."));
-    }
-
-    private static Stream<Problem> rateWarnings(String file, YamlNode root) {
-        Stream<YamlNode> owners = Stream.concat(
-                root.optional("have").stream(),
-                root.optional("workloads").stream().flatMap(all -> all.list().stream()));
-        return owners.flatMap(owner -> Stream.of("writes", "memoryWrites", "averageWrites", "restoreRate")
-                        .flatMap(key -> owner.optional(key).stream()))
-                .filter(rate -> rate.text().strip().endsWith("b/s"))
-                .map(rate -> Problem.at(
-                                file,
-                                rate.line(),
-                                rate.text(),
-                                rate.path() + " '" + rate.text() + "' is read as "
-                                        + Units.byteRate(
-                                                FieldType.WRITE_RATE.reader().apply(rate)) + ": bytes, not bits.")
-                        .maybe("If the value is in bits, divide it by 8. For bytes, use a capital B."));
     }
 
     static Scenario scenario(YamlNode root) {
@@ -182,8 +133,11 @@ public final class ScenarioReader {
     }
 
     public static WindowsVersion windows(YamlNode node) {
+        String version = node.text()
+                .replaceAll("[\\h_-]", "")
+                .replaceFirst("(?i)^(?:WS|(?:Microsoft)?(?:Windows)?(?:Server)?)", "");
         for (WindowsVersion windows : WindowsVersion.values()) {
-            if (windows.toString().equalsIgnoreCase(node.text().replace(" ", ""))) {
+            if (windows.toString().equalsIgnoreCase(version)) {
                 return windows;
             }
         }

@@ -20,28 +20,31 @@ public final class TargetText {
     static TargetHardware read(YamlNode node) {
         if (node.isText()) {
             return new TargetHardware(
-                    Optional.of(node.oneOf(TargetHardware.Strategy.class)), Optional.empty(), Holdings.NEW);
+                    Optional.of(node.oneOf(TargetHardware.Strategy.class, TargetHardware.Strategy::title)),
+                    Optional.empty(),
+                    Holdings.NEW);
         }
         node.onlyKeys(Stream.concat(
                         Stream.of("strategy", "architecture", "compare", "storage"),
                         TargetHardware.FIELDS.stream().map(TargetHardware::keyOf))
                 .toList());
-        Optional<StandardArchitecture> architecture =
-                node.optional("architecture").map(value -> value.oneOf(StandardArchitecture.class));
+        Optional<StandardArchitecture> architecture = node.optional("architecture")
+                .map(value -> value.oneOf(StandardArchitecture.class, StandardArchitecture::title));
         List<StandardArchitecture> compared = node.optional("compare").stream()
                 .flatMap(value -> value.isText() ? Stream.of(value) : value.list().stream())
-                .map(value -> value.oneOf(StandardArchitecture.class))
+                .map(value -> value.oneOf(StandardArchitecture.class, StandardArchitecture::title))
                 .toList();
         long choices = Stream.of("architecture", "compare").filter(node::has).count();
         if (choices > 0 && choices == node.entries().size()) {
             return TargetHardware.NONE.withArchitecture(architecture).withCompared(compared);
         }
         TargetHardware.Strategy strategy = node.optional("strategy")
-                .map(value -> value.oneOf(TargetHardware.Strategy.class))
+                .map(value -> value.oneOf(TargetHardware.Strategy.class, TargetHardware.Strategy::title))
                 .orElse(TargetHardware.Strategy.REPLACE);
         var target = new TargetHardware(
                 Optional.of(strategy),
-                node.optional("storage").map(value -> value.oneOf(TargetHardware.Storage.class)),
+                node.optional("storage")
+                        .map(value -> value.oneOf(TargetHardware.Storage.class, TargetHardware.Storage::title)),
                 Holdings.NEW,
                 architecture,
                 compared);

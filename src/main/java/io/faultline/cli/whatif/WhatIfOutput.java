@@ -27,6 +27,11 @@ final class WhatIfOutput {
                 .flatMap(line -> isPreformatted(line) ? Stream.of(line) : wrap(line).stream())
                 .toList();
         List<String> notes = new ArrayList<>();
+        if (!answer.readings().isEmpty()) {
+            notes.addAll(wrap(answer.readings().entrySet().stream()
+                    .map(read -> read.getKey().label() + " " + read.getValue())
+                    .collect(Collectors.joining("; ", "Read as: ", "."))));
+        }
         if (!answer.assumptions().isEmpty()) {
             notes.addAll(wrap(answer.assumptions()));
         }
@@ -50,6 +55,8 @@ final class WhatIfOutput {
         root.set("trace", EvidenceJson.checks(answer.trace()));
         ObjectNode inputs = root.putObject("values");
         values.byName().forEach((name, entered) -> entered.forEach(inputs.putArray(name)::add));
+        ObjectNode readings = root.putObject("readAs");
+        answer.readings().forEach((option, text) -> readings.put(option.name(), text));
         root.put("page", "/" + topic.path(values));
         root.put("rules", rules.advisor().library().revision());
         rules.context().off().forEach(root.putArray("off")::add);

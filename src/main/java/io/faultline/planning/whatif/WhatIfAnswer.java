@@ -2,6 +2,7 @@ package io.faultline.planning.whatif;
 
 import io.faultline.planning.result.verdict.Check;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,6 +14,11 @@ public interface WhatIfAnswer {
 
     /// Returns one sentence with what the answer assumes.
     String assumptions();
+
+    /// Returns how each entered quantity was read, with its unit.
+    default Map<WhatIfOption, String> readings() {
+        return Map.of();
+    }
 
     /// Returns what the rules reported, the deciding rule first.
     List<Check> trace();

@@ -1,9 +1,14 @@
 package io.faultline.planning.whatif;
 
+import io.faultline.advisor.QuantityParser;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.format.ScenarioText;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// One value that a question takes.
 ///
@@ -13,8 +18,15 @@ import java.util.Optional;
 /// @param unit     the unit of a number that is entered without one; empty if there is none
 /// @param choices  the permitted values; empty for free text
 /// @param repeated whether it takes several values, in order
+/// @param toChoice turns another spelling into the value or label of a choice
 public record WhatIfOption(
-        String name, String label, String help, String unit, List<Choice> choices, boolean repeated) {
+        String name,
+        String label,
+        String help,
+        String unit,
+        List<Choice> choices,
+        boolean repeated,
+        UnaryOperator<String> toChoice) {
 
     /// A permitted value and its label on the page.
     public record Choice(String value, String label) {}
@@ -24,15 +36,32 @@ public record WhatIfOption(
     }
 
     public static WhatIfOption quantity(String name, String label, String help, String unit) {
-        return new WhatIfOption(name, label, help, unit, List.of(), false);
+        return new WhatIfOption(name, label, help, unit, List.of(), false, text -> text);
     }
 
     public static WhatIfOption choice(String name, String label, String help, Choice... choices) {
-        return new WhatIfOption(name, label, help, "", List.of(choices), false);
+        return new WhatIfOption(name, label, help, "", List.of(choices), false, text -> text);
     }
 
     public static WhatIfOption list(String name, String label, String help) {
-        return new WhatIfOption(name, label, help, "", List.of(), true);
+        return new WhatIfOption(name, label, help, "", List.of(), true, text -> text);
+    }
+
+    /// Returns this option with further words for one of its choices.
+    public WhatIfOption withSynonyms(String value, String... words) {
+        return spelled(text -> Stream.of(words).anyMatch(word -> matches(word, text)) ? value : toChoice.apply(text));
+    }
+
+    /// Returns this option so that it accepts whatever a scenario file does for a field.
+    public <T> WhatIfOption readLike(ScenarioField<T> field) {
+        return spelled(text -> field.type()
+                .parse(ScenarioText.quoted(text))
+                .map(field.type().formatter())
+                .orElse(text));
+    }
+
+    private WhatIfOption spelled(UnaryOperator<String> reader) {
+        return new WhatIfOption(name, label, help, unit, choices, repeated, reader);
     }
 
     /// Returns the entered text, with the unit after a bare number.
@@ -42,7 +71,7 @@ public record WhatIfOption(
 
     /// Returns whether a text is read in this option's unit, because it names none.
     public boolean isBareNumber(String text) {
-        return !unit.isEmpty() && text.chars().noneMatch(each -> Character.isLetter(each) || each == '%');
+        return !unit.isEmpty() && QuantityParser.isBareNumber(text);
     }
 
     /// Returns the value of the entered choice. Case, spaces and hyphens do not matter, and the label is accepted too.
@@ -63,7 +92,8 @@ public record WhatIfOption(
                         .value());
     }
 
-    public Optional<Choice> findChoice(String text) {
+    public Optional<Choice> findChoice(String entered) {
+        String text = toChoice.apply(entered);
         return choices.stream()
                 .filter(choice -> matches(choice.value(), text) || matches(choice.label(), text))
                 .findFirst();

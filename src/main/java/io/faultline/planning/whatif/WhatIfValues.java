@@ -1,5 +1,9 @@
 package io.faultline.planning.whatif;
 
+import io.faultline.advisor.QuantityParser;
+import io.faultline.source.Problem;
+import io.faultline.source.ProblemException;
+import io.faultline.source.Quantity;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -12,10 +16,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// The values of a question as they were entered, by option name. A link, the command line and a workshop use the
-/// same names. Blank values are dropped.
+/// same names. Blank values are dropped. Of an oversized value or list, only enough is kept for [#validateSize] to
+/// refuse it.
 public record WhatIfValues(Map<String, List<String>> byName) {
 
     public static final WhatIfValues NONE = new WhatIfValues(Map.of());
+
+    /// More than the parts of the largest cluster.
+    private static final int MOST_VALUES = 100;
 
     public WhatIfValues {
         Map<String, List<String>> entered = new TreeMap<>();
@@ -23,6 +31,10 @@ public record WhatIfValues(Map<String, List<String>> byName) {
             List<String> kept = values.stream()
                     .map(String::strip)
                     .filter(value -> !value.isEmpty())
+                    .limit(MOST_VALUES + 1)
+                    .map(value -> value.length() > Quantity.LONGEST_TEXT
+                            ? value.substring(0, Quantity.LONGEST_TEXT) + "…"
+                            : value)
                     .toList();
             if (!kept.isEmpty()) {
                 entered.put(name, kept);
@@ -42,6 +54,22 @@ public record WhatIfValues(Map<String, List<String>> byName) {
             }
         }
         return new WhatIfValues(values);
+    }
+
+    /// Throws a [ProblemException] for an oversized value or list. A question calls this before it parses anything.
+    public void validateSize() {
+        byName.forEach((name, values) -> {
+            if (values.size() > MOST_VALUES) {
+                throw ProblemException.of(Problem.at(name, 0, "", "There are more than " + MOST_VALUES + " values.")
+                        .maybe("Remove the repeated ones."));
+            }
+            for (String value : values) {
+                if (value.length() > Quantity.LONGEST_TEXT) {
+                    throw ProblemException.of(Problem.at(name, 0, "", QuantityParser.quote(value) + " is too long.")
+                            .maybe("Enter at most " + Quantity.LONGEST_TEXT + " characters."));
+                }
+            }
+        });
     }
 
     /// Returns the last value of an option.

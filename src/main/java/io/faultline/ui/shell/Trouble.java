@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.account.access.GuestLimitException;
 import io.faultline.database.OutageNotice;
+import io.faultline.source.Excerpt;
 import io.faultline.ui.shell.signin.ChangePasswordView;
 import java.util.Optional;
 
@@ -23,7 +24,7 @@ final class Trouble extends Div {
     }
 
     static Trouble noSuchPage(String path) {
-        var named = path.isEmpty() ? "This page" : "“/" + path + "”";
+        var named = path.isEmpty() ? "This page" : "“/" + Excerpt.of(path) + "”";
         var text = named
                 + " does not exist, or you do not have permission to view it. Check that the address is complete.";
         return new Trouble("Page not found", text, "/", "Go to the start page");

@@ -38,11 +38,17 @@ final class LinkHost implements WhatIfHost {
         off = parameters.all(OFF).stream().filter(known::contains).distinct().toList();
         Stream<String> otherNames = parameters.without(OFF).without(BLANK).byName().keySet().stream()
                 .filter(name -> !entered.byName().containsKey(name) && !name.equals(SandboxDialog.PARAMETER));
-        unknown = Stream.concat(otherNames, parameters.all(OFF).stream().filter(rule -> !known.contains(rule)))
+        Stream<String> overridden = question.options().stream()
+                .filter(option -> !option.repeated())
+                .flatMap(option -> entered.all(option).stream()
+                        .filter(value -> !value.equals(entered.all(option).getLast()))
+                        .map(value -> option.name() + "=" + value));
+        unknown = Stream.of(otherNames, parameters.all(OFF).stream().filter(rule -> !known.contains(rule)), overridden)
+                .flatMap(names -> names)
                 .toList();
     }
 
-    /// Returns the parameters and rule IDs of the opened link that mean nothing on this page.
+    /// Returns the parameters and rule IDs of the opened link that mean nothing on this page or are overridden.
     List<String> unknown() {
         return unknown;
     }

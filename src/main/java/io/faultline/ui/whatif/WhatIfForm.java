@@ -13,6 +13,7 @@ import io.faultline.planning.whatif.WhatIfOption;
 import io.faultline.planning.whatif.WhatIfOption.Choice;
 import io.faultline.planning.whatif.WhatIfValues;
 import io.faultline.source.Problem;
+import io.faultline.source.Quantity;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.flow.SegmentedControl;
 import java.util.ArrayList;
@@ -27,14 +28,13 @@ import java.util.stream.Stream;
 /// Creates inputs that are bound to options. A page adds them where it wants; each has its option's name as its ID.
 public final class WhatIfForm extends Div {
 
-    public static final int LONGEST_VALUE = 200;
-
     private static final int DEBOUNCE_MILLIS = 250;
 
     private final WhatIfHost host;
     private final List<Consumer<WhatIfValues>> refreshers = new ArrayList<>();
     private final Map<String, HasValidation> fields = new HashMap<>();
     private BiFunction<WhatIfOption, WhatIfValues, WhatIfValues> editFilter = (_, values) -> values;
+    private Map<WhatIfOption, String> readings = Map.of();
     private boolean refreshing;
 
     WhatIfForm(WhatIfHost host) {
@@ -47,7 +47,8 @@ public final class WhatIfForm extends Div {
         var field = new TextField();
         field.setManualValidation(true);
         field.setAutoselect(true);
-        field.setMaxLength(LONGEST_VALUE);
+        // One more than the limit, so that a pasted text is refused and not cut short.
+        field.setMaxLength(Quantity.LONGEST_TEXT + 1);
         field.setValueChangeMode(ValueChangeMode.LAZY);
         field.setValueChangeTimeout(DEBOUNCE_MILLIS);
         field.getElement().setAttribute("autocomplete", "off");
@@ -79,6 +80,10 @@ public final class WhatIfForm extends Div {
                 field.setValue(text);
             }
             unit.setVisible(option.isBareNumber(text));
+            String reading = readings.getOrDefault(option, text);
+            boolean evident =
+                    option.isBareNumber(text) || reading.replace(" ", "").equals(text.replace(" ", ""));
+            field.setHelperText(evident ? null : "Read as " + reading);
         });
         return field;
     }
@@ -133,7 +138,8 @@ public final class WhatIfForm extends Div {
         return fields.containsKey(option);
     }
 
-    void refresh(List<Problem> problems) {
+    void refresh(List<Problem> problems, Map<WhatIfOption, String> read) {
+        readings = read;
         refreshing = true;
         refreshers.forEach(refresher -> refresher.accept(host.values()));
         refreshing = false;

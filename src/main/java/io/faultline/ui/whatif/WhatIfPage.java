@@ -18,6 +18,7 @@ import io.faultline.source.ProblemException;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -115,7 +116,7 @@ public abstract class WhatIfPage<A extends WhatIfAnswer> extends Div {
             answer = Optional.empty();
             problems = invalid.problems();
         }
-        form.refresh(problems);
+        form.refresh(problems, answer.map(WhatIfAnswer::readings).orElse(Map.of()));
         setClassName("invalid", answer.isEmpty());
         why.setEnabled(answer.isPresent());
         simulate.setEnabled(answer.isPresent());

@@ -14,6 +14,7 @@ import com.vaadin.flow.router.RouteAlias;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.planning.whatif.WhatIfTopic;
 import io.faultline.planning.whatif.WhatIfValues;
+import io.faultline.source.Excerpt;
 import io.faultline.ui.advisor.answer.ShareButton;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.exam.ScenarioExamBanners;
@@ -63,8 +64,8 @@ public class WhatIfView extends Div implements BeforeEnterObserver, AfterNavigat
         if (!host.unknown().isEmpty()) {
             add(Pieces.div(
                     "since",
-                    new Span("Not known and therefore ignored in this link: " + String.join(", ", host.unknown())
-                            + ".")));
+                    new Span("Unknown or repeated, and therefore ignored in this link: "
+                            + Excerpt.of(String.join(", ", host.unknown())) + ".")));
         }
         page = WhatIfPages.create(topic, host);
         host.observe(page, () -> {

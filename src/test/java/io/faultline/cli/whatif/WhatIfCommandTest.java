@@ -228,4 +228,36 @@ class WhatIfCommandTest {
                 ARGUMENT.matcher(line).results().map(found -> found.group(1) == null ? found.group() : found.group(1));
         return Ran.by(Stream.concat(Stream.of("what-if"), arguments).toArray(String[]::new));
     }
+
+    @Test
+    void theAnswerShowsWhatWasRead() {
+        assertThat(whatIf("recovery --changes 500G --link \"2 x 1 GbE\" --rpo 00:15:00")
+                        .out()
+                        .replaceAll("\\s+", " "))
+                .contains("Changes per day 500 GB; Link 1 Gbit/s (one link); Site RPO 15 min");
+    }
+
+    @Test
+    void aPeakThatWritesMoreThanAWholeDayIsNamed() {
+        String question = "recovery --changes 100 --peak 50 --link 100 --peak-duration ";
+        assertThat(headline(whatIf(question + "8h")))
+                .contains("1.4 TB", "100 GB", "contradict")
+                .doesNotContainIgnoringCase("keeps up");
+        // 100 GB last 2,048 s at 50 MB/s.
+        assertThat(headline(whatIf(question + "35min"))).contains("contradict");
+        assertThat(headline(whatIf(question + "2048s"))).doesNotContain("contradict");
+    }
+
+    @Test
+    void aNodeFailsOnlyOnce() {
+        assertThat(whatIf("quorum --nodes 4 --fail HV01 --fail hv01 --fail node1+HV02 --fail HV02")
+                        .out())
+                .isEqualTo(whatIf("quorum --nodes 4 --fail HV01 --fail HV02").out());
+    }
+
+    @Test
+    void anUnreadProcessorIsInTheHeadline() {
+        assertThat(headline(whatIf("cpu \"Gold 6130\" \"Gold 6140\" \"Gold 6130/6430\"")))
+                .contains("names several processors");
+    }
 }

@@ -48,7 +48,7 @@ class WhatIfViewTest extends BrowserlessFlow {
     @Test
     void aMisspelledParameterOrRuleIsNamed() {
         assertThat(newBrowser().open("/advisor/quorum?node=3&off=DQU-999").texts(".since"))
-                .containsExactly("Not known and therefore ignored in this link: node, DQU-999.");
+                .containsExactly("Unknown or repeated, and therefore ignored in this link: node, DQU-999.");
         assertThat(newBrowser().open("/advisor/quorum?nodes=3&off=DQU-008").texts(".since"))
                 .isEmpty();
     }
@@ -105,5 +105,16 @@ class WhatIfViewTest extends BrowserlessFlow {
     private static String link(SimulatedBrowser browser) {
         int current = browser.attributes(".what-if-tabs a", "aria-current").indexOf("page");
         return browser.attributes(".what-if-tabs a", "href").get(current);
+    }
+
+    @Test
+    void anOverriddenOrOversizedValueOfALinkIsNamed() {
+        assertThat(newBrowser().open("/advisor/recovery?link=10&link=100").texts(".since"))
+                .singleElement()
+                .asString()
+                .endsWith(": link=10.");
+        assertThat(headline(newBrowser().open("/advisor/recovery?changes=100" + "+".repeat(100_000) + "GB")))
+                .contains("is too long")
+                .hasSizeLessThan(100);
     }
 }

@@ -29,6 +29,7 @@ public record ProcessorCase(
     ///
     /// @throws ProblemException if a choice is invalid, or if names were entered and none is readable
     static ProcessorCase read(WhatIfValues values) {
+        values.validateSize();
         List<ProcessorEntry> entries = ProcessorEntry.readAll(values);
         if (entries.size() > ProcessorQuestion.MOST_PROCESSORS) {
             throw ProblemException.of(ProcessorQuestion.PROCESSOR.problem(

@@ -33,6 +33,12 @@ final class ProcessorHeadline {
     }
 
     String write() {
+        return matrix.processors().size() > 1 && !entered.unreadable().isEmpty()
+                ? answer() + " Left out: " + entered.unreadable().getFirst().message()
+                : answer();
+    }
+
+    private String answer() {
         List<HostProcessor> processors = matrix.processors();
         if (processors.size() == 1 && !entered.unreadable().isEmpty()) {
             Problem first = entered.unreadable().getFirst();

@@ -40,15 +40,16 @@ public final class ProcessorQuestion implements WhatIfQuestion<ProcessorAnswer> 
             "Host processors",
             "A model, generation or vendor, such as \"Xeon Gold 6130\"; the source first.");
     public static final WhatIfOption WINDOWS = WhatIfOption.choice(
-            "windows",
-            "Windows version",
-            "The Windows Server version of the hosts; 2025 if omitted.",
-            Stream.of(WindowsVersion.values())
-                    .sorted(Comparator.reverseOrder())
-                    .map(version -> new Choice(
-                            version.toString(),
-                            "Windows Server " + version.toString().replace("R2", " R2")))
-                    .toArray(Choice[]::new));
+                    "windows",
+                    "Windows version",
+                    "The Windows Server version of the hosts; 2025 if omitted.",
+                    Stream.of(WindowsVersion.values())
+                            .sorted(Comparator.reverseOrder())
+                            .map(version -> new Choice(
+                                    version.toString(),
+                                    "Windows Server " + version.toString().replace("R2", " R2")))
+                            .toArray(Choice[]::new))
+            .readLike(ScenarioField.WINDOWS);
     public static final WhatIfOption HOSTS = WhatIfOption.choice(
             "hosts",
             "Hosts",
@@ -56,11 +57,13 @@ public final class ProcessorQuestion implements WhatIfQuestion<ProcessorAnswer> 
             new Choice(CLUSTER, "One cluster"),
             new Choice(SEPARATE, "Separate hosts"));
     public static final WhatIfOption MODE = WhatIfOption.choice(
-            "mode",
-            "Processor compatibility mode",
-            "Whether the VMs were started in processor compatibility mode; off if omitted.",
-            new Choice(OFF, "Off"),
-            new Choice(ON, "On"));
+                    "mode",
+                    "Processor compatibility mode",
+                    "Whether the VMs were started in processor compatibility mode; off if omitted.",
+                    new Choice(OFF, "Off"),
+                    new Choice(ON, "On"))
+            .withSynonyms(OFF, "no", "false", "disabled")
+            .withSynonyms(ON, "yes", "true", "enabled");
 
     @Override
     public List<WhatIfOption> options() {
@@ -99,6 +102,14 @@ public final class ProcessorQuestion implements WhatIfQuestion<ProcessorAnswer> 
                 Optional.of(values.get(ScenarioField.WINDOWS)),
                 Optional.of(design.design().topology().clustered()),
                 Optional.of(values.isYes(ScenarioField.COMPATIBILITY_MODE)));
+    }
+
+    @Override
+    public Optional<String> deviationFrom(DesignResult design, WhatIfRules rules) {
+        return ScenarioProcessors.of(design).stream()
+                .filter(name -> ProcessorName.namesSeveral(name.text()))
+                .findFirst()
+                .flatMap(ProcessorName::warning);
     }
 
     @Override
@@ -146,7 +157,9 @@ public final class ProcessorQuestion implements WhatIfQuestion<ProcessorAnswer> 
         Set<Processor> seen = new HashSet<>();
         List<String> names = processors.stream()
                 .filter(name -> processors.size() <= MOST_PROCESSORS || seen.add(name.processor()))
-                .map(name -> name.text().isEmpty() ? name.processor().words() : name.text())
+                .map(name -> name.text().isEmpty() || ProcessorName.namesSeveral(name.text())
+                        ? name.processor().words()
+                        : name.text())
                 .toList();
         return WhatIfValues.NONE
                 .with(PROCESSOR, names)

@@ -1,5 +1,8 @@
 package io.faultline.planning.whatif.quorum;
 
+import io.faultline.advisor.FieldType;
+import io.faultline.advisor.QuantityParser;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.planning.result.verdict.Phrases;
@@ -11,9 +14,11 @@ import io.faultline.planning.whatif.quorum.QuorumCase.Storage;
 import io.faultline.planning.whatif.quorum.QuorumCase.WitnessLocation;
 import io.faultline.source.ProblemException;
 import io.faultline.spaces.Resiliency;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,13 +33,14 @@ public final class QuorumOptions {
     public static final WhatIfOption NODES_B =
             WhatIfOption.text("nodes-b", "Nodes in room B", "Nodes in a second room or site, such as 2.");
     public static final WhatIfOption WITNESS = WhatIfOption.choice(
-            "witness",
-            "Witness type",
-            "The witness. Omit it to ask which one to use.",
-            new Choice("none", "No witness"),
-            new Choice("disk", "Disk witness"),
-            new Choice("file-share", "File share witness"),
-            new Choice("cloud", "Cloud witness"));
+                    "witness",
+                    "Witness type",
+                    "The witness. Omit it to ask which one to use.",
+                    new Choice("none", "No witness"),
+                    new Choice("disk", "Disk witness"),
+                    new Choice("file-share", "File share witness"),
+                    new Choice("cloud", "Cloud witness"))
+            .withSynonyms("none", "no");
     public static final WhatIfOption WITNESS_LOCATION = WhatIfOption.choice(
             "witness-location",
             "Witness location",
@@ -44,11 +50,13 @@ public final class QuorumOptions {
             new Choice("third", "Third location"),
             new Choice("cluster", "On a node or VM of the cluster"));
     public static final WhatIfOption STORAGE = WhatIfOption.choice(
-            "storage",
-            "Storage",
-            "Shared storage, or Storage Spaces Direct with its pool quorum.",
-            new Choice("san", "SAN"),
-            new Choice("s2d", "S2D"));
+                    "storage",
+                    "Storage",
+                    "Shared storage, or Storage Spaces Direct with its pool quorum.",
+                    new Choice("san", "SAN"),
+                    new Choice("s2d", "S2D"))
+            .withSynonyms("s2d", "Storage Spaces Direct")
+            .withSynonyms("san", "shared", "shared storage");
     public static final WhatIfOption SAN_LOCATION = WhatIfOption.choice(
             "san-location",
             "SAN location",
@@ -64,13 +72,14 @@ public final class QuorumOptions {
                     .map(type -> new Choice(key(type), Phrases.upperFirst(type.toString())))
                     .toArray(Choice[]::new));
     public static final WhatIfOption WINDOWS = WhatIfOption.choice(
-            "windows",
-            "Windows Server version",
-            "The version of the nodes; by default, the newest.",
-            List.of(WindowsVersion.values()).reversed().stream()
-                    .map(version ->
-                            new Choice(version.toString(), version.toString().replace("R2", " R2")))
-                    .toArray(Choice[]::new));
+                    "windows",
+                    "Windows Server version",
+                    "The version of the nodes; by default, the newest.",
+                    List.of(WindowsVersion.values()).reversed().stream()
+                            .map(version -> new Choice(
+                                    version.toString(), version.toString().replace("R2", " R2")))
+                            .toArray(Choice[]::new))
+            .readLike(ScenarioField.WINDOWS);
     public static final WhatIfOption PREFERRED_SITE = WhatIfOption.choice(
             "preferred-site",
             "Preferred site",
@@ -103,6 +112,7 @@ public final class QuorumOptions {
     ///
     /// @throws ProblemException for a bad value
     public static QuorumCase readCluster(WhatIfValues values) {
+        values.validateSize();
         int nodesB = readCount(NODES_B, values, 0).orElse(0);
         int nodesA = readCount(NODES, values, 1).orElse(nodesB > 0 ? nodesB : 2);
         if (nodesA + nodesB > MOST_NODES) {
@@ -133,7 +143,7 @@ public final class QuorumOptions {
                         .orElse(usual));
     }
 
-    /// Returns the entered failures in order.
+    /// Returns the entered failures in order. What has failed does not fail again.
     ///
     /// @throws ProblemException if one names something that the cluster does not have
     public static List<FailureStep> readFailures(WhatIfValues values, QuorumCase cluster) {
@@ -142,8 +152,11 @@ public final class QuorumOptions {
                         Stream.of(Part.room(Room.A), Part.room(Room.B), Part.LINK, Part.WITNESS))
                 .filter(cluster::has)
                 .toList();
+        Set<Part> failed = new HashSet<>();
         return values.all(FAIL).stream()
-                .map(text -> new FailureStep(readParts(FAIL, text, known)))
+                .map(text -> new FailureStep(readParts(FAIL, text, known).stream()
+                        .filter(failed::add)
+                        .toList()))
                 .filter(step -> !step.parts().isEmpty())
                 .toList();
     }
@@ -180,16 +193,14 @@ public final class QuorumOptions {
     }
 
     private static Optional<Integer> readCount(WhatIfOption option, WhatIfValues values, int least) {
-        return values.get(option).map(text -> {
-            int count = text.matches("\\d{1,3}") ? Integer.parseInt(text) : -1;
-            if (count < least || count > MOST_NODES) {
-                throw ProblemException.of(option.problem(
-                        text,
-                        "'" + text + "' is not a number of nodes.",
-                        "Enter a whole number from " + least + " to " + MOST_NODES + "."));
-            }
-            return count;
-        });
+        FieldType<Integer> type = FieldType.count(least, MOST_NODES, "node", "host", "server");
+        return values.get(option)
+                .map(text -> QuantityParser.parse(type, text, "2")
+                        .value()
+                        .orElseThrow(() -> ProblemException.of(option.problem(
+                                text,
+                                "'" + text + "' is not a number of nodes.",
+                                "Enter a whole number from " + least + " to " + MOST_NODES + "."))));
     }
 
     private static Storage readStorage(WhatIfValues values, boolean twoRooms) {
@@ -274,7 +285,9 @@ public final class QuorumOptions {
 
     /// A `+` that is typed into a link arrives as a space.
     private static Stream<String> split(String text) {
-        return Stream.of(text.replaceAll("(?i)\\b(room|site|node) +", "$1-").split("[+,\\s]+", -1))
+        return Stream.of(text.replaceAll("(?i)\\b(room|site|node) +", "$1-")
+                        .replaceAll("(?i)\\b(?:and|the) (?=\\w)", "")
+                        .split("[+,\\s]+", -1))
                 .filter(name -> !name.isEmpty());
     }
 }

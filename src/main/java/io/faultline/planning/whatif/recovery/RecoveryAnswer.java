@@ -2,8 +2,10 @@ package io.faultline.planning.whatif.recovery;
 
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.whatif.WhatIfAnswer;
+import io.faultline.planning.whatif.WhatIfOption;
 import io.faultline.planning.whatif.WhatIfSandbox;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,6 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param selected    the entered frequency; otherwise the default, unless only the shortest meets the RPO
 public record RecoveryAnswer(
         RecoveryCase entered,
+        Map<WhatIfOption, String> readings,
         String headline,
         String assumptions,
         List<Check> trace,

@@ -45,7 +45,9 @@ final class RecoveryCaseReader {
     private static final long FASTEST_LINK = 10_000_000_000_000L;
     private static final long HIGHEST_RATE = 1L << 40;
     private static final Duration LONGEST_TIME = Duration.ofDays(365);
-    private static final String PER_DAY = "(?i)\\s*(?:/\\s*d(?:ay)?|(?:per|an?|each|every) day|daily)$";
+    private static final String PER_DAY = "(?i)(?:/\\s*d(?:ay)?|(?:per|an?|each|every) day|daily)$";
+
+    private static final FieldType<Long> DAILY_SIZE = FieldType.size(0, Long.MAX_VALUE);
 
     private final WhatIfValues values;
     private final List<Problem> problems = new ArrayList<>();
@@ -57,6 +59,7 @@ final class RecoveryCaseReader {
 
     /// Returns the case, or throws a [ProblemException] with one problem for each invalid value.
     static RecoveryCase read(WhatIfValues values) {
+        values.validateSize();
         return new RecoveryCaseReader(values).read();
     }
 
@@ -109,14 +112,15 @@ final class RecoveryCaseReader {
 
     /// Reads a size per day, a rate, or a daily percentage of the data.
     private Typed<Long> changes(String text) {
-        String amount = text.replaceFirst(PER_DAY, "");
+        String amount = text.replaceFirst(PER_DAY, "").strip();
         if (amount.endsWith("%")) {
             return shareOfData(text, amount.substring(0, amount.length() - 1).strip());
         }
         String example = "200 GB, 5% or 2 MB/s";
         String daily = CHANGES.isBareNumber(amount) ? amount + " " + CHANGES.unit() : amount;
-        Typed<Long> perDay =
-                QuantityParser.parse(FieldType.WRITE_RATE, daily.toUpperCase(Locale.ROOT) + "/day", example);
+        // Only a size is per day by itself: "200 Mbit" could also be per second.
+        Typed<Long> perDay = QuantityParser.parse(DAILY_SIZE, daily, example)
+                .then(bytes -> new Typed.Read<>(Math.round((double) bytes / RecoveryText.DAY_SECONDS)));
         return perDay.value().isPresent() ? perDay : QuantityParser.parse(FieldType.WRITE_RATE, text, example);
     }
 
@@ -133,7 +137,7 @@ final class RecoveryCaseReader {
     }
 
     private static Typed<Duration> frequency(String text) {
-        return QuantityParser.parse(FieldType.DURATION, text, "5 min")
+        return QuantityParser.parse(FieldType.DURATION, FREQUENCY.toChoice().apply(text), "5 min")
                 .then(time ->
                         ScenarioField.REPLICATION_FREQUENCY.type().choices().contains(time)
                                 ? new Typed.Read<>(time)

@@ -1,5 +1,6 @@
 package io.faultline.planning.whatif.recovery;
 
+import io.faultline.advisor.ScenarioField;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.whatif.WhatIfOption;
 import io.faultline.planning.whatif.WhatIfOption.Choice;
@@ -20,12 +21,13 @@ public final class RecoveryOptions {
     public static final WhatIfOption LINK =
             WhatIfOption.quantity("link", "Link", "Upload speed to the replica site, such as 100Mbit/s.", "Mbit/s");
     public static final WhatIfOption FREQUENCY = WhatIfOption.choice(
-            "frequency",
-            "Replication frequency",
-            "Replication frequency. Default: 5min, or 30s if the RPO needs it.",
-            new Choice("30s", "30 s"),
-            new Choice("5min", "5 min"),
-            new Choice("15min", "15 min"));
+                    "frequency",
+                    "Replication frequency",
+                    "Replication frequency. Default: 5min, or 30s if the RPO needs it.",
+                    new Choice("30s", "30 s"),
+                    new Choice("5min", "5 min"),
+                    new Choice("15min", "15 min"))
+            .readLike(ScenarioField.REPLICATION_FREQUENCY);
 
     public static final WhatIfOption RPO =
             WhatIfOption.quantity("rpo", "Site RPO", "Permitted data loss in a site failure, such as 30min.", "min");
@@ -42,13 +44,14 @@ public final class RecoveryOptions {
             WhatIfOption.quantity("boot", "VM boot", "Time until a started VM responds, such as 45s.", "s");
 
     public static final WhatIfOption WINDOWS = WhatIfOption.choice(
-            "windows",
-            "Windows Server",
-            "Windows Server version. Default: 2025.",
-            Stream.of(WindowsVersion.values())
-                    .map(version ->
-                            new Choice(version.toString(), version.toString().replace("R2", " R2")))
-                    .toArray(Choice[]::new));
+                    "windows",
+                    "Windows Server",
+                    "Windows Server version. Default: 2025.",
+                    Stream.of(WindowsVersion.values())
+                            .map(version -> new Choice(
+                                    version.toString(), version.toString().replace("R2", " R2")))
+                            .toArray(Choice[]::new))
+            .readLike(ScenarioField.WINDOWS);
     public static final WhatIfOption RESILIENCY_PERIOD = WhatIfOption.quantity(
             "resiliency-period", "Resiliency period", "ResiliencyDefaultPeriod of the cluster. Default: 240s.", "s");
     public static final WhatIfOption HOST_VMS = WhatIfOption.text(

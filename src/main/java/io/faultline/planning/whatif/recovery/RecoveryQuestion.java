@@ -1,5 +1,6 @@
 package io.faultline.planning.whatif.recovery;
 
+import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.result.DesignResult;
@@ -40,7 +41,8 @@ public final class RecoveryQuestion implements WhatIfQuestion<RecoveryAnswer> {
         var headline = new RecoveryHeadline(entered, replication, hostFailure, host, site);
         return new RecoveryAnswer(
                 entered,
-                headline.text(),
+                RecoveryReadings.of(entered, values),
+                LinkSizing.peakContradiction(entered.stated()).orElseGet(headline::text),
                 assumptions(entered, replication.link)
                         + values.describeUnused(
                                 entered.peakBytesPerSecond().isEmpty()

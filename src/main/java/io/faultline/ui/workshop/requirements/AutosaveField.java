@@ -7,6 +7,7 @@ import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.QuantityParser;
 import io.faultline.planning.workshop.edit.ScenarioProperty;
 import io.faultline.source.Quantity;
 import io.faultline.typed.Typed;
@@ -136,8 +137,7 @@ final class AutosaveField<T> extends TextField {
     }
 
     private boolean hasBareNumber() {
-        return !unit.isEmpty()
-                && getValue().chars().noneMatch(character -> Character.isLetter(character) || character == '%');
+        return !unit.isEmpty() && QuantityParser.isBareNumber(getValue());
     }
 
     private Typed<T> parse() {

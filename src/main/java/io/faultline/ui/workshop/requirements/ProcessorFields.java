@@ -45,7 +45,11 @@ final class ProcessorFields {
 
     private static TextField described(TextField field) {
         Runnable describe = () -> field.setHelperText(
-                helperText(parseList(field.getValue()).value().orElse(List.of())));
+                field.isInvalid()
+                        ? ""
+                        : helperText(Stream.of(field.getValue().split(";", -1))
+                                .flatMap(name -> ProcessorName.parse(name).stream())
+                                .toList()));
         field.addValueChangeListener(_ -> describe.run());
         describe.run();
         return field;

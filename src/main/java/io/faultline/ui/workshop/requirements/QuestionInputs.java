@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.FieldType;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.workshop.WorkshopInputs;
@@ -42,7 +43,15 @@ final class QuestionInputs {
                     field.suggestions(),
                     Optional.of(0));
         }
-        return input(field, label, false);
+        Component input = input(field, label, false);
+        if (field.equals(ScenarioField.PEAK_DURATION) && input instanceof TextField text) {
+            state.observe(
+                    text,
+                    () -> text.setHelperText(LinkSizing.peakContradiction(
+                                    state.inputs().scenario().have())
+                            .orElse(null)));
+        }
+        return input;
     }
 
     Component target(ScenarioField<?> field) {

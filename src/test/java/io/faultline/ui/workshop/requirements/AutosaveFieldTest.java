@@ -77,4 +77,14 @@ class AutosaveFieldTest extends RequirementsFixture {
     private static void editElsewhere(SimulatedBrowser browser, UnaryOperator<Scenario> change) {
         act(browser, state -> state.context().orElseThrow().editScenario(change));
     }
+
+    @Test
+    void aPeakThatContradictsTheAverageGetsAWarning() {
+        SimulatedBrowser browser =
+                open("needs: { siteDisaster: yes }\nhave: { secondSite: yes, writes: 50MB/s, averageWrites: 100GB/day }")
+                        .press("All questions");
+
+        assertThat(type(browser, "peakDuration", "08:00:00").getHelperText()).contains("1.4 TB", "100 GB");
+        assertThat(type(browser, "peakDuration", "00:30:00").getHelperText()).isNullOrEmpty();
+    }
 }
