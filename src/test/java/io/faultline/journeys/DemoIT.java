@@ -94,7 +94,8 @@ class DemoIT extends Journey {
         page.locator("a[href*='bench/']").first().click();
         assertThat(page.locator("command-line")).isVisible();
         checkPage(page, "lab");
-        assertThat(page.evaluate("document.documentElement.scrollHeight")).isEqualTo(900);
+        assertThat(PageLayout.problems(page, ".task.now .task-words", "command-line"))
+                .isEmpty();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.faultline.journeys;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -67,25 +66,13 @@ record DesignFlowPage(Page page) {
         assertThat(menu).isFocused();
     }
 
-    /// Checks that each step fits a projector and the width of a phone, and is accessible in both themes.
+    /// Checks the layout of each step.
     void checkAllSteps(String name) {
         for (String step : STEPS) {
             String where = name + "-" + step.toLowerCase(Locale.ROOT);
             goTo(step);
             awaitSimulation();
-            page.setViewportSize(390, 800);
-            Journey.picture(where + "-phone", page);
-            assertEquals(390, page.evaluate("document.documentElement.scrollWidth"), where);
-            page.setViewportSize(1280, 720);
-            Journey.picture(where, page);
-            assertEquals(
-                    List.of(1280, 720),
-                    page.evaluate("[document.documentElement.scrollWidth, document.documentElement.scrollHeight]"),
-                    where);
-            assertEquals(List.of(), page.locator("main :visible").evaluateAll("""
-                    all => all.filter(one => !one.children.length && parseFloat(getComputedStyle(one).fontSize) < 16)
-                        .map(one => one.textContent.trim()).filter(Boolean)"""), where);
-            assertEquals(List.of(), Axe.seriousInBothThemes(page, where));
+            PageLayout.checkAdvisor(page, where);
         }
     }
 }

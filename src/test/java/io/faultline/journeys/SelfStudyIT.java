@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -29,7 +28,7 @@ class SelfStudyIT extends Journey {
 
         open("/");
         assertThat(link("Continue")).hasAttribute("href", attempt);
-        assertThat(page.locator(".units")).isInViewport(new IsInViewportOptions().setRatio(1));
+        assertEquals(List.of(), PageLayout.problems(page, "main h1", "main .primary"));
         assertEquals(List.of(), Axe.serious(page, "the start page of a returning guest"));
         picture("study-returning");
         page.setViewportSize(390, 844);
