@@ -18,7 +18,6 @@ import org.springframework.modulith.ApplicationModule;
 /// The sealed core compiles with nothing beside it but the jars of two annotations. The source path is empty too: by
 /// default javac looks for missing sources on the class path, and so hides an arrow that should not be there.
 @Tag("long")
-@Tag("essential")
 class CoreCompilesAloneTest {
 
     @Test

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.DefaultApplicationArguments;
 
 @Tag("database")
+@Tag("long")
 class AccountsTest {
 
     private static final NameScope CLASS = NameScope.of("class", 1);
@@ -93,7 +94,6 @@ class AccountsTest {
     }
 
     @Test
-    @Tag("long")
     void thousandsOfNamesThatNobodyHasShutNobodyOutEither() {
         var zoe = enrol("Zoë");
         for (int i = 0; i < 2_100; i++) {

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
@@ -47,6 +48,7 @@ import org.springframework.util.ReflectionUtils;
 /// active and in an archived class, and compares who is refused with the last column of `rights.txt`. Each call is
 /// rolled back. Arguments other than IDs are empty: the check must come before anything is validated.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class ClassRolesTest {
 
     /// Written out instead of derived from the source: owner, instructor, assistant, and the same in the archive.

@@ -19,6 +19,7 @@ import org.springframework.boot.DefaultApplicationArguments;
 
 /// Rate limits and the creation of accounts on two servers.
 @Tag("database")
+@Tag("long")
 class SharedAccountsTest {
 
     private static final String HERE = "10.0.0.1";

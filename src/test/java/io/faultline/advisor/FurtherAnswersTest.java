@@ -10,7 +10,7 @@ import static io.faultline.advisor.Technology.STRETCHED_CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -88,10 +88,7 @@ class FurtherAnswersTest {
                   - { name: Wiki, writes: 1MB/s, needs: { siteDisaster: { rpo: 1h } } }
                 """);
         assertThat(advice.design().unmet()).containsExactly(Need.SITE_DISASTER);
-        assertThat(new Assessor(Advisor.shipped())
-                        .assess(advice.scenario())
-                        .withoutPurchases()
-                        .requirements())
+        assertThat(SharedAssessments.of(advice.scenario()).withoutPurchases().requirements())
                 .extracting(verdict -> verdict.technology().orElseThrow())
                 .hasSize(2)
                 .first()

@@ -3,9 +3,9 @@ package io.faultline.advisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.format.ScenarioReader;
-import io.faultline.planning.search.Assessor;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
+import io.faultline.testing.SharedAssessments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +32,7 @@ class QuestionsTest {
     }
 
     private static void answer(Question question) {
-        List<Technology> said = new Assessor(Advisor.shipped())
-                .assess(question.scenario())
+        List<Technology> said = SharedAssessments.of(question.scenario())
                 .withoutPurchases()
                 .advice()
                 .suitable();

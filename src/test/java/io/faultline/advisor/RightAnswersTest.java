@@ -7,7 +7,7 @@ import static io.faultline.advisor.Technology.LIVE_MIGRATION;
 import static io.faultline.advisor.Technology.STORAGE_SPACES_DIRECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -264,8 +264,7 @@ class RightAnswersTest {
     }
 
     private static List<Technology> suitable(String needs, String have) {
-        return new Assessor(Advisor.shipped())
-                .assess(review(needs, have).scenario())
+        return SharedAssessments.of(review(needs, have).scenario())
                 .withoutPurchases()
                 .advice()
                 .suitable();

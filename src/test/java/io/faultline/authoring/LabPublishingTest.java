@@ -25,9 +25,11 @@ import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.security.access.AccessDeniedException;
 
+@Tag("long")
 class LabPublishingTest {
     private final CourseRoom room = new CourseRoom().started();
     private final AuthoringRoom own = new AuthoringRoom(room);

@@ -31,6 +31,7 @@ import org.springframework.security.access.AccessDeniedException;
 
 @Tag("database")
 @Timeout(120)
+@Tag("long")
 class SolutionRecordingsTest {
 
     private static final String PAUSE = "Suspend-ClusterNode -Name HV02";

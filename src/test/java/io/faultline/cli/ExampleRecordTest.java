@@ -2,11 +2,10 @@ package io.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.SimulatedResult;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -47,8 +46,7 @@ class ExampleRecordTest {
         assertThat(design.conditions())
                 .anyMatch(condition -> condition.text().contains("witness"))
                 .noneMatch(condition -> condition.detail().contains("no verdict depends"));
-        assertThat(new Assessor(Advisor.shipped())
-                        .assess(Scenario.of("new.yaml", """
+        assertThat(SharedAssessments.of(Scenario.of("new.yaml", """
                         format: faultline/scenario/1
                         needs: { unplannedHostFailure: yes }
                         have: { vmCount: 4, vmMemory: 32GB, vmStorage: 1TB }
@@ -74,13 +72,11 @@ class ExampleRecordTest {
     }
 
     private static DesignResult twoNodes() {
-        return new Assessor(Advisor.shipped())
-                .assess(Scenario.of("test.yaml", """
+        return SharedAssessments.of(Scenario.of("test.yaml", """
                 format: faultline/scenario/1
                 needs: { unplannedHostFailure: yes, storageMoveWithoutDowntime: yes }
                 have: { windows: 2025, hosts: 2, oneCluster: yes, sharedStorage: yes, witness: no, domain: yes,
                   hostMemory: 128GB, vmMemory: 16GB, vmCount: 2, secondVolume: yes }
-                """))
-                .recommended();
+                """)).recommended();
     }
 }

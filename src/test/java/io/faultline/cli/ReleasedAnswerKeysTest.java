@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Scenario labs accept the answers that release 0.5.0 accepted, because a regrade would otherwise change scores.
 @NullMarked
+@Tag("long")
 class ReleasedAnswerKeysTest {
     private static final Path RECORD = ReleaseRecorder.RELEASED.resolve("answer-keys.txt");
 

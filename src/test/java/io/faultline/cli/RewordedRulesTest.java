@@ -14,7 +14,7 @@ import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Check;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -154,7 +154,7 @@ class RewordedRulesTest {
             assertThat(record.code()).as(record.err()).isZero();
             lines.add(record.out());
             Scenario scenario = Scenario.of(name, Files.readString(file)).withDefaultDate(DATE);
-            Assessment assessment = new Assessor(Advisor.shipped()).assess(scenario);
+            Assessment assessment = SharedAssessments.of(scenario);
             lines.add(AssessmentJson.of(assessment).toPrettyString());
             lines.add(AdviceSummary.write(assessment));
             AssessmentSummary summary = AssessmentSummary.of(assessment.designs());

@@ -19,7 +19,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// `backup`, `restore` and `password` where no server runs.
 @Tag("long")
-@Tag("essential")
 class UpkeepCommandsTest {
 
     /// Written by the release 51d5e79: a copy of its database is the only backup that its users can have.

@@ -14,10 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// No cmdlet accepts a host, cluster, VM, disk, switch or other object that does not exist.
 @NullMarked
+@Tag("long")
 class ExistencePropertyTest {
     private static final Set<Names> UNTYPED = EnumSet.of(Names.OTHER, Names.CMDLET, Names.MODULE, Names.SUBNET);
 

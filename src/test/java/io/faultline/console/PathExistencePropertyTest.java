@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The parameters are found by their names in the catalog, so a new cmdlet is tested without an entry here. It may
 /// need one in [#VALUES] or [#COMPANIONS] to get as far as its path.
 @NullMarked
+@Tag("long")
 class PathExistencePropertyTest {
     private static final Pattern PATH_PARAMETER = Pattern.compile(
             "(?!Location$|\\w*XPath)\\w*(Path|Location|Folder|Directory|File)|Destination|\\w*FileShare\\w+|ReportName");

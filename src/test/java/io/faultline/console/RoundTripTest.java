@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The line of a command means the command, whatever the things are called.
+@Tag("long")
 class RoundTripTest {
 
     /// A fabric and a command to it.

@@ -16,10 +16,12 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Every cmdlet looks up names in the local cluster, unless a parameter or an input object names another.
 @NullMarked
+@Tag("long")
 class ScopePropertyTest {
     private static final Pattern OF_CL01 =
             Pattern.compile("\\b(CL01|HV0\\d|SQL01|WEB01|Volume1|Cluster Disk 1|Apart|Databases)\\b");

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 ///
 /// [RealCommandCheck] applies the same check to menus, wizards and runbooks, and incident lint to debriefs.
 @NullMarked
+@Tag("long")
 class ShapePropertyTest {
     private static final LabLibrary LABS = LabLibrary.shipped();
 

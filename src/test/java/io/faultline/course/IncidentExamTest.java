@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What an exam does with incidents.
 @NullMarked
 @Tag("database")
+@Tag("long")
 class IncidentExamTest extends IncidentClassFixture {
     IncidentExamTest(@TempDir Path folder) {
         super(new IncidentClass(folder, "down-a, down-b"));

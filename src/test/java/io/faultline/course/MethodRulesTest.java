@@ -43,7 +43,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// The rooms as Spring wires them: the rules that services declare are in force on the beans, from the first
 /// start and its one-time password to a learner who tries what is not theirs.
 @Tag("long")
-@Tag("essential")
 class MethodRulesTest {
 
     private static final String HERE = "10.0.0.1";

@@ -35,7 +35,6 @@ import org.springframework.security.access.AccessDeniedException;
 /// would win, Bo would lose, Adam would stay where he is.
 @Tag("long")
 @Tag("database")
-@Tag("essential")
 class RegradesTest {
 
     private static final List<String> ELSEWHERE =

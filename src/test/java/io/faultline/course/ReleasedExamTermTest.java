@@ -42,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// The term that release d2f01924 wrote: sign-ins, receipts, grades, result pages, the workshop and the audit log.
 /// `ReleasedDataTest` resumes its attempts.
 @Tag("long")
-@Tag("essential")
 class ReleasedExamTermTest {
 
     private static final Path DATA = Path.of("src/test/resources/released/d2f01924/data");

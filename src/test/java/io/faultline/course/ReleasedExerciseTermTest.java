@@ -42,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// `ReleasedDataTest` resumes its attempts.
 @NullMarked
 @Tag("long")
-@Tag("essential")
 class ReleasedExerciseTermTest {
     private static final Path DATA = Path.of("src/test/resources/released/0b365305/data");
     private static final String CLASS_CODE = "3HK-FW4";

@@ -40,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// `ReleasedDataTest` resumes its attempts.
 @NullMarked
 @Tag("long")
-@Tag("essential")
 class ReleasedIncidentTermTest {
     private static final Path DATA = Path.of("src/test/resources/released/06b16967/data");
     private static final String CLASS_CODE = "2JX-2CR";

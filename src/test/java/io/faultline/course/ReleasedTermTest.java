@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// attempts. The clock is set by the test, so the result does not depend on today's date.
 @Tag("long")
 @Tag("database")
-@Tag("essential")
 class ReleasedTermTest {
     private static final Path DATA = Path.of("src/test/resources/released/2caa9699/data");
     private static final String ADDRESS = "10.0.0.1";

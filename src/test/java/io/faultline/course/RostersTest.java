@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.security.access.AccessDeniedException;
 
 @Tag("database")
+@Tag("long")
 class RostersTest {
 
     private static final String HERE = "10.0.0.1";

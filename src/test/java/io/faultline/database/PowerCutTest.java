@@ -23,7 +23,6 @@ class PowerCutTest {
     }
 
     @Test
-    @Tag("essential")
     void whatWasAcknowledgedIsThereAfterTwentyCuts(@TempDir Path folder) throws Exception {
         PowerCuts.Result result = PowerCuts.of(1, 20, folder);
         assertThat(result.lost()).isEmpty();

@@ -3,7 +3,6 @@ package io.faultline.grading;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
@@ -14,12 +13,12 @@ import io.faultline.lab.Situation;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.planning.result.verdict.Check;
-import io.faultline.planning.search.Assessor;
 import io.faultline.rehearsal.Finding;
 import io.faultline.rehearsal.LabLint;
 import io.faultline.source.ProblemException;
 import io.faultline.testing.DraftChoice;
 import io.faultline.testing.DraftLab;
+import io.faultline.testing.SharedAssessments;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
@@ -55,8 +54,7 @@ class AssessedChoiceTest {
 
     @Test
     void aTechnologyWhoseDesignIsNotMetFailsWithTheDecidingRule() {
-        Check reason = new Assessor(Advisor.shipped())
-                .assess(scenario(OVERLOADED).withAssessmentDate(Situation.DEFAULT_ASSESSMENT_DATE))
+        Check reason = SharedAssessments.of(scenario(OVERLOADED).withAssessmentDate(Situation.DEFAULT_ASSESSMENT_DATE))
                 .withoutPurchases()
                 .requirements()
                 .getFirst()

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A comment that names a row of the facts names one that exists.
+@Tag("long")
 class CitationTest {
     private static final Pattern ROW = Pattern.compile("`(\\d\\d_[a-z_0-9]+/[^`]+)`");
 

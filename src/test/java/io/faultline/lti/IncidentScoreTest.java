@@ -9,10 +9,12 @@ import io.faultline.course.assignments.StartResult;
 import io.faultline.lab.Mode;
 import io.faultline.testing.TestLtiPlatform;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An incident exam is linked and graded like any other assignment.
 @NullMarked
+@Tag("long")
 class IncidentScoreTest extends ScoreTestBase {
     @Test
     void theScoreOfAnIncidentExamIsSentAfterRelease() {

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The grades of the build labs rank the work, and the feedback names the VM and its symptom.
 @NullMarked
+@Tag("long")
 class BuildLabGradesTest {
     static Stream<Arguments> plays() throws IOException {
         String plays = Files.readString(Path.of("src/test/resources/build-lab-plays.txt"));

@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// With scoring rules 4, wrong, skipped and undone work earns nothing.
+@Tag("long")
 class EvidenceTest {
     private static final String EMPTY = "now: \"hosts['HV01'].vms == 0\"";
     private static final String MOVE = "Move-ClusterVirtualMachineRole SQL01 HV02";

@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Work on a step with `countsFrom` earns its points before the steps between are done.
+@Tag("long")
 class IndependentStepsTest {
     private static final LabLibrary SHIPPED = LabLibrary.shipped();
 

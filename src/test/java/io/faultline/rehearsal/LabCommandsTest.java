@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every command that a shipped lab shows is one that Windows accepts.
 @NullMarked
+@Tag("long")
 class LabCommandsTest {
     private static final LabLibrary LABS = LabLibrary.shipped();
     private static final Pattern COMMAND =

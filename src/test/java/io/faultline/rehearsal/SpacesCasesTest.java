@@ -15,12 +15,14 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// What a volume costs and outlives, asked as `simulate` is asked: cases with the answers of Microsoft's pages.
+@Tag("long")
 class SpacesCasesTest {
     private static final Path CASES = Path.of("src/test/resources/spaces/cases.json");
 

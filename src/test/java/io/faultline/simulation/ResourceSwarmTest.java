@@ -10,10 +10,12 @@ import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Dice;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs the swarm with resource commands, and reads each of them back from its canonical text.
 @NullMarked
+@Tag("long")
 class ResourceSwarmTest {
     @Test
     void invariantsHoldAndTheClusterRecovers() {

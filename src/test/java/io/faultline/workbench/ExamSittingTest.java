@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Takes the shipped labs as exams, with only what the attempt discloses.
 @NullMarked
+@Tag("long")
 class ExamSittingTest {
 
     static Stream<String> exams() {

@@ -16,12 +16,14 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The hints of the shipped incidents, as a learner gets them.
 @NullMarked
+@Tag("long")
 class IncidentHintsTest {
 
     static Stream<String> causes() {

@@ -49,7 +49,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// The room as Spring wires it, with its rules in force, its threads running and its own commits.
 @Tag("long")
-@Tag("essential")
 class WorkbenchTest {
     private static final String HERE = "10.0.0.1";
 

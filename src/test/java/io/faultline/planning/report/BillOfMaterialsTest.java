@@ -2,13 +2,12 @@ package io.faultline.planning.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.result.bill.BillLine;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,8 +99,7 @@ class BillOfMaterialsTest {
     }
 
     private static BillOfMaterials bill(Scenario scenario) {
-        return BillOfMaterials.of(
-                new Assessor(Advisor.shipped()).assess(scenario).recommended());
+        return BillOfMaterials.of(SharedAssessments.of(scenario).recommended());
     }
 
     private static List<String> lines(BillOfMaterials bill) {

@@ -4,11 +4,10 @@ import static io.faultline.planning.report.DecisionReportTest.bullets;
 import static io.faultline.planning.report.DecisionReportTest.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.report.DecisionNotes.Position;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -133,8 +132,7 @@ class ChoiceSectionsTest {
 
     private static Report report(String yaml, String name, DecisionNotes notes) {
         Scenario scenario = TestReports.scenario(yaml);
-        List<DesignResult> designs =
-                new Assessor(Advisor.shipped()).assess(scenario).allDesigns();
+        List<DesignResult> designs = SharedAssessments.of(scenario).allDesigns();
         int selected = designs.stream().map(DesignResult::label).toList().indexOf(name);
         return DecisionReport.write(scenario, designs, selected, Optional.empty(), List.of(), Optional.empty(), notes);
     }

@@ -8,6 +8,7 @@ import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -156,10 +157,8 @@ class ConsistentRecordTest {
         for (String target : List.of("replace", "keep", "{strategy: replace, windows: 2022}")) {
             var environment = TestInventories.environment(
                     inventory, "needs: {unplannedHostFailure: yes}\nhave: {windows: 2019}\ntarget: " + target);
-            var design = new Assessor(Advisor.shipped())
-                    .assess(environment.scenario())
-                    .recommended()
-                    .design();
+            var design =
+                    SharedAssessments.of(environment.scenario()).recommended().design();
 
             assertThat(MigrationPlan.of(environment).orElseThrow().windows())
                     .as(target)

@@ -2,12 +2,11 @@ package io.faultline.planning.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.report.ReportBlock.Bullet;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -124,10 +123,9 @@ class DecisionReportTest {
                 needs: {unplannedHostFailure: yes, siteDisaster: {rpo: 0s, rto: 10m}}
                 have: {hosts: 2, secondSiteHosts: 2, secondSite: yes, sharedStorage: yes, witness: no, copiedDisks: no}
                 """);
-        List<DesignResult> stretched = new Assessor(Advisor.shipped())
-                .assess(scenario).designs().stream()
-                        .filter(design -> design.design().topology().stretched())
-                        .toList();
+        List<DesignResult> stretched = SharedAssessments.of(scenario).designs().stream()
+                .filter(design -> design.design().topology().stretched())
+                .toList();
         Report report = DecisionReport.write(
                 scenario, stretched, 0, Optional.empty(), List.of(), Optional.empty(), DecisionNotes.NONE);
         assertThat(report.title()).contains("Stretch cluster");

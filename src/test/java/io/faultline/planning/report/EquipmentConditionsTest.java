@@ -2,14 +2,13 @@ package io.faultline.planning.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.planning.design.HostStorage;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -107,6 +106,6 @@ class EquipmentConditionsTest {
     }
 
     private static Assessment assess(String yaml) {
-        return new Assessor(Advisor.shipped()).assess(TestReports.scenario(yaml));
+        return SharedAssessments.of(TestReports.scenario(yaml));
     }
 }

@@ -3,7 +3,6 @@ package io.faultline.planning.report;
 import static io.faultline.planning.environment.TestInventories.GB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.planning.design.DesignVolume;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.Inventory;
@@ -14,8 +13,8 @@ import io.faultline.planning.inventory.InventoryVolume;
 import io.faultline.planning.inventory.InventoryVolume.Kind;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.DesignCondition;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignValueRow;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -97,8 +96,7 @@ class ExistingStorageTest {
                 .toList();
         var inventory = new Inventory(source, List.of(), hosts, vms, volumes, List.of());
         String yaml = "needs: { unplannedHostFailure: { rto: 10m } }\nhave: { growthPercent: 20 }";
-        return new Assessor(Advisor.shipped())
-                .assess(TestInventories.environment(inventory, yaml).scenario())
+        return SharedAssessments.of(TestInventories.environment(inventory, yaml).scenario())
                 .designs()
                 .getFirst();
     }

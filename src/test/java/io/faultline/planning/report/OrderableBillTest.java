@@ -2,7 +2,6 @@ package io.faultline.planning.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
@@ -11,10 +10,10 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
 import io.faultline.precondition.VolumeSpace;
 import io.faultline.spaces.Resiliency;
+import io.faultline.testing.SharedAssessments;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -138,8 +137,7 @@ class OrderableBillTest {
     void onlyReusedVmwareStorageNeedsConversionSpace(String target, int lines) {
         Scenario scenario = TestInventories.environment(TestInventories.cluster(2, 4), CLUSTER + "target: " + target)
                 .scenario();
-        BillOfMaterials bill = BillOfMaterials.of(
-                new Assessor(Advisor.shipped()).assess(scenario).recommended());
+        BillOfMaterials bill = BillOfMaterials.of(SharedAssessments.of(scenario).recommended());
 
         assertThat(quantities(bill, "Conversion storage")).hasSize(lines).doesNotContain(0L);
     }
@@ -171,9 +169,7 @@ class OrderableBillTest {
     }
 
     static DesignResult assess(String yaml) {
-        return new Assessor(Advisor.shipped())
-                .assess(TestReports.scenario(yaml))
-                .recommended();
+        return SharedAssessments.of(TestReports.scenario(yaml)).recommended();
     }
 
     static List<Long> quantities(BillOfMaterials bill, String title) {

@@ -2,7 +2,6 @@ package io.faultline.planning.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.report.price.PriceKey;
@@ -14,7 +13,7 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +175,6 @@ class PriceListTest {
     }
 
     private static Assessment assess(Scenario scenario) {
-        return new Assessor(Advisor.shipped()).assess(scenario);
+        return SharedAssessments.of(scenario);
     }
 }

@@ -2,7 +2,6 @@ package io.faultline.planning.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Need;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.TestInventories;
@@ -13,9 +12,9 @@ import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.workshop.link.Decision;
 import io.faultline.planning.workshop.link.DecisionChanges;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -70,8 +69,8 @@ class RecordMatchesScreensTest {
         var failure =
                 new FailureResult(new SingleFailure(SingleFailure.Kind.HOST, "esx1"), List.of(lost), List.of(), "");
         var findings = TestReports.findings(environment, List.of(), List.of(), List.of());
-        List<DesignResult> designs = new ArrayList<>(
-                new Assessor(Advisor.shipped()).assess(environment.scenario()).allDesigns());
+        List<DesignResult> designs =
+                new ArrayList<>(SharedAssessments.of(environment.scenario()).allDesigns());
         designs.set(1, designs.get(1).withSweep(List.of(failure)));
 
         Report report = DecisionReport.write(
@@ -131,6 +130,6 @@ class RecordMatchesScreensTest {
     }
 
     private static Assessment assess(String yaml) {
-        return new Assessor(Advisor.shipped()).assess(TestReports.scenario(yaml));
+        return SharedAssessments.of(TestReports.scenario(yaml));
     }
 }

@@ -26,11 +26,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The signed part of a seeded design is complete, and its printed lines add up to its printed total.
 @NullMarked
+@Tag("long")
 class SignedPartPropertiesTest {
 
     private static final Assessor ASSESSOR = new Assessor(Advisor.shipped());

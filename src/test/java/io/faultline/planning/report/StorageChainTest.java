@@ -2,13 +2,12 @@ package io.faultline.planning.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.hardware.CapacitySum;
 import io.faultline.planning.result.hardware.StorageChain;
 import io.faultline.planning.result.hardware.StorageChain.Kind;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -133,8 +132,6 @@ class StorageChainTest {
     }
 
     private static List<DesignResult> assess(String yaml) {
-        return new Assessor(Advisor.shipped())
-                .assess(TestReports.scenario(yaml))
-                .designs();
+        return SharedAssessments.of(TestReports.scenario(yaml)).designs();
     }
 }

@@ -5,7 +5,6 @@ import static io.faultline.planning.report.DecisionReportTest.report;
 import static io.faultline.planning.report.DecisionReportTest.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Need;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.TestInventories;
@@ -16,7 +15,7 @@ import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.SimulatedResult;
 import io.faultline.planning.result.verdict.VerdictText;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -85,8 +84,7 @@ class SummaryPagesTest {
 
     @Test
     void theWorseOfTheCalculatedAndTheSimulatedTimeIsShown() {
-        RequirementVerdict site = new Assessor(Advisor.shipped())
-                .assess(TestReports.scenario(TWO_SITES))
+        RequirementVerdict site = SharedAssessments.of(TestReports.scenario(TWO_SITES))
                 .recommended()
                 .requirements()
                 .getLast();

@@ -1,6 +1,5 @@
 package io.faultline.planning.report;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.TestInventories;
@@ -9,7 +8,7 @@ import io.faultline.planning.result.current.SizingFigure;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.VmOutcome;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -31,13 +30,7 @@ public final class TestReports {
 
     static Report of(Scenario scenario, Optional<EnvironmentFindings> findings, DecisionNotes notes) {
         return DecisionReport.write(
-                scenario,
-                new Assessor(Advisor.shipped()).assess(scenario).allDesigns(),
-                0,
-                Optional.empty(),
-                List.of(),
-                findings,
-                notes);
+                scenario, SharedAssessments.of(scenario).allDesigns(), 0, Optional.empty(), List.of(), findings, notes);
     }
 
     private static Report workshop() {

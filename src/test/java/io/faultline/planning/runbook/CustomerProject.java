@@ -2,7 +2,6 @@ package io.faultline.planning.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.blueprint.Blueprint;
@@ -16,11 +15,11 @@ import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.Proof;
 import io.faultline.precondition.VolumeSpace;
 import io.faultline.rehearsal.Stage;
 import io.faultline.simulation.FabricSimulation;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -31,7 +30,7 @@ record CustomerProject(Scenario given, DesignResult design, List<BillLine> bill,
     private static final int RUNS = 4;
 
     static CustomerProject of(Scenario given) {
-        DesignResult design = new Assessor(Advisor.shipped()).assess(given).recommended();
+        DesignResult design = SharedAssessments.of(given).recommended();
         return new CustomerProject(
                 given,
                 design,

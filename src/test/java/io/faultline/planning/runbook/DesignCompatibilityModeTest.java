@@ -2,13 +2,12 @@ package io.faultline.planning.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.fabric.vm.CompatibilityMode;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
+import io.faultline.testing.SharedAssessments;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +24,7 @@ class DesignCompatibilityModeTest {
                 have: { windows: %d, hosts: 2, oneCluster: %s, sharedStorage: %s, domain: yes, hostMemory: 128GB,
                   vmCount: 2, vmMemory: 16GB, processors: [Xeon Gold 6130, Xeon Gold 6430], compatibilityMode: no }
                 """.formatted(windows, clustered, clustered));
-        DesignResult design = new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        DesignResult design = SharedAssessments.of(scenario).recommended();
         Runbook runbook = RunbookRun.complete(scenario, design, ProductLimits.shipped());
 
         assertThat(DesignBlueprint.fabric(design.design()).blueprint().state().vms())

@@ -2,15 +2,14 @@ package io.faultline.planning.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.ChangeKind;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +40,7 @@ class DomainControllerDesignTest {
     }
 
     private static DesignResult design(Scenario scenario) {
-        return new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        return SharedAssessments.of(scenario).recommended();
     }
 
     private static List<DesignVm> controllers(DesignResult design) {

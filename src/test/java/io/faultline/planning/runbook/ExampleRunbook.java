@@ -1,6 +1,5 @@
 package io.faultline.planning.runbook;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.TestInventories;
@@ -8,7 +7,7 @@ import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventoryHost;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -129,8 +128,7 @@ enum ExampleRunbook {
     }
 
     static Runbook run(Scenario scenario) {
-        return RunbookRun.complete(
-                scenario, new Assessor(Advisor.shipped()).assess(scenario).recommended(), ProductLimits.shipped());
+        return RunbookRun.complete(scenario, SharedAssessments.of(scenario).recommended(), ProductLimits.shipped());
     }
 
     /// One VM each has a suspended replica, no automatic start, one possible owner, and no clustered role.

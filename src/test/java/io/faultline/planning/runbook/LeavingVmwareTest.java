@@ -3,7 +3,6 @@ package io.faultline.planning.runbook;
 import static io.faultline.planning.environment.TestInventories.GB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
@@ -17,8 +16,8 @@ import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVolume;
 import io.faultline.planning.inventory.InventoryVolume.Kind;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -124,13 +123,13 @@ class LeavingVmwareTest {
     void convertedVmsStartWhereLoadBalancingLeavesThem() {
         Scenario scenario = environment("array", NEEDS + "target: {strategy: extend, hosts: 3}", "esx", 55)
                 .scenario();
-        RunbookPlan plan = RunbookPlan.of(
-                scenario, new Assessor(Advisor.shipped()).assess(scenario).recommended());
+        RunbookPlan plan =
+                RunbookPlan.of(scenario, SharedAssessments.of(scenario).recommended());
         assertThat(plan.notes()).anyMatch(note -> note.startsWith("VM load balancing can move"));
 
         scenario = environment("array", NEEDS + "target: {strategy: extend, hosts: 4}", "esx", 55)
                 .scenario();
-        DesignResult design = new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        DesignResult design = SharedAssessments.of(scenario).recommended();
         assertThat(design.design().vms()).extracting(DesignVm::host).containsExactlyInAnyOrder(0, 1, 2, 3);
         assertThat(RunbookPlan.of(scenario, design).notes())
                 .noneMatch(note -> note.contains("load balancing") || note.contains("valid computer name"));
@@ -144,7 +143,7 @@ class LeavingVmwareTest {
                         TestInventories.cluster(4, 104),
                         NEEDS + "have: {sharedStorage: yes}\ntarget: {strategy: extend, hosts: 6}")
                 .scenario();
-        DesignResult result = new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        DesignResult result = SharedAssessments.of(scenario).recommended();
         Runbook runbook = RunbookRun.complete(scenario, result, ProductLimits.shipped());
 
         assertThat(new ScriptedRehearsal(runbook, runbook.procedures().getFirst()).owners(104))

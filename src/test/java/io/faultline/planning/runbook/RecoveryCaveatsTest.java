@@ -2,14 +2,13 @@ package io.faultline.planning.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportMarkdown;
 import io.faultline.planning.result.Assessment;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -36,7 +35,7 @@ class RecoveryCaveatsTest {
     }
 
     private static Assessment assess(Scenario scenario) {
-        return new Assessor(Advisor.shipped()).assess(scenario);
+        return SharedAssessments.of(scenario);
     }
 
     private static String runbook(Assessment assessment) {

@@ -2,11 +2,10 @@ package io.faultline.planning.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -33,7 +32,7 @@ class RunbookDataLossTest {
         have: { vmCount: %s, vcpus: %s, vmMemory: %sGB, vmStorage: %sGB, writes: %sMB/s, domain: yes, growthPercent: 10 }
         target: replace
         """.formatted(needs, vms, vms * 3, vms * 12, gigabytes, writes));
-        DesignResult design = new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        DesignResult design = SharedAssessments.of(scenario).recommended();
         long worst = design.requirements().stream()
                 .mapToLong(verdict -> verdict.expected().orElseThrow().rpo().toSeconds())
                 .max()

@@ -2,7 +2,6 @@ package io.faultline.planning.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.console.Variables;
@@ -10,9 +9,9 @@ import io.faultline.fabric.command.Command;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.runbook.ProcedurePlan.Kind;
-import io.faultline.planning.search.Assessor;
 import io.faultline.rehearsal.Stage;
 import io.faultline.simulation.FabricSimulation;
+import io.faultline.testing.SharedAssessments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +40,7 @@ final class RunbookOperator {
     }
 
     static RunbookPlan plan(Scenario scenario) {
-        return RunbookPlan.of(
-                scenario, new Assessor(Advisor.shipped()).assess(scenario).recommended());
+        return RunbookPlan.of(scenario, SharedAssessments.of(scenario).recommended());
     }
 
     RunbookOperator fork() {

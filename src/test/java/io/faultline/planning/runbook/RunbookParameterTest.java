@@ -2,13 +2,12 @@ package io.faultline.planning.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.fabric.HostId;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -123,7 +122,7 @@ class RunbookParameterTest {
     }
 
     private static void patchEveryHost(Scenario scenario) {
-        DesignResult design = new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        DesignResult design = SharedAssessments.of(scenario).recommended();
         RunbookPlan plan = RunbookPlan.of(scenario, design);
         var operator = new RunbookOperator(plan);
         ProcedurePlan printed = operator.advanceTo(plan, "Patch");

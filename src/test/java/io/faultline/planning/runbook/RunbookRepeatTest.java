@@ -3,15 +3,14 @@ package io.faultline.planning.runbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.runbook.ProcedurePlan.Kind;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.RandomScenarios;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -38,12 +37,10 @@ class RunbookRepeatTest {
                 .boxed()
                 .flatMap(seed -> Stream.of(
                                 Scenario.of("test.yaml", RandomScenarios.small(seed)), TwoSiteScenarios.random(seed))
-                        .flatMap(scenario -> new Assessor(Advisor.shipped())
-                                .assess(scenario).designs().stream()
-                                        .filter(design -> design.state().compareTo(VerdictState.UNKNOWN) < 0)
-                                        .map(design -> Named.of(
-                                                "seed " + seed + ": " + design.title(),
-                                                RunbookPlan.of(scenario, design)))));
+                        .flatMap(scenario -> SharedAssessments.of(scenario).designs().stream()
+                                .filter(design -> design.state().compareTo(VerdictState.UNKNOWN) < 0)
+                                .map(design -> Named.of(
+                                        "seed " + seed + ": " + design.title(), RunbookPlan.of(scenario, design)))));
         return Stream.concat(examples, seeded);
     }
 

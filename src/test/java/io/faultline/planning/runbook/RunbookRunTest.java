@@ -23,6 +23,7 @@ import io.faultline.planning.simulation.RandomInventories;
 import io.faultline.planning.simulation.RandomScenarios;
 import io.faultline.rehearsal.Stage;
 import io.faultline.simulation.FabricSimulation;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -104,8 +105,8 @@ class RunbookRunTest {
         have: { vmCount: 7, vcpus: 22, vmMemory: 88GB, largestVm: 32GB, vmStorage: 3TB, writes: 5MB/s, domain: yes, sharedStorage: no }
         target: replace
         """);
-        Runbook runbook = RunbookRun.complete(
-                office, new Assessor(Advisor.shipped()).assess(office).recommended(), ProductLimits.shipped());
+        Runbook runbook =
+                RunbookRun.complete(office, SharedAssessments.of(office).recommended(), ProductLimits.shipped());
 
         assertPassed(runbook, "office");
         assertThat(runbook.procedures())
@@ -196,7 +197,7 @@ class RunbookRunTest {
     }
 
     private static DesignResult recommended(Scenario scenario) {
-        return new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        return SharedAssessments.of(scenario).recommended();
     }
 
     @ParameterizedTest

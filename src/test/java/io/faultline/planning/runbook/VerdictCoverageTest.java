@@ -3,7 +3,6 @@ package io.faultline.planning.runbook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
@@ -24,9 +23,9 @@ import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VmCoverage.UnprotectedVms;
 import io.faultline.planning.result.verdict.VmCoverage.WorkloadQuestion;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
 import io.faultline.planning.simulation.Proof;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -46,7 +45,7 @@ class VerdictCoverageTest {
                         %s
                         """.formatted(have, more))
                 .scenario();
-        return new Assessor(Advisor.shipped()).assess(scenario);
+        return SharedAssessments.of(scenario);
     }
 
     private static RequirementVerdict site(DesignResult design) {

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.util.FileSystemUtils;
 
+@Tag("long")
 class ArchitectureChoiceTest {
     private static final Path CASES = Path.of("src/test/resources/architectures");
     private static final String OFFICE = "vcpus: 12, vmMemory: 48GB, vmStorage: 1TB, writes: 1MB/s, vmCount: ";
@@ -230,7 +231,6 @@ class ArchitectureChoiceTest {
     }
 
     @Test
-    @Tag("long")
     void aRuleFolderChangesTheChoiceAndTheSecondSite(@TempDir Path folder) throws IOException {
         FileSystemUtils.copyRecursively(CASES.resolve("recovery-host-rules"), folder);
         Files.writeString(folder.resolve("library.yaml"), Files.readString(Path.of("rules/library.yaml")));

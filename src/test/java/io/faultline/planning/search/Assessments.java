@@ -10,6 +10,7 @@ import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.simulation.DesignProof;
 import io.faultline.planning.simulation.Proof;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 
 /// Assesses scenarios that tests write as two YAML maps.
@@ -21,7 +22,7 @@ final class Assessments {
     static Assessment assess(String needs, String have, String... workloads) {
         String text = "format: faultline/scenario/1\nneeds: { " + needs + " }\nhave: { " + have + " }\nworkloads: ["
                 + String.join(", ", workloads) + "]\n";
-        return ASSESSOR.assess(Scenario.of("test.yaml", text));
+        return SharedAssessments.of(Scenario.of("test.yaml", text));
     }
 
     static DesignResult designFor(Assessment assessment, DesignAim aim) {

@@ -23,11 +23,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /// Every reason, question, limit and change cites a rule, unless its kind says that no rule decided.
 @NullMarked
+@Tag("long")
 class CitedRulesTest {
     private static final Set<ReasonKind> WITHOUT_RULE = EnumSet.of(
             ReasonKind.SIMULATION,

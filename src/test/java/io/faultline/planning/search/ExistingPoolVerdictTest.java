@@ -9,12 +9,14 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requirements that do not use the cluster, on VMs that are stored on its pool.
+@Tag("long")
 class ExistingPoolVerdictTest {
     private static final String STORAGE_MOVE = "storageMoveWithoutDowntime: yes";
     private static final String SITE_FAILURE = "siteDisaster: { rpo: 15m, rto: 1h }";

@@ -25,8 +25,10 @@ import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.simulation.DesignValueRow;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class InventoryDesignTest {
     private static final String HOST_FAILURE = "unplannedHostFailure: yes";
     private static final String CLUSTER = "windows: 2022, sharedStorage: yes, witness: yes, witnessApart: yes";

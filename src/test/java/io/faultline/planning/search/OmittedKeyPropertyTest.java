@@ -12,9 +12,11 @@ import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Removing one key from a scenario that is Not met never gives a Met that does not name the key.
+@Tag("long")
 class OmittedKeyPropertyTest {
 
     private static final String HOST = SoundScenario.HOST_FAILURE;

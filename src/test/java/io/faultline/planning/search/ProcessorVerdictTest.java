@@ -29,12 +29,14 @@ import io.faultline.planning.simulation.RandomScenarios;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
+@Tag("long")
 class ProcessorVerdictTest {
     private static final String SKYLAKE = "processors: ['Xeon Gold 6130']";
     private static final String FULL_CLUSTER = SKYLAKE + ", vcpus: 300";

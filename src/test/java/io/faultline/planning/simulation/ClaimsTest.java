@@ -2,11 +2,10 @@ package io.faultline.planning.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
@@ -28,8 +27,7 @@ class ClaimsTest {
     }
 
     private static void holds(Scenario scenario) {
-        List<DesignResult> designs =
-                new Assessor(Advisor.shipped()).assess(scenario).designs();
+        List<DesignResult> designs = SharedAssessments.of(scenario).designs();
         assertThat(designs).isNotEmpty();
         for (DesignResult design : designs) {
             if (SimulationCoverage.whyTooLarge(design.design()).isPresent()) {

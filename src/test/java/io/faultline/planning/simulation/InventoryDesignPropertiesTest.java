@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.Sweep;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.result.verdict.VerdictState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `-Dinventories=2000` checks more of them.
+@Tag("long")
 class InventoryDesignPropertiesTest {
 
     @Test

@@ -1,13 +1,12 @@
 package io.faultline.planning.simulation;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
+import io.faultline.testing.SharedAssessments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +44,7 @@ final class Scenarios {
     }
 
     static DesignResult recommended(Scenario scenario) {
-        return new Assessor(Advisor.shipped()).assess(scenario).recommended();
+        return SharedAssessments.of(scenario).recommended();
     }
 
     private static YamlNode read(Path file) throws IOException {

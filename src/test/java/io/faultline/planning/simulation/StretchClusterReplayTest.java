@@ -2,18 +2,19 @@ package io.faultline.planning.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
+@Tag("long")
 class StretchClusterReplayTest {
 
     @Test
@@ -52,8 +53,6 @@ class StretchClusterReplayTest {
     }
 
     private static List<DesignResult> designs(String yaml) {
-        return new Assessor(Advisor.shipped())
-                .assess(Scenario.of("stretched.yaml", yaml))
-                .allDesigns();
+        return SharedAssessments.of(Scenario.of("stretched.yaml", yaml)).allDesigns();
     }
 }

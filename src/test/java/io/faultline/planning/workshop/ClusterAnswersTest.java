@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Answers per cluster, and what a second import keeps of them.
 @Tag("database")
+@Tag("long")
 class ClusterAnswersTest {
 
     private static final InventoryVm SQL1 = vm("sql1", "p1", "1");

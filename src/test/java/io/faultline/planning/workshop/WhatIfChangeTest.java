@@ -2,14 +2,13 @@ package io.faultline.planning.workshop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.whatif.WhatIfTopic;
 import io.faultline.planning.whatif.WhatIfValues;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.planning.workshop.link.ScenarioLink;
+import io.faultline.testing.SharedAssessments;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,8 +20,7 @@ class WhatIfChangeTest {
     @ParameterizedTest
     @EnumSource(Founding.class)
     void everyDesignOpensUnchangedAndCanTakeTheValuesOfTheWorkedExample(Founding example) {
-        for (DesignResult design :
-                new Assessor(Advisor.shipped()).assess(example.scenario()).allDesigns()) {
+        for (DesignResult design : SharedAssessments.of(example.scenario()).allDesigns()) {
             for (WhatIfTopic topic : WhatIfTopic.values()) {
                 if (WhatIfSelection.appliesTo(topic, design)) {
                     check(example.scenario(), design, topic);

@@ -1,7 +1,6 @@
 package io.faultline.planning.workshop;
 
 import io.faultline.account.AccountRoom;
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.lab.reader.LabLibrary;
@@ -9,7 +8,7 @@ import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import io.faultline.workbench.BenchRoom;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
@@ -72,7 +71,6 @@ public final class WorkshopServicesFixture {
     private static final class Sample {
         static final Scenario SCENARIO =
                 Scenario.of("sample", "format: faultline/scenario/1\nneeds: { unplannedHostFailure: yes }");
-        static final List<DesignResult> DESIGNS =
-                new Assessor(Advisor.shipped()).assess(SCENARIO).allDesigns();
+        static final List<DesignResult> DESIGNS = SharedAssessments.of(SCENARIO).allDesigns();
     }
 }

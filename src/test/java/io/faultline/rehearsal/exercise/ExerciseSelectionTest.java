@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class ExerciseSelectionTest {
 
     private static final Demonstration REPAIR = Exercises.record(

@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The schema of what `simulate` prints, and the events that there are, say the same.
+@Tag("long")
 final class EventSchemaTest {
     private static final Path SCHEMA = Path.of("src/main/resources/schema/event.schema.json");
 

@@ -8,6 +8,7 @@ import io.faultline.console.interpreter.Catalog;
 import io.faultline.fabric.Refusal;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Crosses each kind of name with the cmdlets that take a computer or a share, healthy and broken.
+@Tag("long")
 class ComputerNamesTest {
 
     private static final String SAN = StrictScript.environment("san");

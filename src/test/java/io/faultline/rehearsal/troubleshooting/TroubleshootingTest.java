@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 ///
 /// After `setup`, the `diagnosis` gives `broken`, the `operation` fails with `error`, and HV01 logs `event`. The lines
 /// of `repeat` change none of that. After `repair`, the diagnosis gives `healthy` and the operation succeeds.
+@Tag("long")
 class TroubleshootingTest {
 
     private static List<YamlNode> rootCauses() {

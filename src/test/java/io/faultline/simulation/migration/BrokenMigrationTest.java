@@ -15,12 +15,14 @@ import io.faultline.fabric.migration.MigrationType;
 import io.faultline.testing.Story;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// One end of a live migration dies while it waits, is set up, in each pass, and in the pause, under both policies.
+@Tag("long")
 class BrokenMigrationTest {
     private record Moment(MigrationPhase phase, int pass) {}
 

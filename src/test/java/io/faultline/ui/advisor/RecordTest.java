@@ -24,10 +24,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What one takes along of an answer, and what it says when it is opened again.
 @ViewPackages(classes = RecordTest.class)
+@Tag("long")
 class RecordTest extends BrowserlessTest {
 
     private static final LocalDate THEN = LocalDate.of(2026, 12, 3);

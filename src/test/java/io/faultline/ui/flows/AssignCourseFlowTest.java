@@ -19,7 +19,7 @@ import org.springframework.context.ApplicationContext;
 
 /// An instructor assigns the course, a learner finds it, and the instructor releases it.
 @NullMarked
-class AssignCourseFlowTest extends BrowserlessFlow {
+class AssignCourseFlowTest extends AbstractBrowserlessFlow {
 
     private static final AtomicInteger INSTRUCTORS = new AtomicInteger();
 

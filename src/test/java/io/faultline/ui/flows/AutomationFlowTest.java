@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
 /// Recovery plans and saved scripts, from their wizards to their results.
-class AutomationFlowTest extends BrowserlessFlow {
+class AutomationFlowTest extends AbstractBrowserlessFlow {
     AutomationFlowTest(ApplicationContext beans) {
         super(beans);
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
 /// Changing the hardware of a sandbox without rebuilding what was configured in it.
-class EditedEnvironmentFlowTest extends BrowserlessFlow {
+class EditedEnvironmentFlowTest extends AbstractBrowserlessFlow {
     EditedEnvironmentFlowTest(ApplicationContext beans) {
         super(beans);
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
 /// Plays incidents from the ticket to the debrief.
-class IncidentPageFlowTest extends BrowserlessFlow {
+class IncidentPageFlowTest extends AbstractBrowserlessFlow {
     private static final Map<String, Object> FASTEST = Map.of("pace", 60);
     private static final Map<String, Object> PAUSE = Map.of("playing", false);
     private static final String SERIES = "incidents-all-standard";

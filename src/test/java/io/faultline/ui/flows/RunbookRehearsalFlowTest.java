@@ -25,7 +25,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// Rehearses the patching of a cluster that exists only after the setup procedure.
 @NullMarked
-class RunbookRehearsalFlowTest extends BrowserlessFlow {
+class RunbookRehearsalFlowTest extends AbstractBrowserlessFlow {
 
     private static final String SCENARIO = """
             format: faultline/scenario/1

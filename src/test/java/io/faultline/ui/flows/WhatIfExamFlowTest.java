@@ -29,7 +29,7 @@ import org.springframework.context.ApplicationContext;
 
 /// Exams close the what-if pages exactly when they close the advisor.
 @NullMarked
-class WhatIfExamFlowTest extends BrowserlessFlow {
+class WhatIfExamFlowTest extends AbstractBrowserlessFlow {
     private static final String LAB = "choose-for-the-scenario";
     private static final List<String> PAGES = List.of("/advisor/cpu", "/advisor/quorum", "/advisor/recovery");
     private static final String AVAILABLE = "what-if pages (Processors, Quorum, RPO and RTO) are available";

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Announcements say what has changed, but do not answer a lab's questions.
 @NullMarked
+@Tag("long")
 class AnnouncerTest {
     private final List<String> logged = new ArrayList<>();
     private final List<String> said = new ArrayList<>();

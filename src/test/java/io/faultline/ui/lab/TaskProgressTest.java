@@ -11,11 +11,13 @@ import io.faultline.testing.QuorumLab;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @NullMarked
+@Tag("long")
 class TaskProgressTest {
     static Stream<String> labs() {
         return LabLibrary.shipped().ids().stream();

@@ -15,7 +15,7 @@ import io.faultline.course.exams.Exams;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.DecisionLab;
-import io.faultline.ui.flows.BrowserlessFlow;
+import io.faultline.ui.flows.AbstractBrowserlessFlow;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.workbench.library.Labs;
 import java.math.BigDecimal;
@@ -28,7 +28,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 
 /// The link on the pages of the application, and what it opens during an exam.
-class ManualFlowTest extends BrowserlessFlow {
+class ManualFlowTest extends AbstractBrowserlessFlow {
     private static final String LAB = "choose-for-the-scenario";
     private final ApplicationContext beans;
 

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.ui.glossary.Glossary;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Searches the manual with whole questions, as new users type them.
+@Tag("long")
 class ManualQuestionsTest {
     @ParameterizedTest
     @CsvSource({

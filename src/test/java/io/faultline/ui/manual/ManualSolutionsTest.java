@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /// Compares the served text with the solutions of the shipped labs and incidents. It finds copies, also with other
 /// values for the placeholders. It cannot find a paraphrase or read a screenshot.
+@Tag("long")
 class ManualSolutionsTest {
     /// Fewer commands in a row only show how to use a cmdlet.
     private static final int COMMANDS_IN_A_ROW = 3;

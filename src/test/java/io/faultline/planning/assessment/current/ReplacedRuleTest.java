@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A rule folder that replaces the CPU load rule changes Today and the designs alike.
 @NullMarked
+@Tag("long")
 class ReplacedRuleTest {
 
     private static final String RULE = """

@@ -2,7 +2,6 @@ package io.faultline.planning.report.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.report.BillOfMaterials;
 import io.faultline.planning.report.price.PriceRow;
@@ -14,7 +13,7 @@ import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -167,7 +166,7 @@ class AssessmentSummaryTest {
     }
 
     private static List<DesignResult> assess(String yaml) {
-        return new Assessor(Advisor.shipped()).assess(scenario(yaml)).allDesigns();
+        return SharedAssessments.of(scenario(yaml)).allDesigns();
     }
 
     private static Scenario scenario(String yaml) {

@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
+@Tag("long")
 class GrowthStatementsTest {
     private static final String SITE = """
             needs: {unplannedHostFailure: {rto: 5m}, siteDisaster: {rpo: 15m, rto: 1h}}

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.advisor.Advice;
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.assessment.purchase.PurchaseList;
@@ -23,8 +22,8 @@ import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.hardware.StorageChain;
 import io.faultline.planning.result.verdict.DesignCondition;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.search.sizing.StorageChainBuilder;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -250,7 +249,6 @@ class PurchaseAdviceTest {
     }
 
     private static AssessmentSummary summarize(Scenario scenario) {
-        return AssessmentSummary.of(
-                new Assessor(Advisor.shipped()).assess(scenario).allDesigns());
+        return AssessmentSummary.of(SharedAssessments.of(scenario).allDesigns());
     }
 }

@@ -2,7 +2,6 @@ package io.faultline.planning.report.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Workload;
@@ -15,14 +14,16 @@ import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.verdict.Check;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
+@Tag("long")
 class SecondSiteAdviceTest {
     private static final String SITE = """
             needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
@@ -144,8 +145,7 @@ class SecondSiteAdviceTest {
                                 "",
                                 InventoryVm.Settings.UNKNOWN))
                         .toList());
-        return new Assessor(Advisor.shipped())
-                .assess(TestInventories.environment(inventory, yaml).scenario())
+        return SharedAssessments.of(TestInventories.environment(inventory, yaml).scenario())
                 .allDesigns();
     }
 }

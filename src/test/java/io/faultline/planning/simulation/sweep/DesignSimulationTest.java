@@ -2,7 +2,6 @@ package io.faultline.planning.simulation.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
@@ -17,9 +16,9 @@ import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.SingleFailure.Kind;
 import io.faultline.planning.result.verdict.SimulatedResult;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignProof;
 import io.faultline.planning.simulation.Proof;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -27,11 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
+@Tag("long")
 class DesignSimulationTest {
 
     private static final ProductLimits LIMITS = ProductLimits.shipped();
@@ -204,8 +205,7 @@ class DesignSimulationTest {
     }
 
     private static DesignResult assess(String scenario) {
-        return new Assessor(Advisor.shipped())
-                .assess(Scenario.of("test.yaml", "format: faultline/scenario/1\n" + scenario))
+        return SharedAssessments.of(Scenario.of("test.yaml", "format: faultline/scenario/1\n" + scenario))
                 .recommended();
     }
 

@@ -8,7 +8,6 @@ import static io.faultline.planning.simulation.sweep.TestEnvironments.environmen
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.blueprint.Script;
@@ -29,9 +28,9 @@ import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.SingleFailure.Kind;
 import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.planning.result.failure.VmOutcome.Target;
-import io.faultline.planning.search.Assessor;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.Run;
+import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -252,8 +251,7 @@ class FailureSweepTest {
 
     private static AnalysisSubject recommended(Environment environment) {
         return AnalysisSubject.proposed(
-                environment,
-                new Assessor(Advisor.shipped()).assess(environment.scenario()).recommended());
+                environment, SharedAssessments.of(environment.scenario()).recommended());
     }
 
     private static FailureSweep sweep(Inventory inventory, String scenario) {

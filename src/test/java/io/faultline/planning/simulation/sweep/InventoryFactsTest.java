@@ -28,6 +28,7 @@ import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -161,8 +162,7 @@ class InventoryFactsTest {
     }
 
     private static InfrastructureDesign proposal(AnalysisSubject current) {
-        return new Assessor(Advisor.shipped())
-                .assess(current.environment().scenario())
+        return SharedAssessments.of(current.environment().scenario())
                 .recommended()
                 .design();
     }

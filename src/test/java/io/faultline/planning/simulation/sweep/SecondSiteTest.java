@@ -32,6 +32,7 @@ import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.Proof;
+import io.faultline.testing.SharedAssessments;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -251,8 +252,7 @@ class SecondSiteTest {
 
     private static AnalysisSubject recommended(Environment environment) {
         return AnalysisSubject.proposed(
-                environment,
-                new Assessor(Advisor.shipped()).assess(environment.scenario()).recommended());
+                environment, SharedAssessments.of(environment.scenario()).recommended());
     }
 
     private static FailureResult siteFailure(AnalysisSubject subject) {

@@ -14,6 +14,7 @@ import io.faultline.planning.inventory.InventoryHost;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.result.current.SizingFigure;
 import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -53,8 +54,7 @@ class SizingFiguresTest {
                 + " growthYears: 1, growthPercent: " + growth + " }";
 
         assertThat(figure(50, scenario, "S2D drives needed").value()).contains(drives + " × 1 TiB per server");
-        assertThat(new Assessor(Advisor.shipped())
-                        .assess(environment(cluster(4, 50), scenario).scenario())
+        assertThat(SharedAssessments.of(environment(cluster(4, 50), scenario).scenario())
                         .recommended()
                         .changes())
                 .anyMatch(change -> change.text().contains(drives + " capacity drives of 1 TiB"));

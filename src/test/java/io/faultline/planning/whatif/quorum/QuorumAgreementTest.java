@@ -27,11 +27,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Compares the answers of the rules with the same failures in the simulator.
 @NullMarked
+@Tag("long")
 class QuorumAgreementTest {
 
     private static final int LEAST_RUNS = Sweep.of(2, 4);

@@ -13,9 +13,11 @@ import io.faultline.planning.result.failure.SingleFailure.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
+@Tag("long")
 class CardFocusTest {
 
     private static final Scenario SCENARIO = Scenario.of("test.yaml", """

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
+@Tag("long")
 class WorkshopRecordTest {
 
     private final AccountRoom accounts = new AccountRoom();

@@ -6,7 +6,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.planning.workshop.link.Decision;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.ui.advisor.AnswerFixture;
-import io.faultline.ui.flows.BrowserlessFlow;
+import io.faultline.ui.flows.AbstractBrowserlessFlow;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FileTransfers;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
-class RecordDateTest extends BrowserlessFlow {
+class RecordDateTest extends AbstractBrowserlessFlow {
 
     RecordDateTest(ApplicationContext beans) {
         super(beans);

@@ -66,7 +66,6 @@ import org.springframework.security.core.context.SecurityContextHolder;
         properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
 @ViewPackages(classes = {DeskLayout.class, MainLayout.class})
 @Tag("long")
-@Tag("essential")
 class AssignmentViewTest extends SpringBrowserlessTest {
 
     @Autowired

@@ -8,7 +8,6 @@ import com.vaadin.flow.dom.Element;
 import io.faultline.account.person.Person;
 import io.faultline.account.person.PersonId;
 import io.faultline.account.person.Role;
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.course.marks.MarkingQueue;
@@ -16,9 +15,9 @@ import io.faultline.lab.reader.SubmittedRecord;
 import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportMarkdown;
-import io.faultline.planning.search.Assessor;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.testing.Screens;
+import io.faultline.testing.SharedAssessments;
 import io.faultline.workbench.model.AttemptId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,7 +145,7 @@ class RecordAnswerTest {
     @Test
     void aGeneratedRecordIsParsedAndNoPartOfTheNameIsShown() {
         var scenario = new Scenario("Plan of Zoë O'Byron", SUBMITTED.demands(), SUBMITTED.have(), SUBMITTED.off());
-        var designs = new Assessor(Advisor.shipped()).assess(scenario).allDesigns();
+        var designs = SharedAssessments.of(scenario).allDesigns();
         String deciders = "Zoë O'Byron and Grace_H. Hopper (Replica team)";
 
         String reason = "1. It is *cheap* | " + "and simple ".repeat(25) + "enough for us, says Zoë O'Byron today.";

@@ -2,13 +2,12 @@ package io.faultline.planning.inventory.reader.collector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.Advisor;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.search.Assessor;
+import io.faultline.testing.SharedAssessments;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -52,8 +51,7 @@ class CollectedPoolVerdictTest {
 
     private static DesignResult recommend(JsonNode root, String more) {
         String scenario = "needs: { storageMoveWithoutDowntime: yes }\nhave: { secondVolume: yes" + more + " }\n";
-        return new Assessor(Advisor.shipped())
-                .assess(TestInventories.environment(CollectorReader.read("c.json", root), scenario)
+        return SharedAssessments.of(TestInventories.environment(CollectorReader.read("c.json", root), scenario)
                         .scenario())
                 .recommended();
     }
