@@ -318,22 +318,17 @@
       <build>
         <plugins>
           <plugin>
+            <!-- Maven downloads all libraries before it runs any plugin, but it reports an unknown goal at once. -->
             <artifactId>maven-enforcer-plugin</artifactId>
             <executions>
               <execution>
                 <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>25</version>
-                      <message>Faultline needs JDK 25 or newer, but Maven runs on ${java.home}.
+                  <goal>require-jdk-25
+
+Faultline needs JDK 25 or newer, but Maven runs on ${java.home}.
 Type ./faultline run or ./faultline test (on Windows: .\faultline.cmd), which finds or downloads one.
-To use Maven directly, set JAVA_HOME to that JDK. A downloaded one is in ${user.home}${file.separator}.jdks.</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
+To use Maven directly, set JAVA_HOME to that JDK. A downloaded one is in ${user.home}${file.separator}.jdks.${line.separator}${line.separator}</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>

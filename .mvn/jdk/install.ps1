@@ -1,5 +1,5 @@
 # Downloads a JDK into %USERPROFILE%\.jdks\faultline-SUM for faultline.cmd; install.sh does the same for ./faultline.
-# Exits with 1, without a message, if the download is turned off or the platform has none.
+# Exits with 1, without a message, if the platform has no download.
 # It uses .NET instead of Get-FileHash and Expand-Archive, which Windows PowerShell cannot load with the module path of PowerShell 7.
 $ErrorActionPreference = 'Stop'
 
@@ -29,8 +29,8 @@ function Test-Jdk([string] $Folder) {
         [IO.File]::ReadAllText("$Folder/release") -match '(?m)^JAVA_VERSION="(2[5-9]|[3-9]\d)'
 }
 
-$url = $env:FAULTLINE_JDK_URL
-$expected = $env:FAULTLINE_JDK_SHA256
+$url = "$env:FAULTLINE_JDK_URL".Trim()
+$expected = "$env:FAULTLINE_JDK_SHA256".Trim()
 $architecture = if ($env:PROCESSOR_ARCHITEW6432) { $env:PROCESSOR_ARCHITEW6432 } else { $env:PROCESSOR_ARCHITECTURE }
 foreach ($line in [IO.File]::ReadAllLines("$PSScriptRoot/downloads.txt")) {
     $name, $pinnedSum, $pinnedUrl = -split $line
@@ -38,11 +38,12 @@ foreach ($line in [IO.File]::ReadAllLines("$PSScriptRoot/downloads.txt")) {
     if (-not $url) { $url = $pinnedUrl }
     if (-not $expected) { $expected = $pinnedSum }
 }
-if (-not $url -or $url -eq 'off') { exit 1 }
+if (-not $url) { exit 1 }
 
 $jdks = [IO.Path]::Combine($env:USERPROFILE, '.jdks')
 $work = [IO.Path]::Combine($jdks, ".faultline-download.$([IO.Path]::GetRandomFileName())")
 try {
+    if ($url -eq 'off') { throw 'FAULTLINE_JDK_URL turns the JDK download off.' }
     if ($expected -notmatch '^[0-9a-f]{64}$') { throw 'Set FAULTLINE_JDK_SHA256 to the SHA-256 of the archive: 64 hexadecimal digits.' }
     $target = [IO.Path]::Combine($jdks, "faultline-$($expected.Substring(0, 12).ToLowerInvariant())")
     $parent = [IO.Directory]::CreateDirectory($work).Parent

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Downloads a JDK into ~/.jdks/faultline-SUM for ./faultline; install.ps1 does the same for faultline.cmd.
-# Exits with 1, without a message, if the download is turned off or the platform has none.
+# Exits with 1, without a message, if the platform has no download.
 fail() {
     printf '%s\n' "$@" >&2
     exit 1
@@ -11,8 +11,8 @@ case $(ldd --version 2>&1) in *musl*) platform=$platform-musl ;; esac
 while read -r name pinned_sum pinned_url; do
     [ "$name" != "$platform" ] || url=${url:-$pinned_url} expected=${expected:-$pinned_sum}
 done <"${0%/*}/downloads.txt"
-case $url in '' | [Oo][Ff][Ff]) exit 1 ;; esac
-expected=$(printf %s "$expected" | tr A-F a-f)
+case $url in '') exit 1 ;; [Oo][Ff][Ff]) fail "FAULTLINE_JDK_URL turns the JDK download off." ;; esac
+expected=$(printf %s "$expected" | tr -d '[:space:]' | tr A-F a-f)
 printf '%s\n' "$expected" | grep -Eqx '[0-9a-f]{64}' ||
     fail "Set FAULTLINE_JDK_SHA256 to the SHA-256 of the archive: 64 hexadecimal digits."
 

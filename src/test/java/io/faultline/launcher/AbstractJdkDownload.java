@@ -122,7 +122,8 @@ abstract class AbstractJdkDownload {
     @Test
     void theDownloadCanBeTurnedOff() throws IOException {
         settings.put("FAULTLINE_JDK_URL", "off");
-        assertThat(start().exitCode()).isOne();
+        assertThat(start())
+                .matches(result -> result.exitCode() == 1 && result.output().contains("download off"));
         assertThat(home.resolve(".jdks")).doesNotExist();
     }
 
