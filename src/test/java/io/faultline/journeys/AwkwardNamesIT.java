@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -75,8 +76,10 @@ class AwkwardNamesIT extends Journey {
             flow.awaitSimulation();
             assertThat(page.locator("img[src=x]")).hasCount(0);
         }
+        assertThat(page.locator("main")).containsText("__proto__");
+        flow.button("Edit VMs and scope").click();
         picture("awkward-names-workshop");
-        NAMES.forEach(name -> assertThat(page.locator("main")).containsText(name));
+        NAMES.forEach(name -> assertThat(page.getByRole(AriaRole.DIALOG)).containsText(name));
     }
 
     private static Locator onMap(Page viewer, String name) {

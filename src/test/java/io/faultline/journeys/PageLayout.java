@@ -27,7 +27,7 @@ final class PageLayout {
               const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
               for (let text = texts.nextNode(); text; text = texts.nextNode()) {
                 const name = text.data.trim().slice(0, 40);
-                if (!name || !shown(text.parentElement)) continue;
+                if (!name || !shown(text.parentElement) || text.parentElement.matches('.skip:not(:focus)')) continue;
                 const range = document.createRange();
                 range.selectNodeContents(text);
                 line: for (const {left, right, top, bottom, height} of range.getClientRects()) {
