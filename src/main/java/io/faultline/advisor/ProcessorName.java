@@ -34,7 +34,7 @@ public record ProcessorName(String text, Processor processor) {
 
     /// Returns whether a text names several processors, of which [#parse] would read only one.
     public static boolean namesSeveral(String text) {
-        return text.length() <= Quantity.LONGEST_TEXT && ProcessorMentions.areSeveral(text);
+        return !text.isEmpty() && text.length() <= Quantity.LONGEST_TEXT && ProcessorMentions.areSeveral(text);
     }
 
     private static ProcessorName named(String text, ProcessorModel model) {

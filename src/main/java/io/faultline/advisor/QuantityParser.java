@@ -138,8 +138,10 @@ public final class QuantityParser {
                 .replaceFirst("(?i)(?:(k)ilo|(m)ega|(g)iga|(t)era)(?=b)", "$1$2$3$4")
                 .replaceFirst("(?i)daily$", "/day");
         if (kind == Kind.BANDWIDTH) {
-            // Data sheets write 10-Gigabit.
-            return Quantity.oneOfSeveralLinks(figure).orElse(figure).replaceFirst("(?<=\\d)-(?=\\p{L})", "");
+            // Data sheets write 10-Gigabit and 10GBASE-T.
+            return Quantity.oneOfSeveralLinks(figure)
+                    .orElse(figure)
+                    .replaceFirst("(?<=\\d)-(?=\\p{L})|(?i)(?<=G)BASE-[a-z]{1,2}$", "");
         }
         return kind == Kind.DURATION ? TIME_SPAN.matcher(figure).replaceFirst("0$1d$2h$3m$4s") : figure;
     }

@@ -248,7 +248,11 @@ public final class YamlNode {
                 Problem unknown = Problem.unknown(file, entry.line(), "The key", entry.key(), keys);
                 boolean decimals = Character.isDigit((entry.key() + " ").charAt(0))
                         && entry.value().isNothing();
-                report(decimals ? unknown.maybe("Use a decimal point, not a comma: 4.5.") : unknown);
+                report(
+                        decimals
+                                ? unknown.maybe(
+                                        "Use a decimal point, not a comma: inside braces, a comma ends the value.")
+                                : unknown);
             }
         }
         return this;

@@ -76,6 +76,7 @@ public abstract class WhatIfPage<A extends WhatIfAnswer> extends Div {
                         Pieces.div("what-if-side", form, reset),
                         result),
                 Pieces.div("flow-footer", assumptions, actions));
+        result.setVisible(false); // until there is an answer to draw
         host.observe(this, this::refresh);
     }
 
@@ -122,6 +123,7 @@ public abstract class WhatIfPage<A extends WhatIfAnswer> extends Div {
         simulate.setEnabled(answer.isPresent());
         showHeadline(answer.isPresent() ? answer.get().headline() : describe(problems.getFirst()));
         assumptions.setText(answer.map(WhatIfAnswer::assumptions).orElse(""));
+        result.setVisible(result.isVisible() || answer.isPresent());
         answer.ifPresent(this::render);
     }
 

@@ -120,6 +120,7 @@ class ValueAgreementTest {
         "RECOVERY, windows, Windows Server 2012, 2012, Windows 11",
         "QUORUM, windows, Windows Server 2012 R2, 2012R2, 2012 R3",
         "CPU, windows, WS2019, 2019, 2019 # 2022",
+        "QUORUM, witness, NodeAndDiskMajority, disk, DiskOnly",
         "CPU, mode, Enabled, on, maybe",
         "QUORUM, storage, Storage Spaces Direct, s2d, Storage Spaces",
         "QUORUM, nodes, 4 nodes, 4, 4 cores",

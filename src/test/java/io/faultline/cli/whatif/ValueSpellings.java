@@ -33,7 +33,7 @@ final class ValueSpellings {
             "link",
                     List.of(
                             new Unit(1e6, "Mbit/s|Mbps|Mb/s|mbit|M", "meg"),
-                            new Unit(1e9, "Gbit/s|GbE|G|Gbps", "gig"),
+                            new Unit(1e9, "Gbit/s|GbE|GBASE-T|G|Gbps", "gig"),
                             new Unit(8e6, "", "MB/s|MBps")),
             "time",
                     List.of(

@@ -117,4 +117,14 @@ class WhatIfViewTest extends BrowserlessFlow {
                 .contains("is too long")
                 .hasSizeLessThan(100);
     }
+
+    @ParameterizedTest
+    @EnumSource(WhatIfTopic.class)
+    void aRefusedLinkShowsNoResultUntilItHasAnAnswer(WhatIfTopic topic) {
+        SimulatedBrowser visitor = newBrowser().open("/advisor/" + topic.key() + "?windows=95");
+
+        assertThat(String.join("", visitor.texts(".what-if-result"))).isBlank();
+        assertThat(String.join("", visitor.press("Example").texts(".what-if-result")))
+                .isNotBlank();
+    }
 }

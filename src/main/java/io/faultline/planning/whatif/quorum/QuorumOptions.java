@@ -40,7 +40,9 @@ public final class QuorumOptions {
                     new Choice("disk", "Disk witness"),
                     new Choice("file-share", "File share witness"),
                     new Choice("cloud", "Cloud witness"))
-            .withSynonyms("none", "no");
+            .withSynonyms("none", "no", "NodeMajority")
+            .withSynonyms("disk", "NodeAndDiskMajority")
+            .withSynonyms("file-share", "FSW", "NodeAndFileShareMajority");
     public static final WhatIfOption WITNESS_LOCATION = WhatIfOption.choice(
             "witness-location",
             "Witness location",
