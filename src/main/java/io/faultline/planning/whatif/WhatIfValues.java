@@ -16,8 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// The values of a question as they were entered, by option name. A link, the command line and a workshop use the
-/// same names. Blank values are dropped. Of an oversized value or list, only enough is kept for [#validateSize] to
-/// refuse it.
+/// same names. Blank values are dropped.
 public record WhatIfValues(Map<String, List<String>> byName) {
 
     public static final WhatIfValues NONE = new WhatIfValues(Map.of());
@@ -31,10 +30,6 @@ public record WhatIfValues(Map<String, List<String>> byName) {
             List<String> kept = values.stream()
                     .map(String::strip)
                     .filter(value -> !value.isEmpty())
-                    .limit(MOST_VALUES + 1)
-                    .map(value -> value.length() > Quantity.LONGEST_TEXT
-                            ? value.substring(0, Quantity.LONGEST_TEXT) + "…"
-                            : value)
                     .toList();
             if (!kept.isEmpty()) {
                 entered.put(name, kept);
@@ -77,8 +72,14 @@ public record WhatIfValues(Map<String, List<String>> byName) {
         return all(option).stream().reduce((_, last) -> last);
     }
 
+    /// Returns the values of an option. Of an oversized value or list, it returns only enough to exceed the limit.
     public List<String> all(WhatIfOption option) {
-        return byName.getOrDefault(option.name(), List.of());
+        return byName.getOrDefault(option.name(), List.of()).stream()
+                .limit(MOST_VALUES + 1)
+                .map(value -> value.length() > Quantity.LONGEST_TEXT
+                        ? value.substring(0, Quantity.LONGEST_TEXT) + "…"
+                        : value)
+                .toList();
     }
 
     public boolean isEmpty() {

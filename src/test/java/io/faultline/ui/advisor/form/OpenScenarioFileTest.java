@@ -32,8 +32,8 @@ class OpenScenarioFileTest extends BrowserlessTest {
 
     @Test
     void anErrorNamesFileLineValueAndSuggestion() {
-        assertThat(open((HEADER + "have:\r\n  hostMemory: 512G").getBytes(UTF_8)))
-                .contains("site.yaml:4:", "'512G'", "512GB");
+        assertThat(open((HEADER + "have:\r\n  hostMemory: 512Go").getBytes(UTF_8)))
+                .contains("site.yaml:4:", "'512Go'", "512GB");
         assertThat(opened).isEmpty();
     }
 
