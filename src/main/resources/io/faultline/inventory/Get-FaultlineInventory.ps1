@@ -656,8 +656,9 @@ function Test-WriteCounters($VMs) {
     $missing = @()
     $measured = 0
     for ($vm = 0; $vm -lt $VMs.Count; $vm += 1) {
-        if ($VMs[$vm]['state'] -ne 'Running' -or $script:DiskCounts[$vm] -eq 0) { continue }
-        if ($counted[$vm] -and $counted[$vm] -ge $script:DiskCounts[$vm]) { $measured += 1 } else { $missing += $VMs[$vm]['name'] }
+        if ($VMs[$vm]['state'] -eq 'Running' -and $script:DiskCounts[$vm] -ne 0) {
+            if ($counted[$vm] -and $counted[$vm] -ge $script:DiskCounts[$vm]) { $measured += 1 } else { $missing += $VMs[$vm]['name'] }
+        }
     }
     if ($missing) { Write-Warning ('These running VMs cannot be measured, because a disk has no performance counter: {0}.' -f ($missing -join ', ')) }
     if (-not $measured) {
