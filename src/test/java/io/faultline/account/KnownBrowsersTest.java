@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
+@Tag("long")
 class KnownBrowsersTest {
 
     private static final String ADDRESS = "192.0.2.7";

@@ -14,9 +14,11 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a running fabric tells of itself, and what the rules find about it.
+@Tag("long")
 class FabricReviewTest {
 
     @Test

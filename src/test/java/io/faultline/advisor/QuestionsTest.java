@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /// Questions as people ask them, each with a public page that answers it.
+@Tag("long")
 class QuestionsTest {
 
     private record Question(String ask, Scenario scenario, List<Technology> first, List<Technology> never) {}

@@ -14,10 +14,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A folder of rules that somebody wrote for a released program takes over in this one: what rules import and call is
 /// there, and their suites pass.
+@Tag("long")
 class ReleasedRulesTest {
 
     private static final Path RULES = Path.of("src/test/resources/released/51d5e79/rules");

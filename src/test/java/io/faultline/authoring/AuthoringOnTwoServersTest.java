@@ -19,6 +19,7 @@ import org.springframework.security.access.AccessDeniedException;
 
 /// The first server can be held up after a statement while the second one acts.
 @Tag("database")
+@Tag("long")
 class AuthoringOnTwoServersTest {
 
     private final AuthoringRoom second = new AuthoringRoom(new CourseRoom().started());

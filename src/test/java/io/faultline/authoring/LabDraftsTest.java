@@ -20,10 +20,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.security.access.AccessDeniedException;
 
+@Tag("long")
 class LabDraftsTest {
     private final AuthoringRoom own = new AuthoringRoom(new CourseRoom().started());
     private final LabDrafts drafts = own.drafts;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class ScaleWarningsTest {
     private static final String SMALL_VMS = "defaults: { vm: { memory: 32MB, disk: 1MB } }\n";
 
@@ -70,7 +71,6 @@ class ScaleWarningsTest {
     }
 
     @Test
-    @Tag("long")
     void aClusterRunsAtMost8000Vms() {
         String vms = IntStream.range(0, 8_001)
                 .mapToObj(i -> "  - { name: VM" + i + ", on: HV" + i % 8 + " }\n")
@@ -98,7 +98,6 @@ class ScaleWarningsTest {
     }
 
     @Test
-    @Tag("long")
     void tooManyHostsOrDrivesAreRefused() {
         assertThatThrownBy(() -> warnings("hosts:\n" + lines(50_001, "  - H%d\n")))
                 .hasMessageContaining(

@@ -11,6 +11,7 @@ import io.faultline.source.ProblemException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A value of 100,000 characters is refused wherever it stands, and no error repeats more than a line of it.
 @NullMarked
+@Tag("long")
 class OversizedInputTest {
     private static final List<String> VALUES =
             List.of("1s".repeat(50_000), "7 ".repeat(50_000) + "GB", "9".repeat(100_000));

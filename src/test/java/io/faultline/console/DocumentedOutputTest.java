@@ -12,6 +12,7 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.state.FabricState;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// What Microsoft's reference shows of the answers of cmdlets: their columns, in this order. The pages are those of
 /// MicrosoftDocs/windows-powershell-docs at b14ca9fd6, which still had outputs, by the name of the cmdlet; `pasted` is
 /// what people show of newer releases.
+@Tag("long")
 class DocumentedOutputTest {
     private static final FabricState FABRIC = Bench.fabric();
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Crosses every remote cmdlet with a dead host and a cut link, from ADMIN01 and from a signed-in host.
+@Tag("long")
 class ReachabilityTest {
     private static final String POWER_LOSS = "Invoke-Fault -PowerLoss HV01";
     private static final String CUT = "Invoke-Fault -SiteLine Lyon, Turin";

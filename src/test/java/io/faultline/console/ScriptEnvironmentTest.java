@@ -10,11 +10,13 @@ import io.faultline.source.ProblemException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The files, sessions, prompts and computer facts that administrators' scripts use around their cluster commands.
+@Tag("long")
 class ScriptEnvironmentTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " ~ ", quoteCharacter = '§', textBlock = """

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A script ends with a clear error when it exceeds a limit, and its console stays usable.
+@Tag("long")
 class ScriptLimitsTest {
     private static final FabricState FABRIC = Bench.fabric();
     private static final ScriptLimits SMALL = new ScriptLimits(1_000_000, 4 << 20);
@@ -22,7 +23,6 @@ class ScriptLimitsTest {
         return Said.in(console, FABRIC, script);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
             $a=1..90000; @($a | ? { $a -contains -1 }).Count ~ limit of 100,000,000 operations
@@ -57,7 +57,6 @@ class ScriptLimitsTest {
                 .doesNotContain("escaped");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -82,7 +81,6 @@ class ScriptLimitsTest {
         assertThat(host.mostReserved).isLessThanOrEqualTo(SMALL.memoryBytes() * 17 / 16);
     }
 
-    @Tag("long")
     @Test
     void errorsAboutLongNamesStayWithinTheMemoryLimit() {
         console = new Variables(host, new ScriptLimits(100_000_000, SMALL.memoryBytes()));

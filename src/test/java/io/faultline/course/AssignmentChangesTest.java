@@ -28,6 +28,7 @@ import org.springframework.security.access.AccessDeniedException;
 
 /// Extensions for many learners, weights and copies.
 @Tag("database")
+@Tag("long")
 class AssignmentChangesTest {
 
     private final CourseRoom room = new CourseRoom().started();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
+@Tag("long")
 class ExamTimeTest {
 
     private static final String COMMAND = "Set-VMHost -ComputerName HV01 -MaximumVirtualMachineMigrations 3";

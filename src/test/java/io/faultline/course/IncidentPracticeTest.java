@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Which practice incident comes next, and what counts as progress.
 @NullMarked
 @Tag("database")
+@Tag("long")
 class IncidentPracticeTest extends IncidentClassFixture {
     IncidentPracticeTest(@TempDir Path folder) {
         super(new IncidentClass(folder));

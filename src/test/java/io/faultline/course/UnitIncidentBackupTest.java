@@ -16,12 +16,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.security.core.context.SecurityContextHolder;
 
 /// Attempts at the incident of a unit survive a backup and its restore.
 @NullMarked
+@Tag("long")
 class UnitIncidentBackupTest {
     @AfterEach
     void signOut() {

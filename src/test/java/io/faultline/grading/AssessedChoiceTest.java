@@ -22,12 +22,14 @@ import io.faultline.testing.SharedAssessments;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// With `scoring: { rules: 4 }`, the choice of a technology is graded by the advisor's verdicts.
+@Tag("long")
 class AssessedChoiceTest {
     private static final String CLUSTERING = "FAILOVER_CLUSTERING";
 

@@ -7,11 +7,13 @@ import io.faultline.lti.PlatformSettings.Field;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.HttpHeaders;
 
+@Tag("long")
 class PlatformsTest {
 
     private static final String URL = "https://moodle.example";

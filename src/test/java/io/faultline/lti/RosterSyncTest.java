@@ -16,8 +16,10 @@ import io.faultline.testing.TestLtiServices;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class RosterSyncTest {
 
     private static final String JSON = "application/json";

@@ -18,8 +18,10 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.TestLtiPlatform;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class ScorePublisherTest extends ScoreTestBase {
 
     @Test

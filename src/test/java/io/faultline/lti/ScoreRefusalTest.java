@@ -13,6 +13,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 
 @Tag("database")
+@Tag("long")
 class ScoreRefusalTest extends ScoreTestBase {
 
     @ParameterizedTest

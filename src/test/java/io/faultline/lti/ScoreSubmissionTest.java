@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
+@Tag("long")
 class ScoreSubmissionTest extends ScoreTestBase {
 
     private static final int DAY = 86_400;

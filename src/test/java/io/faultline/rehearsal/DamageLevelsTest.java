@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.grading.HealthResult;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// With scoring rules 6, damage costs by its level, and a cause costs the larger of its amounts.
 @NullMarked
+@Tag("long")
 class DamageLevelsTest {
 
     private static final String LAB = HealthLabs.LAB.replace("rules: 5", "rules: 6");

@@ -6,10 +6,12 @@ import io.faultline.lab.TextBlock;
 import io.faultline.testing.DraftLab;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a learner would stumble over, though the lab can be solved.
+@Tag("long")
 class LabLintShownTest {
     private static final String QUESTION = """
               - id: guess

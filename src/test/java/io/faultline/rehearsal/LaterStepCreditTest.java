@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// With scoring rules 5, an open task does not cost the finished steps after it. Unfinished steps still earn nothing.
 @NullMarked
+@Tag("long")
 class LaterStepCreditTest {
     @TempDir
     private static Path released = Path.of("");

@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The survival table (`01_quorum/Survival table (cluster quorum), simultaneous = no time to recalculate`) on every
 /// release, and what starts, stops and hands over around it.
+@Tag("long")
 class SurvivalScriptsTest {
     private static final List<String> RELEASES = List.of("2012", "2012R2", "2016", "2019", "2022", "2025");
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.BitSet;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Reads extents one by one, as somebody would who has never heard of codings, and compares.
+@Tag("long")
 class ReadabilityTest {
     private static final Resiliency[] KINDS = {
         Resiliency.TWO_WAY_MIRROR, Resiliency.THREE_WAY_MIRROR, Resiliency.DUAL_PARITY, Resiliency.NESTED_TWO_WAY_MIRROR

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @Tag("database")
+@Tag("long")
 class GuestAccessTest {
 
     private static final String ADDRESS = "10.0.0.1";

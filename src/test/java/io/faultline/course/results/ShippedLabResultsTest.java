@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What an instructor sees of labs whose steps can be done out of order, or whose tasks are drawn.
 @Tag("database")
+@Tag("long")
 class ShippedLabResultsTest {
     private static final String ON_CALL = "on-call";
     private static final String PROCESSORS = "migrate-between-processor-generations";

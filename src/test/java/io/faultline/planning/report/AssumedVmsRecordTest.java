@@ -10,10 +10,12 @@ import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.search.Assessor;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A record does not present the sizes of assumed VMs as facts, and counts only replicated VMs as recovered.
 @NullMarked
+@Tag("long")
 class AssumedVmsRecordTest {
     private static final String PLANTS = """
     needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 2h}}

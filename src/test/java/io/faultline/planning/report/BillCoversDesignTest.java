@@ -18,11 +18,13 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Draws customers, and checks that what they own plus the printed bill builds the simulated environment.
 @NullMarked
+@Tag("long")
 class BillCoversDesignTest {
 
     private static final long TB = 1_000_000_000_000L;

@@ -11,10 +11,12 @@ import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A reader of the signed part alone can say what was rejected, why, and who disagreed.
 @NullMarked
+@Tag("long")
 class ChoiceSectionsTest {
 
     /// Site Recovery is recommended, although its link is unknown and a cluster with Replica meets everything.

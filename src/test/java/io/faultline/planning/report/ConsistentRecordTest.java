@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The parts of a record and its bill do not contradict each other.
 @NullMarked
+@Tag("long")
 class ConsistentRecordTest {
     private static final String SITES = """
     prices: {host: 11000, datacenterCorePack: 760, capacityDrive: 900, networkSwitch: 4000, sharedStoragePerTb: 200}

@@ -27,12 +27,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The record and the summary explain a design that reuses many hosts for few VMs.
 @NullMarked
+@Tag("long")
 class ReusedHostsReportTest {
     private static final Assessor ASSESSOR = new Assessor(Advisor.shipped());
     private static final String SAVING = "Using only %d of the 7 reused hosts would save %d core licenses.";

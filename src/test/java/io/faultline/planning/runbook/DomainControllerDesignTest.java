@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Domain controllers run on different hosts, and replicate between sites as Active Directory does.
 @NullMarked
+@Tag("long")
 class DomainControllerDesignTest {
     private static final String HOST_FAILURE = "unplannedHostFailure: {rto: 10m}";
 

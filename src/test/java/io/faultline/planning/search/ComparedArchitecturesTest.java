@@ -20,9 +20,11 @@ import io.faultline.planning.workshop.analysis.DesignKey;
 import io.faultline.source.ProblemException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
+@Tag("long")
 class ComparedArchitecturesTest {
 
     private static final String OPEN = "secondSite: no, azure: yes";

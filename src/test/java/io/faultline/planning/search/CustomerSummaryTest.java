@@ -10,12 +10,14 @@ import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A summary names what a customer must know, and does not ask for what the scenario states.
 @NullMarked
+@Tag("long")
 class CustomerSummaryTest {
     private static final String FORMAT = "format: faultline/scenario/1\n";
     private static final String SITE = "siteDisaster: {rpo: 15m, rto: 4h}";

@@ -21,11 +21,13 @@ import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.simulation.RandomScenarios;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Design rules judge the prerequisites, contradictions and trade-offs that scenario rules also describe.
+@Tag("long")
 class PrerequisiteVerdictTest {
 
     private static DesignResult pool(String have, String... lines) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class PurchaseRankingTest {
 
     private static final String ONE_HOST =
@@ -175,7 +176,6 @@ class PurchaseRankingTest {
     }
 
     @Test
-    @Tag("long")
     void theSearchForAnOvercommittedInventoryIsBounded() {
         var inventory = TestInventories.of(
                 IntStream.range(0, 12)

@@ -21,12 +21,14 @@ import io.faultline.planning.simulation.Measured;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Designs for the loss of a site.
+@Tag("long")
 class SiteDesignTest {
     @Test
     void unequalSitesAreSimulatedAsGivenAndGetEqualVotes() {

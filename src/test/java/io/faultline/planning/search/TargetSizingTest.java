@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class TargetSizingTest {
 
     private static final String NEEDS = "plannedHostMaintenance: yes, unplannedHostFailure: { rto: 30m }";
@@ -174,7 +175,6 @@ class TargetSizingTest {
     }
 
     /// The hardware is stated again as existing hosts, so the search has no part in the second verdict.
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("seeds")
     void eachConfigurationPassesAndFailsWithOneHostFewer(long seed) {

@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The simulation has the write peak of the calculation and no compression, and never loses more than was calculated.
+@Tag("long")
 class SimulatedRpoPropertyTest {
 
     private static final Assessor ASSESSOR = new Assessor(Advisor.shipped());

@@ -18,12 +18,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A link to advice holds the whole scenario and what was answered; both are read for ever.
 @ViewPackages(classes = ReleasedAdviceLinksTest.class)
+@Tag("long")
 class ReleasedAdviceLinksTest extends BrowserlessTest {
     private final AnswerFixture fixture = new AnswerFixture();
 

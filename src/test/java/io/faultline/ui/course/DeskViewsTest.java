@@ -37,7 +37,6 @@ import org.springframework.security.core.context.SecurityContextHolder;
         properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
 @ViewPackages(classes = {DeskLayout.class, MainLayout.class})
 @Tag("long")
-@Tag("essential")
 class DeskViewsTest extends SpringBrowserlessTest {
 
     @Autowired

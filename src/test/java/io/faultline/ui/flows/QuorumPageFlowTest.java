@@ -18,7 +18,7 @@ import org.springframework.context.ApplicationContext;
 
 /// A visitor fails parts of a cluster on the Quorum page.
 @NullMarked
-class QuorumPageFlowTest extends BrowserlessFlow {
+class QuorumPageFlowTest extends AbstractBrowserlessFlow {
 
     QuorumPageFlowTest(ApplicationContext beans) {
         super(beans);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
-class WaitingLearnerFlowTest extends BrowserlessFlow {
+class WaitingLearnerFlowTest extends AbstractBrowserlessFlow {
     private static final WorkLimits NO_SLOT = WorkLimits.of(0, 10, 5);
 
     private final WorkGate gate;

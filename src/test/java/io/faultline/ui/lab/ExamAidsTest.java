@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Searches everything that the page of an exam sends for what would answer its open questions.
 @NullMarked
 @ViewPackages(classes = ExamAidsTest.class)
+@Tag("long")
 class ExamAidsTest extends BrowserlessTest {
     private final StringBuilder sent = new StringBuilder();
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.planning.whatif.WhatIfTopic;
 import io.faultline.planning.whatif.WhatIfValues;
-import io.faultline.ui.flows.BrowserlessFlow;
+import io.faultline.ui.flows.AbstractBrowserlessFlow;
 import io.faultline.ui.flows.SimulatedBrowser;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.springframework.context.ApplicationContext;
 
 /// What the three pages share: the link, errors, the trace and the way into the simulator.
 @NullMarked
-class WhatIfViewTest extends BrowserlessFlow {
+class WhatIfViewTest extends AbstractBrowserlessFlow {
 
     @Autowired
     WhatIfViewTest(ApplicationContext beans) {

@@ -28,9 +28,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
+@Tag("long")
 class PurchaseAdviceTest {
     private static final String OLD = "Intel(R) Xeon(R) CPU E5-2680 0 @ 2.70GHz";
     private static final String HOST = "needs: {unplannedHostFailure: {rto: 15m}}\n";

@@ -2,6 +2,7 @@ package io.faultline.planning.workshop.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.coordination.gate.TestGates;
@@ -11,7 +12,7 @@ import io.faultline.coordination.gate.WorkRequest;
 import io.faultline.coordination.gate.WorkSteps;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.runbook.RunbookRun;
-import io.faultline.testing.SharedAssessments;
+import io.faultline.planning.search.Assessor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -100,6 +101,6 @@ class RunbookSimulationsTest {
     }
 
     private static DesignResult assess() {
-        return SharedAssessments.of(SCENARIO).recommended();
+        return new Assessor(Advisor.shipped()).assess(SCENARIO).recommended();
     }
 }

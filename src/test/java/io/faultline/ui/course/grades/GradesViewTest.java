@@ -68,7 +68,6 @@ import org.springframework.security.core.context.SecurityContextHolder;
         properties = {"vaadin.productionMode=true", "spring.datasource.url=jdbc:h2:mem:desk-views;DB_CLOSE_DELAY=-1"})
 @ViewPackages(packages = "io.faultline.ui")
 @Tag("long")
-@Tag("essential")
 class GradesViewTest extends SpringBrowserlessTest {
 
     @Autowired

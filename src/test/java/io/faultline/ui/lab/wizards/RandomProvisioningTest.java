@@ -10,11 +10,13 @@ import io.faultline.ui.lab.words.Things;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The checks of the wizards agree with the simulator: what a form accepts and its forecast does not warn of is not
 /// refused.
+@Tag("long")
 class RandomProvisioningTest {
     private static final int STEPS = 40;
     private static final List<String> ITEMS = List.of(

@@ -18,12 +18,14 @@ import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.words.Things;
 import io.faultline.units.Units;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class VmWizardsTest {
     private static final String NEW_VM = "New Virtual Machine…";
     private static final long GB = 1L << 30;

@@ -12,11 +12,9 @@ import io.faultline.ui.workshop.flow.FlowFixture;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class DecisionStepTest extends FlowFixture {
 
     private static Scenario cluster(String rto) {

@@ -19,11 +19,9 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class PurchasesCardTest extends FlowFixture {
 
     static final Scenario NEW_HOSTS = AnswerFixture.scenario("""

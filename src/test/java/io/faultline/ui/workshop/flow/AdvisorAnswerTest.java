@@ -12,12 +12,10 @@ import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.flows.SimulatedBrowser;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
 /// Follows an answer from its calculation to its record.
-@Tag("long")
 class AdvisorAnswerTest extends FlowFixture {
 
     AdvisorAnswerTest(ApplicationContext beans) {

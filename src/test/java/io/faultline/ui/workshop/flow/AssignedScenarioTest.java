@@ -34,12 +34,10 @@ import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
 /// A scenario goes from the Advisor to a class, and comes back as a learner's record.
-@Tag("long")
 class AssignedScenarioTest extends FlowFixture {
 
     private static final Scenario SCENARIO = scenario("""

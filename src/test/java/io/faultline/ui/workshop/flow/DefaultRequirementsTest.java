@@ -3,11 +3,13 @@ package io.faultline.ui.workshop.flow;
 import static io.faultline.ui.advisor.AnswerFixture.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ApplicationContext;
 
 /// A workshop that is created from the Advisor gets default requirements only if none was answered.
+@Tag("essential")
 class DefaultRequirementsTest extends FlowFixture {
 
     DefaultRequirementsTest(ApplicationContext beans) {

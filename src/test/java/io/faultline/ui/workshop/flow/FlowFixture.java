@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.workshop.link.ScenarioLink;
-import io.faultline.ui.flows.BrowserlessFlow;
+import io.faultline.ui.flows.AbstractBrowserlessFlow;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.WorkshopContext;
 import java.util.function.Consumer;
 import org.springframework.context.ApplicationContext;
 
 /// Opens the steps of the Advisor and of workshops without a browser, and waits for their designs.
-public abstract class FlowFixture extends BrowserlessFlow {
+public abstract class FlowFixture extends AbstractBrowserlessFlow {
 
     private int facilitators;
 

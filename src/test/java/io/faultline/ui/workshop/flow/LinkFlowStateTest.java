@@ -7,13 +7,11 @@ import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.SimulatedBrowser;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class LinkFlowStateTest extends FlowFixture {
 
     private static final UnitPrices PRICES = AnswerFixture.scenario("needs: {}\nprices: { currency: CHF, host: 14000 }")

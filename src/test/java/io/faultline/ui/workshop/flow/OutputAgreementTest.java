@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ApplicationContext;
 
 /// Checks that the summary, the cards, the record and the JSON show the same verdicts and conditions.
-@Tag("long")
 class OutputAgreementTest extends FlowFixture {
 
     private static final String DATE = "assessmentDate: 2027-01-15\n";

@@ -7,13 +7,11 @@ import io.faultline.advisor.Scenario;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.flows.SimulatedBrowser;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class ScenarioDialogTest extends FlowFixture {
 
     ScenarioDialogTest(ApplicationContext beans) {

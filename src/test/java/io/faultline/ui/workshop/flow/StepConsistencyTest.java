@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.SimulatedBrowser;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationContext;
 
 /// Checks that the steps, the viewers and the record agree, or say where they differ.
-@Tag("long")
 class StepConsistencyTest extends FlowFixture {
 
     StepConsistencyTest(ApplicationContext beans) {

@@ -8,11 +8,9 @@ import io.faultline.planning.workshop.analysis.DesignKey;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.flows.SimulatedBrowser;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class StoredFlowStateTest extends FlowFixture {
 
     StoredFlowStateTest(ApplicationContext beans) {

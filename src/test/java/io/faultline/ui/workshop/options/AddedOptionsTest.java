@@ -10,13 +10,11 @@ import io.faultline.ui.workshop.flow.FlowFixture;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
 @NullMarked
-@Tag("long")
 class AddedOptionsTest extends FlowFixture {
 
     private static final String AZURE = "Cluster with Site Recovery";

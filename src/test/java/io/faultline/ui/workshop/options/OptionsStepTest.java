@@ -10,12 +10,10 @@ import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowFixture;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class OptionsStepTest extends FlowFixture {
 
     @Autowired

@@ -21,13 +21,11 @@ import io.faultline.processor.CpuCompatibility;
 import io.faultline.ui.advisor.FormInputs;
 import io.faultline.ui.flows.SimulatedBrowser;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class QuestionDialogsTest extends RequirementsFixture {
 
     QuestionDialogsTest(ApplicationContext beans) {

@@ -11,11 +11,9 @@ import io.faultline.planning.environment.TestInventories;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class RequirementsStepTest extends RequirementsFixture {
 
     RequirementsStepTest(ApplicationContext beans) {

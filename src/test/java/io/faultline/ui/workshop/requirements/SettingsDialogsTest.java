@@ -17,11 +17,9 @@ import io.faultline.ui.flows.SimulatedBrowser;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class SettingsDialogsTest extends RequirementsFixture {
 
     SettingsDialogsTest(ApplicationContext beans) {

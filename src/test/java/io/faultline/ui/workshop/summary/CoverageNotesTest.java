@@ -8,11 +8,9 @@ import io.faultline.planning.environment.CoverageInventory;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowFixture;
 import io.faultline.ui.workshop.flow.FlowStep;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class CoverageNotesTest extends FlowFixture {
     CoverageNotesTest(ApplicationContext beans) {
         super(beans);

@@ -19,12 +19,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
 @NullMarked
-@Tag("long")
 class WhyDialogTest extends FlowFixture {
 
     private static final Scenario SHORT_OF_MEMORY = scenario("""

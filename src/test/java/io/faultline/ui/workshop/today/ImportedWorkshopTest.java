@@ -12,12 +12,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
 /// What an imported inventory keeps through a second import and into the record.
-@Tag("long")
 class ImportedWorkshopTest extends TodayFixture {
 
     ImportedWorkshopTest(ApplicationContext beans) {

@@ -9,6 +9,7 @@ import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.springframework.context.ApplicationContext;
 
 /// The same rules judge the current state and the options.
 @NullMarked
+@Tag("essential")
 class TodayAndOptionsTest extends TodayFixture {
 
     TodayAndOptionsTest(ApplicationContext beans) {

@@ -12,11 +12,9 @@ import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
-@Tag("long")
 class TodayStepTest extends TodayFixture {
 
     private static final String DC = "dc,u3,4096,DR,d1";

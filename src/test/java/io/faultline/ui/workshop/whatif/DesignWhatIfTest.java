@@ -15,12 +15,10 @@ import io.faultline.ui.workshop.flow.FlowStep;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 
 @NullMarked
-@Tag("long")
 class DesignWhatIfTest extends DesignWhatIfFixture {
 
     private static final Scenario TWO_NODES = scenario("""

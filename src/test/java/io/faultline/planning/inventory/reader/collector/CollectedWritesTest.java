@@ -14,9 +14,11 @@ import io.faultline.source.ProblemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
+@Tag("long")
 class CollectedWritesTest {
 
     private static final long MB = 1L << 20;
