@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 /// compiler supplies the types of the arguments, which class files do not keep for a variable argument list.
 @NullMarked
 @Tag("long")
-@Tag("essential")
 class JavaScriptParametersTest {
     private static final Pattern SENDERS = Pattern.compile("executeJs|callJsFunction|setProperty(Json|Map|List|Bean)");
     private static final Set<String> PLAIN_TYPES =

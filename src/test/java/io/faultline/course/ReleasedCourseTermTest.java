@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// attempts.
 @NullMarked
 @Tag("long")
-@Tag("essential")
 class ReleasedCourseTermTest {
     private static final Path DATA = Path.of("src/test/resources/released/d440a997/data");
     private static final String CLASS_CODE = "BK2-VTV";

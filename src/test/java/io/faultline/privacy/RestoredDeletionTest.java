@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @NullMarked
+@Tag("long")
 class RestoredDeletionTest {
     @Test
     void aPendingDeletionGetsAnother24Hours(@TempDir Path folder) throws Exception {
