@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -103,7 +105,14 @@ class PostgresCommandsTest {
         succeeds("move-to-postgresql", "--data", data.path(), "--database", url);
         sql(url).execute("insert into shedlock values ('job', now(), now(), 'a server')");
         succeeds("backup", backup, "--database", url);
+        OffsetDateTime beforeRestore = OffsetDateTime.now(ZoneOffset.UTC);
         succeeds("restore", backup, "--data", back.path());
+
+        // A restore changes one value: the undo periods start again.
+        OffsetDateTime restarted = new JdbcTemplate(h2(back))
+                .queryForObject("select min(done_at) from undoable_action", OffsetDateTime.class);
+        assertThat(restarted).isAfter(beforeRestore);
+        new JdbcTemplate(memory).update("update undoable_action set done_at = ?", restarted);
 
         assertThat(new JdbcTemplate(h2(back)).queryForList("select * from shedlock"))
                 .isEmpty();
