@@ -253,7 +253,7 @@ public record FieldType<T>(
     }
 
     private static boolean readYesOrNo(YamlNode node) {
-        String text = node.text().toLowerCase(Locale.ROOT);
+        String text = node.text().toLowerCase(Locale.ROOT).replaceFirst("^\\$(?=true|false)", "");
         if (node.isText() && !List.of("yes", "no", "true", "false").contains(text)) {
             node.reportUnknown("The value", List.of("yes", "no", "unknown"));
         }

@@ -198,8 +198,9 @@ public final class QuantityParser {
             return value.signum() < 0 ? error(text, "is negative.") : number;
         }
         if (plain.matches("[1-9]\\d{0,2}[.,]\\d{3}")) {
-            return new Typed.Unclear<>(quote(text) + " is ambiguous. Enter " + plain.replaceAll("[.,]", "") + " or "
-                    + NUMBERS.shown(new BigDecimal(plain.replace(',', '.'))) + " as the number.");
+            return new Typed.Unclear<>(quote(text) + " is ambiguous. Enter " + plain.replaceAll("[.,]", "")
+                    + (kind == Kind.COUNT ? "" : " or " + NUMBERS.shown(new BigDecimal(plain.replace(',', '.'))))
+                    + " as the number.");
         }
         return unreadable(text);
     }

@@ -245,24 +245,28 @@ public record Scenario(
 
     /// Returns what was accepted with reservations, such as a processor model that is not recognized.
     public List<String> warnings() {
-        Stream<String> processors = Stream.concat(
-                        have.get(ScenarioField.PROCESSORS).orElse(List.of()).stream(),
-                        Stream.of(have, target.values())
-                                .flatMap(values -> values.get(ScenarioField.NEW_HOSTS).stream()))
-                .flatMap(processor -> processor.warning().stream());
         List<String> disabled = off();
         Stream<String> expired = exemptions.stream()
                 .filter(exemption -> !disabled.contains(exemption.rule()))
                 .map(exemption -> "The exception for " + exemption.rule() + " expired on "
                         + exemption.expires().orElseThrow() + ", so the rule applies again.");
         return Stream.of(
-                        processors,
+                        processorWarnings(),
                         expired,
                         target.warning(have, actual).stream(),
                         LinkSizing.peakContradiction(have).stream())
                 .flatMap(warnings -> warnings)
                 .distinct()
                 .toList();
+    }
+
+    /// Returns those of the [#warnings] that are about processor names.
+    public Stream<String> processorWarnings() {
+        return Stream.concat(
+                        have.get(ScenarioField.PROCESSORS).orElse(List.of()).stream(),
+                        Stream.of(have, target.values())
+                                .flatMap(values -> values.get(ScenarioField.NEW_HOSTS).stream()))
+                .flatMap(processor -> processor.warning().stream());
     }
 
     /// Returns whether a design keeps one of the largest hosts free of VMs. The current state runs them where they are.

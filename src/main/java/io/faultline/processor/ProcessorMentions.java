@@ -7,8 +7,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds everything in a text that identifies a processor: model numbers, versions, code names and vendors. A number
-/// counts as a model unless it is recognizable as something else, so no list of separators is needed.
+/// Finds everything in a text that identifies a processor: model numbers, versions, code names and vendors. Any number
+/// that could be a model counts, whatever separates it from the others.
 public final class ProcessorMentions {
     private static final Pattern SPECIFICATIONS = Pattern.compile("(?i)\\b(?:"
             + String.join(
@@ -17,15 +17,26 @@ public final class ProcessorMentions {
                     "\\d{1,3}[ -]?(?:cores?|threads?)",
                     "(?:ddr\\d|(?:fc)?lga|socket)[ -]?\\d{4}",
                     "(?:windows|server|ws) ?20[12]\\d",
+                    // A memory speed after the wattage, and a price
+                    "\\d{2,3}w, ?\\d\\d(?:00|33|66)",
+                    "\\d+ ?(?:eur|usd|gbp|chf)",
                     // Part numbers and server models
+
                     "p?\\d{5,6}-[a-z0]\\d\\d",
-                    "[rc]\\d{4}",
+                    "[rcs]\\d{4}",
                     "(?:s[rtdn]|rh)\\d{3,4}h? ?v\\d",
                     "x3\\d{3} m\\d")
             + ")\\b");
 
     private static final Pattern MODEL = Pattern.compile(
             "(?:\\be[357]|(?<!\\d))(\\d{4,5}|\\b[79](?:[a-z]\\d|\\d[a-z])\\d|model \\d+)([a-uw-z]{0,2})(?: ?v ?(\\d))?\\b");
+
+    /// The numbers of Xeon Scalable, Xeon 6, Xeon E3 to E7 and EPYC.
+    private static final Pattern SERVER_NUMBER =
+            Pattern.compile("[3-9][1-5]\\d\\d|(?:56|67|69|[1248][2468])\\d\\d|[789]\\w\\w[1-5]|model.*");
+
+    private static final Pattern PRODUCT_LINE = Pattern.compile(
+            "\\b(?:xeon|epyc|opteron|ryzen(?: \\d)?|threadripper|pro|bronze|silver|gold|platinum|[eiw]\\d|[delwx]) ?$");
 
     /// A second model that repeats only the end of the first: `6130/40`, `v3/4`, `Zen 2/3`.
     private static final Pattern SHORTENED =
@@ -43,11 +54,19 @@ public final class ProcessorMentions {
     /// Returns whether a text names more than one model, generation or vendor.
     public static boolean areSeveral(String text) {
         String words = ProcessorNames.informalWords(text);
-        List<MatchResult> models = MODEL.matcher(words).results().toList();
+        // Beside a known server processor, a number outside the server ranges belongs to other hardware.
+        boolean server = isServerProcessor(text);
+        List<MatchResult> models = MODEL.matcher(words)
+                .results()
+                .filter(model -> !server
+                        || SERVER_NUMBER.matcher(model.group(1)).matches()
+                        || PRODUCT_LINE.matcher(words).region(0, model.start(1)).find())
+                .toList();
         return differ(models.stream().map(model -> model.group(1) + model.group(2) + model.group(3)))
                 || differ(VERSION.matcher(words).results().map(version -> version.group(1)))
                 || differ(generations(words))
                 || ordinalsDiffer(words, models)
+                || (!server && listsServerProcessor(text))
                 || SHORTENED.matcher(withoutSpecifications(text)).find()
                 || (INTEL.matcher(words).find() && AMD.matcher(words).find());
     }
@@ -60,6 +79,18 @@ public final class ProcessorMentions {
     /// Returns `e5 2680 v4 14c` for `e5 2680 14c v4`.
     static String withVersionAtModel(String words) {
         return DETACHED_VERSION.matcher(words).replaceFirst("$1 $3$2");
+    }
+
+    /// `Skylake W-2145` is one workstation processor, but `Skylake and W-2145` also names a server generation.
+    private static boolean listsServerProcessor(String text) {
+        return Stream.of(text.split("[/+&>→,;]| (?:and|or|to|vs\\.?) ", 20))
+                .anyMatch(ProcessorMentions::isServerProcessor);
+    }
+
+    private static boolean isServerProcessor(String text) {
+        return ProcessorNames.interpret(text)
+                .filter(model -> !model.generation().isEmpty())
+                .isPresent();
     }
 
     /// Returns the generations that are named, and that of the model number.

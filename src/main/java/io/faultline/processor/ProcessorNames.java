@@ -19,6 +19,10 @@ public final class ProcessorNames {
     private static final Pattern QUANTITY = Pattern.compile("^\\d{1,2} ?x(?!eon|\\d) ?");
     private static final Pattern JOINED_BRAND = Pattern.compile("\\b(xeon|epyc|opteron)(?=\\w)");
 
+    /// A Xeon 6 is known by its number alone. With a tier before it, it would look like an older Xeon Scalable.
+    private static final Pattern XEON_6 =
+            Pattern.compile("\\b(?:(?:xeon|silver|gold|platinum) ?)*(6[579]\\d\\dp|67\\d\\de)\\b");
+
     private ProcessorNames() {}
 
     /// Returns the vendor and generation of a processor, or empty if not even the vendor is recognizable.
@@ -74,7 +78,8 @@ public final class ProcessorNames {
     }
 
     private static String modelWords(String text) {
-        return ProcessorMentions.withVersionAtModel(normalize(ProcessorMentions.withoutSpecifications(text)));
+        String words = normalize(ProcessorMentions.withoutSpecifications(text));
+        return ProcessorMentions.withVersionAtModel(XEON_6.matcher(words).replaceAll("xeon $1"));
     }
 
     /// Returns the words of a name without a leading quantity, and with the brand apart from the number.

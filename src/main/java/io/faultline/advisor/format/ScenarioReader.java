@@ -133,9 +133,13 @@ public final class ScenarioReader {
     }
 
     public static WindowsVersion windows(YamlNode node) {
-        String version = node.text()
+        String name = node.text()
                 .replaceAll("[\\h_-]", "")
                 .replaceFirst("(?i)^(?:WS|(?:Microsoft)?(?:Windows)?(?:Server)?)", "");
+        String version = name.replaceFirst("(?i)(?:Datacenter|Standard)$", "");
+        if (!version.equals(name)) {
+            node.warn(version + ", without the edition.", "State the edition with datacenterEdition.");
+        }
         for (WindowsVersion windows : WindowsVersion.values()) {
             if (windows.toString().equalsIgnoreCase(version)) {
                 return windows;

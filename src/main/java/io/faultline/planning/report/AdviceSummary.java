@@ -151,7 +151,11 @@ public final class AdviceSummary {
                         new DesignRisks(design).longInitialReplications()));
         list("Growth", Stream.of(new DesignAssumptions(design).growthSums()).filter(text -> !text.isEmpty()));
         list("Exceptions", EvidenceText.exceptions(design).stream());
-        list("Warnings", design.checks(CheckOutcome.WARNING).stream().map(Check::text));
+        list(
+                "Warnings",
+                Stream.concat(
+                        design.scenario().processorWarnings(),
+                        design.checks(CheckOutcome.WARNING).stream().map(Check::text)));
         Stream<String> brief = alternatives.stream()
                 .skip(explained)
                 .collect(Collectors.groupingBy(

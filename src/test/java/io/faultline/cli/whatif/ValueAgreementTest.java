@@ -12,6 +12,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.whatif.WhatIfRules;
 import io.faultline.planning.whatif.WhatIfTopic;
 import io.faultline.planning.whatif.WhatIfValues;
@@ -20,6 +21,7 @@ import io.faultline.planning.whatif.cpu.ProcessorEntry;
 import io.faultline.planning.whatif.recovery.RecoveryQuestion;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import io.faultline.testing.SharedAssessments;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -88,14 +90,16 @@ class ValueAgreementTest {
             // The name, with ~ where a clock speed may stand, its generation, and the short name of another model.
             String[] model = spellings
                     .pick(
-                            "Xeon Gold 6130~;Skylake;6430|Xeon Silver 4214R~;Cascade Lake;4410Y|Xeon E5-2680~ v4;Broadwell;v3|Xeon E5-2650~ V2;Ivy Bridge;2690|AMD EPYC 7F52~;Rome;73F3|Xeon X5650~;Westmere;E5520|Intel Ice Lake~;Ice Lake;Haswell")
+                            "Xeon Gold 6130~;Skylake;6430|Xeon Silver 4214R~;Cascade Lake;4410Y|Xeon E5-2680~ v4;Broadwell;v3|Xeon E5-2650~ V2;Ivy Bridge;2690|AMD EPYC 7F52~;Rome;73F3|Xeon X5650~;Westmere;E5520|Xeon 6 Performance 6515P~;Granite Rapids;6526Y|Xeon Gold 6767P~;Granite Rapids;6780E|Intel Ice Lake~;Ice Lake;Haswell")
                     .split(";", -1);
-            String name = spellings.pick("|2x |PowerEdge R7525 |SR650 V3 ")
+            String name = spellings.pick("|2x |PowerEdge R7525 |SR650 V3 |4XG7A63455 |Precision 7920 Rack, ")
                     + model[0].replace("~", spellings.pick("| 2.4GHz| @ 2,10 GHz| 2400 MHz"))
-                    + spellings.pick("|, 16C/32T| (150W) DDR4-2933| 10.4GT/s, 22M Cache| P02498-B21");
+                    + spellings.pick(
+                            "|, 16C/32T| (150W) DDR4-2933| 10.4GT/s, 22M Cache| P02498-B21|,155W,3200|, 2650 EUR|, S4520 SSD|, Broadcom 5720");
             String two = name
                     + spellings.pick("/| / | and | + | & |, | or | -> | und | ")
-                    + spellings.pick(model[2] + "|" + model[2] + "|EPYC 9354|Platinum 8580|Granite Rapids");
+                    + spellings.pick(model[2] + "|" + model[2]
+                            + "|EPYC 9354|Platinum 8580|Cooper Lake|or i7-12700|or W-2145|or E-2288G");
             if (!generations(name).equals(List.of(model[1], model[1], model[1]))) {
                 wrong.add(name + " gives " + generations(name));
             }
@@ -111,6 +115,10 @@ class ValueAgreementTest {
         assertThat(ScenarioField.all()).allSatisfy(field -> assertChoicesAreRead(field));
         assertThat(fromFile(ScenarioField.WINDOWS, "Windows Server 2012 R2")).contains(WindowsVersion.WS2012R2);
         assertThat(fromFile(ScenarioField.WINDOWS, "Windows Server 2019/2022")).isEmpty();
+        assertThat(fromFile(ScenarioField.WINDOWS, "2022 Standard"))
+                .as("The edition gets a warning")
+                .isEmpty();
+        assertThat(fromFile(ScenarioField.DOMAIN, "$True")).contains(true);
         assertThat(fromFile(ScenarioField.REPLICATION_FREQUENCY, "300")).contains(Duration.ofMinutes(5));
         assertThat(fromFile(ScenarioField.REPLICATION_FREQUENCY, "5")).isEmpty();
     }
@@ -121,6 +129,7 @@ class ValueAgreementTest {
         "QUORUM, windows, Windows Server 2012 R2, 2012R2, 2012 R3",
         "CPU, windows, WS2019, 2019, 2019 # 2022",
         "QUORUM, witness, NodeAndDiskMajority, disk, DiskOnly",
+        "CPU, windows, Microsoft Windows Server 2019 Datacenter, 2019, Datacenter",
         "CPU, mode, Enabled, on, maybe",
         "QUORUM, storage, Storage Spaces Direct, s2d, Storage Spaces",
         "QUORUM, nodes, 4 nodes, 4, 4 cores",
@@ -148,6 +157,16 @@ class ValueAgreementTest {
                 .extracting(Problem::line)
                 .containsExactly(3, 3, 4);
         assertThat(ScenarioReader.warnings("s.yaml", ScenarioText.of(scenario))).isEmpty();
+    }
+
+    @Test
+    void theSummaryKeepsTheWarningAboutAPartlyReadProcessor() {
+        Scenario scenario = Scenario.of(
+                "s.yaml",
+                "format: faultline/scenario/1\nneeds: { plannedHostMaintenance: yes }\nhave: { processors: Gold 6148/6248 }");
+
+        assertThat(AdviceSummary.write(SharedAssessments.of(scenario)))
+                .containsIgnoringWhitespaces("names several processors");
     }
 
     private static <T> void assertChoicesAreRead(ScenarioField<T> field) {

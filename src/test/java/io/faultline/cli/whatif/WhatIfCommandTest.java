@@ -259,7 +259,7 @@ class WhatIfCommandTest {
 
     @Test
     void anUnreadProcessorIsInTheHeadline() {
-        assertThat(headline(whatIf("cpu \"Gold 6130\" \"Gold 6140\" \"Gold 6130/6430\"")))
-                .contains("names several processors");
+        assertThat(headline(whatIf("cpu \"Gold 6130\" \"Gold 6140\" \"Gold 6130/6430\" Pentagon")))
+                .contains("names several processors", "Pentagon");
     }
 }

@@ -34,7 +34,8 @@ final class ProcessorHeadline {
 
     String write() {
         return matrix.processors().size() > 1 && !entered.unreadable().isEmpty()
-                ? answer() + " Left out: " + entered.unreadable().getFirst().message()
+                ? answer() + " Left out: "
+                        + entered.unreadable().stream().map(Problem::message).collect(Collectors.joining(" "))
                 : answer();
     }
 

@@ -51,7 +51,7 @@ final class ProcessorList extends Div {
                     .map(HostProcessor::recognized)
                     .orElse(null));
             field.setErrorMessage(
-                    problem.map(each -> "Not recognized. " + each.maybe()).orElse(""));
+                    problem.map(each -> "Left out. " + each.maybe()).orElse(""));
             field.setInvalid(problem.isPresent());
         }
     }
