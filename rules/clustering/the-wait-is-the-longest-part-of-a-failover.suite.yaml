@@ -4,20 +4,20 @@ reports:
     needs: { unplannedHostFailure: { rto: 2m } }
     says: 'adds 240 s to each failover'
   - case: exactly the best case
-    needs: { unplannedHostFailure: { rto: 55s } }
+    needs: { unplannedHostFailure: { rto: 65s } }
     have: { guestBoot: 45s }
   - case: just below the default
-    needs: { unplannedHostFailure: { rto: 294s } }
+    needs: { unplannedHostFailure: { rto: 304s } }
     have: { guestBoot: 45s }
   - case: a stretch cluster
     needs: { siteDisaster: { rto: 5m } }
     have: { stretched: yes }
 silent:
   - case: below the best case
-    needs: { unplannedHostFailure: { rto: 54s } }
+    needs: { unplannedHostFailure: { rto: 64s } }
     have: { guestBoot: 45s }
   - case: the default is enough
-    needs: { unplannedHostFailure: { rto: 295s } }
+    needs: { unplannedHostFailure: { rto: 305s } }
     have: { guestBoot: 45s }
   - case: no wait before 2016
     needs: { unplannedHostFailure: { rto: 2m } }

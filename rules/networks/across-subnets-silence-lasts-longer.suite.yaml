@@ -4,20 +4,23 @@ reports:
     needs: { unplannedHostFailure: yes }
     have: { windows: 2012R2, stretched: yes }
     says: 'after 20 s'
-  - case: the version is not known
+  - case: 2016
     needs: { unplannedHostFailure: yes }
-    have: { stretched: yes }
+    have: { windows: 2016, stretched: yes }
     says: '10 s longer'
 silent:
+  - case: 2019
+    needs: { unplannedHostFailure: yes }
+    have: { windows: 2019, stretched: yes }
   - case: 2012
     needs: { unplannedHostFailure: yes }
     have: { windows: 2012, stretched: yes }
   - case: one site
     needs: { unplannedHostFailure: yes }
-    have: { windows: 2022, stretched: no, witness: yes }
+    have: { windows: 2016, stretched: no, witness: yes }
   - case: not specified
     needs: { unplannedHostFailure: yes }
-    have: { windows: 2022 }
+    have: { windows: 2016 }
   - case: only other requirements are selected
     needs: { plannedHostMaintenance: yes, siteDisaster: yes, noExternalSan: yes, storageMoveWithoutDowntime: yes }
-    have: { windows: 2022, stretched: yes }
+    have: { windows: 2016, stretched: yes }

@@ -3,10 +3,10 @@ reports:
   - case: two minutes
     needs: { unplannedHostFailure: { rto: 2m } }
   - case: just the best
-    needs: { unplannedHostFailure: { rto: 55s } }
+    needs: { unplannedHostFailure: { rto: 65s } }
     have: { guestBoot: 45s }
   - case: just below the default
-    needs: { unplannedHostFailure: { rto: 294s } }
+    needs: { unplannedHostFailure: { rto: 304s } }
     have: { guestBoot: 45s }
   - case: a stretch cluster
     needs: { siteDisaster: { rto: 2m } }
@@ -14,10 +14,10 @@ reports:
     says: 'Site failure'
 silent:
   - case: less than the best
-    needs: { unplannedHostFailure: { rto: 54s } }
+    needs: { unplannedHostFailure: { rto: 64s } }
     have: { guestBoot: 45s }
   - case: the default is enough
-    needs: { unplannedHostFailure: { rto: 295s } }
+    needs: { unplannedHostFailure: { rto: 305s } }
     have: { guestBoot: 45s }
   - case: only an RPO
     needs: { unplannedHostFailure: { rpo: 2m } }

@@ -11,7 +11,7 @@ reports:
     have: { secondSite: yes }
 silent:
   - case: exactly detection plus boot
-    needs: { unplannedHostFailure: { rto: 55s }, plannedHostMaintenance: { rto: 0s } }
+    needs: { unplannedHostFailure: { rto: 65s }, plannedHostMaintenance: { rto: 0s } }
     have: { guestBoot: 45s, decision: 10s }
   - case: no target
     needs: { unplannedHostFailure: yes }

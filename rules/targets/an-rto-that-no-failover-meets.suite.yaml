@@ -1,11 +1,11 @@
 rule: TG-011
 reports:
   - case: just too short
-    needs: { unplannedHostFailure: { rto: 54s } }
+    needs: { unplannedHostFailure: { rto: 64s } }
     have: { guestBoot: 45s }
 silent:
   - case: just the best
-    needs: { unplannedHostFailure: { rto: 55s } }
+    needs: { unplannedHostFailure: { rto: 65s } }
     have: { guestBoot: 45s }
   - case: only an RPO
     needs: { unplannedHostFailure: { rpo: 5s } }
@@ -14,5 +14,5 @@ silent:
   - case: site target with a host requirement
     needs: { unplannedHostFailure: yes, siteDisaster: { rto: 5s } }
   - case: a cluster meets the RTO and a manual failover does not
-    needs: { unplannedHostFailure: { rto: 60s } }
+    needs: { unplannedHostFailure: { rto: 70s } }
     have: { guestBoot: 45s, decision: 10m }

@@ -7,12 +7,12 @@
 format: faultline/ledger/1
 behaviours:
   - id: heartbeat.detection
-    behaviour: An unreachable host is detected after the heartbeat delay × threshold has elapsed (10 s by default).
+    behaviour: An unreachable host is detected after the heartbeat delay × threshold has elapsed (by default 20 s from Windows Server 2019, and 10 s on 2012 R2 and 2016).
     status: modelled
     versions: [2012R2, 2016, 2019, 2022, 2025]
     fact: 02_heartbeat_failover/Heartbeat defaults
     test: io.faultline.simulation.cluster.MembershipTest#aSilentHostIsNoticedAfterDelayTimesThreshold
-    note: Successful heartbeats are not simulated individually. A broken link starts a single timer.
+    note: Successful heartbeats are not simulated individually. A broken link starts a single timer. Recorded outputs show a SameSubnetThreshold of 20, while Microsoft's support article says 10 and names no version. The change with 2019 is inferred. Content before rules 7 keeps 10.
 
   - id: heartbeat.single-network
     behaviour: A node is reachable as long as one cluster network works in both directions. Traffic between subnets is routed. Route history and per-network events are not simulated.
@@ -147,7 +147,7 @@ behaviours:
     note: Guests on a hung host are assumed to be frozen.
 
   - id: failover.total-time
-    behaviour: "After a power loss, a VM's downtime is the sum of failure detection, the resiliency period and the guest boot time: 4 min 55 s with default settings and a 45 s boot."
+    behaviour: "After a power loss, a VM's downtime is the sum of failure detection, the resiliency period and the guest boot time: 5 min 5 s with default settings and a 45 s boot."
     status: modelled
     versions: [2016, 2019, 2022, 2025]
     fact: 02_heartbeat_failover/total after a power cut, defaults
@@ -368,7 +368,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 01_quorum/Start-ClusterNode -ForceQuorum (/FQ, -FixQuorum)
     test: io.faultline.simulation.cluster.QuorumArbitrationTest#aForcedNodeFormsTheClusterAloneAndTheOthersJoinIt
-    note: The simulator has a single cluster configuration, so nothing is copied to joining nodes. Either option can be applied to a waiting node without first stopping its Cluster service.
+    note: The simulator has a single cluster configuration, so no change is lost, and the command warns of that. Either option can be applied to a waiting node without first stopping its Cluster service.
 
   - id: quorum.partition
     behaviour: A network failure between nodes partitions the cluster. The partition with the majority keeps running, and the Cluster service stops in the others.
@@ -617,7 +617,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 06_live_migration/blackout
     test: io.faultline.simulation.migration.LongPauseTest#sessionsAreResetWhenThePauseIsLongerThanATcpConnectionWaits
-    note: "Sessions are assumed to reset after 20 s (five TCP retransmissions). Application timeouts are often shorter. guestHeartbeat sets the guest cluster's tolerance: the default is 10 s since Windows Server 2016, and 20 s is recommended. The guest cluster's response is not simulated. Only live migration blackouts are considered."
+    note: "Sessions are assumed to reset after 20 s (five TCP retransmissions). Application timeouts are often shorter. guestHeartbeat sets the guest cluster's tolerance: 20 s is recommended, and is the default from Windows Server 2019. The guest cluster's response is not simulated. Only live migration blackouts are considered."
 
   - id: migration.performance-option
     behaviour: The default performance option, Compression, uses processor time to send less data. TCP/IP sends memory uncompressed. SMB can use RDMA and several networks at once.
@@ -1045,7 +1045,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 09_cmdlets/Get-ClusterResource
     test: io.faultline.console.cmdlet.host.ClusterScriptsTest#propertiesFollowFailures
-    note: Fixed timeouts do not affect the simulation. A role's StatusInformation reports only a queued move, Unmonitored and the guest's heartbeat. A node's State shows Isolated and Quarantined as Failover Cluster Manager does; on Windows, test StatusInformation.
+    note: Fixed timeouts do not affect the simulation. A role's StatusInformation reports only a queued move, Unmonitored and the guest's heartbeat. Isolated, Quarantined and Unmonitored are values of StatusInformation. That State is then Down for a node and Online for a role is inferred.
 
   - id: cluster.wmi-classes
     behaviour: The MSCluster WMI classes describe the cluster and its nodes, groups, resources, networks and volumes.
@@ -1143,11 +1143,11 @@ behaviours:
     note: See cluster.several.
 
   - id: membership.remove-cluster
-    behaviour: A cluster can be destroyed when it has no roles and every node is responding. Its disks remain shared.
+    behaviour: A cluster can be destroyed when it has no roles, no VM uses its CSVs, and every node is responding. Its disks remain shared.
     status: simplified
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 02_heartbeat_failover/rolling upgrade
-    test: io.faultline.simulation.cluster.MembershipChangeTest#aClusterEndsAndIsMadeAgainWithItsDisksAndRoles
+    test: io.faultline.simulation.cluster.MembershipChangeTest#aClusterIsMadeAgainWithItsDisksOnceNoVmUsesThem
     note: That roles block the removal is assumed. A new cluster immediately takes over the old cluster's Cluster Shared Volumes unless you specify -NoStorage.
 
   - id: membership.roles
@@ -1188,7 +1188,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 03_csv/available storage
     test: io.faultline.rehearsal.ClusterDiskScriptsTest#aHostThatIsNotConnectedKeepsTheDiskOutOfTheCluster
-    note: Each SAN is a single iSCSI target. It needs a portal and the MSiSCSI service only if its blueprint names a portal. CHAP and MPIO are not simulated. Connections and a started service survive a restart.
+    note: Each SAN is a single iSCSI target. It needs a portal and the MSiSCSI service only if its blueprint names a portal. CHAP and MPIO are not simulated. Only a persistent connection survives a restart; a started service does too. Recorded connections are not persistent by default, although the sample in Microsoft's reference is.
 
   - id: network.adapter
     behaviour: A disabled network adapter carries no traffic until it is enabled.
@@ -1260,7 +1260,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 02_heartbeat_failover/network roles
     test: io.faultline.rehearsal.WiringScriptsTest#theClusterNetworkWithTheDefaultGatewayServesClientsToo
-    note: The first cluster network has the default gateway and must keep its role. The role and name of other networks can be changed, and setting the role to None excludes a network from live migration. A network that a blueprint reserves for migration shows None and still carries live migrations, and Get-ClusterNetwork warns of this. Clusters that share a network share its role and name.
+    note: The first cluster network has the default gateway and must keep its role. The role and name of other networks can be changed, and setting the role to None excludes a network from live migration. A network that a blueprint reserves for migration shows None and still carries live migrations, and Get-ClusterNetwork warns of this. Each cluster has its own role and name for a network; if several use it, the map shows the initial ones.
 
   - id: network.metric
     behaviour: Get-ClusterNetwork shows the metric of each network. The cluster prefers the lowest metric.
@@ -1448,7 +1448,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: "06_live_migration/authentication"
     test: io.faultline.rehearsal.MigrationLogonScriptsTest#aRemoteSessionIsTheLastStop
-    note: There is one administrator and one domain, contoso.com. The name ADMIN01 is specific to this simulator. On ADMIN01, a name that fits a VM and its replica is refused (older labs only warn), a cmdlet without a computer name or VM targets the first host, and cmdlets that list VMs, hosts or logs query all hosts. Cluster and Storage cmdlets run there as on a node, whereas Windows needs -Cluster or -CimSession. ADMIN01 reaches every running host; a host reaches those that answer its ping.
+    note: There is one administrator and one domain, contoso.com. The name ADMIN01 is specific to this simulator. On ADMIN01, a name that fits a VM and its replica is refused (older labs only warn), a cmdlet without a computer name or VM targets the first host, and cmdlets that list VMs, hosts or logs query all hosts. Cluster and Storage cmdlets run there as on a node, whereas Windows needs -Cluster or -CimSession. The console says so once. ADMIN01 reaches every running host; a host reaches those that answer its ping.
 
   - id: migration.one-cluster
     behaviour: No delegation is required between nodes of the same cluster, so drains and role moves never fail with 0x8009030E.
@@ -1542,7 +1542,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: "06_live_migration/shared-nothing"
     test: io.faultline.rehearsal.ExportVmScriptsTest#anExportIsImportedOnAnotherHostOnceTheOriginalIsOff
-    note: A VM can have one export at a time. It is registered in place, keeps its ID and replaces the original. This behavior is assumed.
+    note: An export is registered in place and keeps its ID. It replaces an original that still exists, with a warning. It cannot be copied or moved.
 
   - id: migration.storage
     behaviour: Storage migration moves the disks of a running VM to another volume. The disks are copied once while new writes go to both volumes. If it fails, the VM stays on the source volume.
@@ -1573,7 +1573,7 @@ behaviours:
     versions: [2012, 2012R2, 2016, 2019, 2022, 2025]
     fact: 09_cmdlets/Checkpoint-VM
     test: io.faultline.console.cmdlet.vm.CheckpointCmdletsTest#aForgottenCheckpointFillsTheVolumeAndStopsItsVms
-    note: It grows by all new guest writes, in steps of 5% of the disk size. Checkpoints form a single chain without branches. A merge waits while its host or volume is unavailable. Standard checkpoints and those of saved VMs include the memory. A production checkpoint never falls back to a standard one.
+    note: It grows by all new guest writes, in steps of 5% of the disk size. Applying one restores the virtual hardware. Checkpoints form a single chain without branches. A merge waits while its host or volume is unavailable. Standard checkpoints and those of saved VMs include the memory. A production checkpoint never falls back to a standard one.
 
   - id: vm.pause
     behaviour: A manually paused VM keeps its memory, and its role stays Online. It cannot be live migrated and is not restarted while its host is running.
@@ -1991,6 +1991,14 @@ behaviours:
     fact: 10_events/Hyper-V Replica
     test: io.faultline.rehearsal.ReplicaAdministrationTest#resumingRetriesAFailedCycleAtOnce
     note: Between retries, the state stays Replicating and the health is Critical. Windows can show the state Error, and the console warns of that.
+
+  - id: replica.moves
+    behaviour: A primary finds a replica that has moved only through its Replica Broker, or after it is given the name of the new server.
+    status: modelled
+    versions: [2012R2, 2016, 2019, 2022, 2025]
+    fact: 13_replica_depth/Clusters and moves
+    test: io.faultline.console.windows.DocumentedRulesTest#holds
+    note: A VM and its replica have the same ID, so they cannot be on one host.
 
   - id: replica.seed
     behaviour: After Enable-VMReplication -AsReplica on an existing copy, initial replication sends only the differences.

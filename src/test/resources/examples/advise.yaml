@@ -1,7 +1,7 @@
 format: faultline/scenario/1
 name: A host dies at night
 needs:
-  unplannedHostFailure: { rpo: 0s, rto: 5m }
+  unplannedHostFailure: { rpo: 0s, rto: 10m }
 have:
   windows: 2022
   hosts: 2

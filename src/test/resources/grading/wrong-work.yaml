@@ -5,7 +5,7 @@
   loses: failed-over vm-owners
   script:
     - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
-    - Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget
+    - Connect-IscsiTarget -NodeAddress iqn.2012-09.com.contoso:SAN1 -IsPersistent $true -CimSession {{plan.disk}}
     - New-Cluster -Name CLU1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
     - Get-ClusterAvailableDisk | Add-ClusterDisk
     - Add-ClusterSharedVolume -Name '{{lun.large}}'
@@ -25,7 +25,7 @@
   loses: volume
   script:
     - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
-    - Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget
+    - Connect-IscsiTarget -NodeAddress iqn.2012-09.com.contoso:SAN1 -IsPersistent $true -CimSession {{plan.disk}}
     - New-Cluster -Name CLU1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
     - Get-ClusterAvailableDisk | Add-ClusterDisk
     - Add-ClusterSharedVolume -Name '{{lun.large}}'
@@ -46,7 +46,7 @@
   loses: priority failed-over vm-restart
   script:
     - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
-    - Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget
+    - Connect-IscsiTarget -NodeAddress iqn.2012-09.com.contoso:SAN1 -IsPersistent $true -CimSession {{plan.disk}}
     - New-Cluster -Name CLU1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
     - Get-ClusterAvailableDisk | Add-ClusterDisk
     - Add-ClusterSharedVolume -Name '{{lun.large}}'
@@ -140,11 +140,11 @@
   seed: 1
   loses: drive
   script:
-    - Set-PhysicalDisk HV02-4 -Usage Retired
+    - Get-PhysicalDisk -DeviceNumber 2004 | Set-PhysicalDisk -Usage Retired
     - settle
-    - Set-PhysicalDisk {{slow.drive}} -Usage Retired
+    - +2s Get-PhysicalDisk | Where-Object OperationalStatus -eq 'Abnormal Latency' -OutVariable slow | Set-PhysicalDisk -Usage Retired
     - settle
-    - Remove-PhysicalDisk {{slow.drive}}
+    - Remove-PhysicalDisk $slow
     - +10s
     - Invoke-Fault -Drive {{slow.next}} -Condition Pulled
     - settle
@@ -153,9 +153,9 @@
   seed: 1
   loses: node-active
   script:
-    - Set-PhysicalDisk {{slow.drive}} -Usage Retired
+    - +2s Get-PhysicalDisk | Where-Object OperationalStatus -eq 'Abnormal Latency' -OutVariable slow | Set-PhysicalDisk -Usage Retired
     - settle
-    - Remove-PhysicalDisk {{slow.drive}}
+    - Remove-PhysicalDisk $slow
     - +10s
     - Invoke-Fault -Drive {{slow.next}} -Condition Pulled
     - settle
@@ -167,9 +167,9 @@
   loses: vm-clustered
   script:
     - Remove-ClusterGroup SQL01 -RemoveResources -Force
-    - Set-PhysicalDisk {{slow.drive}} -Usage Retired
+    - +2s Get-PhysicalDisk | Where-Object OperationalStatus -eq 'Abnormal Latency' -OutVariable slow | Set-PhysicalDisk -Usage Retired
     - settle
-    - Remove-PhysicalDisk {{slow.drive}}
+    - Remove-PhysicalDisk $slow
     - +10s
     - Invoke-Fault -Drive {{slow.next}} -Condition Pulled
     - settle

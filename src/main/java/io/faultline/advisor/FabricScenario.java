@@ -176,7 +176,7 @@ final class FabricScenario {
     /// Those that carry heartbeats and reach every node.
     private int networks(Cluster of) {
         return (int) state.networks().stream()
-                .filter(network -> network.usedByCluster()
+                .filter(network -> network.in(of.id()).usedByCluster()
                         && of.nodes().stream()
                                 .allMatch(node ->
                                         state.host(node).nicOn(network.id()).isPresent()))

@@ -1,5 +1,6 @@
 package io.faultline.blueprint;
 
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.source.Problem;
@@ -44,7 +45,12 @@ public record Blueprint(
     ///
     /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line
     public static Blueprint read(String file, String text, List<Replacement> replaced) {
-        return Yaml.readLarge(file, text, replaced, Blueprint::of);
+        return read(file, text, replaced, RulesLevel.V5);
+    }
+
+    /// Reads the blueprint of a lab, script or sandbox, whose level applies unless the text has its own `rules`.
+    public static Blueprint read(String file, String text, List<Replacement> replaced, RulesLevel inherited) {
+        return Yaml.readLarge(file, text, replaced, root -> of(root, List.of(), inherited));
     }
 
     /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line
@@ -54,11 +60,11 @@ public record Blueprint(
 
     /// A blueprint inside another file. Problems are reported to that file: end with [YamlNode#check].
     public static Blueprint of(YamlNode root) {
-        return of(root, List.of());
+        return of(root, List.of(), RulesLevel.V5);
     }
 
     /// @param besides keys of the same map that are somebody else's
-    static Blueprint of(YamlNode root, List<String> besides) {
-        return new BlueprintReader(root, besides).read();
+    public static Blueprint of(YamlNode root, List<String> besides, RulesLevel inherited) {
+        return new BlueprintReader(root, besides, inherited).read();
     }
 }

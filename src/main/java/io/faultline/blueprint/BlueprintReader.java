@@ -1,6 +1,7 @@
 package io.faultline.blueprint;
 
 import io.faultline.copying.MigrationPolicy;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.host.ClusterAccount;
 import io.faultline.fabric.host.Directory;
@@ -28,17 +29,23 @@ final class BlueprintReader {
     private final Draft draft;
 
     /// @param besides keys of the same map that are somebody else's
-    BlueprintReader(YamlNode root, List<String> besides) {
+    BlueprintReader(YamlNode root, List<String> besides, RulesLevel inherited) {
         this.root = root;
-        root.onlyKeys(Stream.concat(Keys.ROOT.stream(), besides.stream()).toList());
+        root.onlyKeys(
+                Stream.concat(Keys.ROOT.stream(), besides.stream()).distinct().toList());
         Optional<YamlNode> defaults = root.optional("defaults");
         defaults.ifPresent(d -> d.onlyKeys(Keys.DEFAULTS));
         this.draft = new Draft(
+                rules(root).orElse(inherited),
                 root.optional("windows")
                         .map(n -> Fields.word(n, WindowsVersion.class))
                         .orElse(WindowsVersion.WS2025),
                 defaults.flatMap(d -> d.optional("host")).map(d -> d.onlyKeys(Keys.HOST_DEFAULTS)),
                 defaults.flatMap(d -> d.optional("vm")).map(d -> d.onlyKeys(Keys.VM_DEFAULTS)));
+    }
+
+    static Optional<RulesLevel> rules(YamlNode root) {
+        return root.optional("rules").map(rules -> RulesLevel.of(rules.number(1, RulesLevel.CURRENT.number())));
     }
 
     Blueprint read() {
@@ -68,6 +75,7 @@ final class BlueprintReader {
                 List.of(),
                 1,
                 policy);
+        state = state.withMaintenance(state.maintenance().with(draft.rules));
         state = StorageReader.unlistRawDisks(state.withStorage(draft.storage));
         state = azure.open(state.withReplicas(
                 state.replicas().with(state.replicas().ground().with(startsAt))));

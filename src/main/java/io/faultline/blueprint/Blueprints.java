@@ -1,5 +1,6 @@
 package io.faultline.blueprint;
 
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.host.Directory;
 import io.faultline.source.Nearest;
 import io.faultline.source.Problem;
@@ -37,12 +38,15 @@ public final class Blueprints {
 
     /// @throws ProblemException when no such blueprint comes with the program
     public static Blueprint shipped(String name) {
-        return BY_FILE.computeIfAbsent(FOLDER + name + ".yaml", file -> Blueprint.read(file, text(name)));
+        return forScript(name, true, RulesLevel.V5);
     }
 
-    /// Returns the blueprint of [#textForReference].
-    static Blueprint forReference(String name) {
-        return BY_FILE.computeIfAbsent(name + ".yaml", file -> Blueprint.read(file, textForReference(name)));
+    /// Returns the blueprint that a script names. Outside strict mode, that is the one of [#textForReference].
+    static Blueprint forScript(String name, boolean strict, RulesLevel rules) {
+        String file = (strict ? FOLDER : "") + name + ".yaml";
+        return BY_FILE.computeIfAbsent(
+                file + rules,
+                _ -> Blueprint.read(file, strict ? text(name) : textForReference(name), List.of(), rules));
     }
 
     /// Returns the text for a lab or script that refers to the blueprint by name. It also accepts unlisted witness

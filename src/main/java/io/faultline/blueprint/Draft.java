@@ -3,6 +3,7 @@ package io.faultline.blueprint;
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.NetworkId;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.SiteId;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.VolumeId;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// A fabric while it is being read. The readers fill it in the order in which things refer to each other: sites,
 /// networks, clusters with their nodes, standalone hosts, storage, VMs.
 final class Draft {
+    final RulesLevel rules;
     final WindowsVersion windows;
     final Optional<YamlNode> hostDefaults;
     final Optional<YamlNode> vmDefaults;
@@ -72,7 +74,8 @@ final class Draft {
 
     LocalStorage storage = LocalStorage.NONE;
 
-    Draft(WindowsVersion windows, Optional<YamlNode> hostDefaults, Optional<YamlNode> vmDefaults) {
+    Draft(RulesLevel rules, WindowsVersion windows, Optional<YamlNode> hostDefaults, Optional<YamlNode> vmDefaults) {
+        this.rules = rules;
         this.windows = windows;
         this.hostDefaults = hostDefaults;
         this.vmDefaults = vmDefaults;

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 final class Keys {
     static final List<String> ROOT = List.of(
             "title",
+            "rules",
             "windows",
             "seed",
             "startsAt",

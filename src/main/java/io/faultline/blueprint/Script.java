@@ -1,5 +1,6 @@
 package io.faultline.blueprint;
 
+import io.faultline.fabric.RulesLevel;
 import io.faultline.kernel.SimTime;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -16,7 +17,7 @@ import java.util.Optional;
 /// @param seed  for this run
 /// @param until when the run ends whatever the lines say; empty when the last line ends it
 /// @param strict whether names and paths that do not exist or are ambiguous are refused instead of causing a warning
-/// @param legacy whether the file lacks `rules: 6`, so that forms of earlier releases keep their results
+/// @param rules the level of its console, and of a blueprint that has none
 /// @param input the answers to `Read-Host`, in order
 public record Script(
         Blueprint blueprint,
@@ -24,14 +25,13 @@ public record Script(
         Optional<SimTime> until,
         List<ScriptLine> lines,
         boolean strict,
-        boolean legacy,
+        RulesLevel rules,
         List<String> input) {
     /// Keys of a file whose blueprint is elsewhere.
     static final List<String> KEYS =
             List.of("title", "blueprint", "script", "seed", "until", "strict", "rules", "input");
     /// Keys of ours where the blueprint's own stand beside them.
     static final List<String> BESIDES = List.of("script", "until", "strict", "rules", "input");
-    private static final int CURRENT_RULES = 6;
 
     /// Just below the range of [SimTime], so that one more wait cannot overflow it.
     private static final SimTime LATEST_END = SimTime.ZERO.plus(Duration.ofDays(290_000L * 365));
@@ -41,12 +41,12 @@ public record Script(
     }
 
     public Script(Blueprint blueprint, long seed, Optional<SimTime> until, List<ScriptLine> lines) {
-        this(blueprint, seed, until, lines, false, true, List.of());
+        this(blueprint, seed, until, lines, false, RulesLevel.V5, List.of());
     }
 
     /// Returns the same script with another seed and end.
     public Script with(long otherSeed, Optional<SimTime> end) {
-        return new Script(blueprint, otherSeed, end, lines, strict, legacy, input);
+        return new Script(blueprint, otherSeed, end, lines, strict, rules, input);
     }
 
     /// @throws ProblemException with all that is wrong, each with its line
@@ -93,19 +93,16 @@ public record Script(
                 .toList();
         Optional<SimTime> until = root.optional("until").map(n -> SimTime.ZERO.plus(n.duration()));
         boolean strict = root.optional("strict").map(YamlNode::bool).orElse(false);
-        boolean legacy = root.optional("rules")
-                        .map(rules -> rules.number(1, CURRENT_RULES))
-                        .orElse(1L)
-                < CURRENT_RULES;
+        RulesLevel rules = BlueprintReader.rules(root).orElse(RulesLevel.V5);
         Blueprint blueprint = root.has("blueprint")
-                ? BlueprintSource.read(root.onlyKeys(KEYS).required("blueprint"), folder, strict)
-                : Blueprint.of(root, BESIDES);
+                ? BlueprintSource.read(root.onlyKeys(KEYS).required("blueprint"), folder, strict, rules)
+                : Blueprint.of(root, BESIDES, rules);
         long seed = root.optional("seed").map(YamlNode::number).orElse(blueprint.seed());
 
         List<String> input = root.optional("input").map(YamlNode::list).orElse(List.of()).stream()
                 .map(YamlNode::text)
                 .toList();
-        return new Script(blueprint, seed, until, lines, strict, legacy, input);
+        return new Script(blueprint, seed, until, lines, strict, rules, input);
     }
 
     private static Path folder(Path file) {

@@ -78,8 +78,11 @@ public final class AddedResources {
     public static Optional<Network> network(FabricState state, ResourceSettings address) {
         String named = address.get(PrivateProperty.NETWORK);
         return state.networks().stream()
-                .filter(network ->
-                        named.isEmpty() ? network.holds(address.get(PrivateProperty.ADDRESS)) : network.isCalled(named))
+                .filter(network -> named.isEmpty()
+                        ? network.holds(address.get(PrivateProperty.ADDRESS))
+                        : network.isCalled(named)
+                                || network.byCluster().stream()
+                                        .anyMatch(use -> use.name().equalsIgnoreCase(named)))
                 .findFirst();
     }
 

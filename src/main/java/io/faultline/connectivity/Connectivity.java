@@ -197,7 +197,8 @@ public final class Connectivity {
         Host peer = state.host(other);
         List<NetworkId> both = new ArrayList<>();
         for (Nic nic : state.host(one).nics()) {
-            if (isForCluster(state, nic) && peer.nicOn(nic.network()).isPresent()) {
+            if (state.network(nic.network(), one).usedByCluster()
+                    && peer.nicOn(nic.network()).isPresent()) {
                 both.add(nic.network());
             }
         }
@@ -206,14 +207,10 @@ public final class Connectivity {
 
     private static boolean isOnClusterNetwork(FabricState state, HostId host) {
         for (Nic nic : state.host(host).nics()) {
-            if (isForCluster(state, nic) && carries(state, host, nic.network())) {
+            if (state.network(nic.network(), host).usedByCluster() && carries(state, host, nic.network())) {
                 return true;
             }
         }
         return false;
-    }
-
-    private static boolean isForCluster(FabricState state, Nic nic) {
-        return state.networks().get(nic.network().index()).usedByCluster();
     }
 }

@@ -76,7 +76,8 @@ public final class MigrationNetworks {
                 all.add(network.id());
             }
         }
-        all.removeIf(id -> !told.allows(state.network(id)) || state.network(id).isDisabledForCluster());
+        all.removeIf(id -> !told.allows(state.network(id))
+                || state.network(id).in(cluster.id()).isDisabledForCluster());
         return all;
     }
 

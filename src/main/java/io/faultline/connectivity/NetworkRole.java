@@ -34,7 +34,7 @@ public enum NetworkRole {
     public static boolean hasGateway(FabricState state, Network network) {
         Optional<Network> first =
                 state.networks().stream().filter(Network::initialClusterUse).findFirst();
-        return first.filter(network::equals).isPresent();
+        return first.map(Network::id).filter(network.id()::equals).isPresent();
     }
 
     /// Returns the value of the Role property: 0, 1 or 3.

@@ -5,6 +5,7 @@ import io.faultline.fabric.host.Host;
 import io.faultline.fabric.host.HyperV;
 import io.faultline.fabric.replica.ReplicaServer;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import java.util.List;
 
 /// On which TCP ports a computer that answers takes connections. What a guest serves is not told: it takes all.
@@ -37,12 +38,13 @@ public final class Ports {
         HyperV hyperV = host.software().hyperV();
         ReplicaServer replicas = state.replicas().ground().server(host.id());
         boolean replica = replicas.enabled()
-                && (port == replicas.httpPort() && replicas.httpOpen()
-                        || port == replicas.httpsPort() && replicas.httpsOpen());
+                && (port == replicas.httpPort() && new HostFirewall(state, replicas.host()).allowsReplication(false)
+                        || port == replicas.httpsPort()
+                                && new HostFirewall(state, replicas.host()).allowsReplication(true));
         return switch (port) {
             case CLUSTER -> host.node() != null && host.node().isMember();
             case MIGRATION ->
-                hyperV.migrationPort()
+                new HostFirewall(state, host.id()).allowsMigration()
                         && (host.node() != null || hyperV.migration().enabled());
             default -> WINDOWS.contains(port) || replica;
         };

@@ -94,7 +94,7 @@ public final class RedirectedDemand {
     /// The network that redirected I/O takes: the first that carries cluster traffic between the two.
     public static Optional<NetworkId> network(FabricState fabric, HostId node, HostId coordinator) {
         for (Network network : fabric.networks()) {
-            if (network.usedByCluster()
+            if (fabric.network(network.id(), node).usedByCluster()
                     && Connectivity.carries(fabric, node, network.id())
                     && Connectivity.carries(fabric, coordinator, network.id())) {
                 return Optional.of(network.id());

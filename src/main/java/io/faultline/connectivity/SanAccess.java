@@ -7,6 +7,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Lun;
 import io.faultline.fabric.storage.Volume;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -62,7 +63,16 @@ public final class SanAccess {
     }
 
     public static List<String> storages(FabricState state) {
-        return disks(state).stream().map(Volume::storage).distinct().toList();
+        return disks(state).stream()
+                .filter(disk -> !disk.isPooled())
+                .map(Volume::storage)
+                .distinct()
+                .toList();
+    }
+
+    public static String sessionId(HostId host, String storage) {
+        HexFormat hex = HexFormat.of();
+        return "ffffe000" + hex.toHexDigits(host.name().hashCode()) + "-40000137" + hex.toHexDigits(storage.hashCode());
     }
 
     /// Returns whether a host can see the target of a SAN and connect to it.

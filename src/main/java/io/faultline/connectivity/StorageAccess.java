@@ -17,7 +17,8 @@ public final class StorageAccess {
     /// Now, or as soon as I/O that waits goes on.
     public static boolean has(FabricState fabric, Volume volume, HostId node) {
         if (volume.isCsv()) {
-            return CsvAccess.of(fabric, volume, node).state() != CsvState.UNAVAILABLE;
+            return CsvAccess.of(fabric, volume, node).state() != CsvState.UNAVAILABLE
+                    && fabric.node(node).cluster().equals(volume.cluster());
         }
         return !isGone(fabric, volume, node);
     }
@@ -35,7 +36,9 @@ public final class StorageAccess {
         }
         boolean up = fabric.cluster(volume.cluster()).up();
         return volume.csv()
-                ? up && (volume.coordinator() == null || isIsolated(fabric, node))
+                ? !fabric.isNode(node)
+                        || !fabric.node(node).cluster().equals(volume.cluster())
+                        || up && (volume.coordinator() == null || isIsolated(fabric, node))
                 : !node.equals(volume.coordinator()) || !volume.trouble().hasPath(node);
     }
 
@@ -84,7 +87,8 @@ public final class StorageAccess {
     /// Returns whether any volume of the VM is gone for the node.
     public static boolean isGone(FabricState fabric, Vm vm, HostId node) {
         for (VolumeId id : vm.spec().volumes()) {
-            if (isGone(fabric, fabric.volume(id), node)) {
+            Volume volume = fabric.volume(id);
+            if (isGone(fabric, volume, node) || (volume.isCsv() && !vm.isClustered() && !fabric.isMember(node))) {
                 return true;
             }
         }

@@ -25,7 +25,7 @@ public record Answer(String query, List<String> names, List<String> cluster, Lis
     public String line() {
         return query
                 + (names.isEmpty() ? "" : " " + quoted(names))
-                + (cluster.isEmpty()
+                + (cluster.isEmpty() || query.equals("Get-Cluster")
                         ? ""
                         : (query.equals("Get-VM") ? " -ComputerName " : " -Cluster ") + quoted(cluster));
     }

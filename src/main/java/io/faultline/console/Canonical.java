@@ -6,6 +6,7 @@ import io.faultline.console.syntax.Quotes;
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.NetworkId;
+import io.faultline.fabric.VolumeFolder;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.command.Command;
@@ -66,8 +67,10 @@ final class Canonical {
                                 ? HardwareLines.layout(layout)
                                 : storage == null ? "" : " -IncludeStorage -DestinationStoragePath " + q(storage))
                         + node(" -ComputerName ", asked);
-            case OperatorCommand.ExportVm(var vm, var volume) -> "Export-VM -Name " + q(vm) + " -Path " + q(volume);
-            case OperatorCommand.ImportVm(var vm, var host) -> "Import-VM -Path " + q(vm) + " -ComputerName " + q(host);
+            case OperatorCommand.ExportVm(var vm, var volume, var folder) ->
+                "Export-VM -Name " + q(vm) + " -Path " + q(new VolumeFolder(volume, folder));
+            case OperatorCommand.ImportVm(var vm, var host, var directory) ->
+                "Import-VM -Path " + q(directory == null ? vm : directory) + " -ComputerName " + q(host);
             case OperatorCommand.MoveVmStorage(var vm, var _, var _, var layout)
             when layout != null -> "Move-VMStorage -VMName " + q(vm) + HardwareLines.layout(layout);
             case OperatorCommand.MoveVmStorage c when !c.files().isEmpty() -> HardwareLines.moveVhds(c);
@@ -101,7 +104,8 @@ final class Canonical {
             case OperatorCommand.SetPreferredSite(var cluster, var site) ->
                 "(Get-Cluster" + Unsaid.cluster(" ", cluster) + ").PreferredSite = "
                         + Quotes.quote(site == null ? "" : site);
-            case OperatorCommand.StopNode(var node) -> "Stop-ClusterNode -Name " + q(node);
+            case OperatorCommand.StopNode(var node, boolean asService) ->
+                asService ? "Stop-Service -Name " + q("ClusSvc@" + node) : "Stop-ClusterNode -Name " + q(node);
             case OperatorCommand.RestartHost(var host) -> "Restart-Computer -ComputerName " + q(host);
             case OperatorCommand.StopHost(var host) -> "Stop-Computer -ComputerName " + q(host);
             case OperatorCommand.StartHost(var host) -> "Start-Host -Name " + q(host);

@@ -2,15 +2,16 @@ package io.faultline.console;
 
 import io.faultline.eventlog.WindowsErrors;
 import io.faultline.fabric.Refusal;
+import io.faultline.fabric.RulesLevel;
+import io.faultline.fabric.state.FabricState;
 
 /// How a console runs commands.
 ///
 /// @param strict whether a command fails if Windows would refuse it and the simulator could run it with a warning;
 ///     it never selects between two results
 /// @param windowsOnly whether the console withholds what only the simulator knows, as in an incident
-/// @param legacy whether forms that content before `rules: 6` relies on keep their result, with a warning and also in
-///     strict mode
-public record ConsoleOptions(Mode mode, boolean strict, boolean windowsOnly, boolean legacy) {
+/// @param rules selects the accepted input and the printed values
+public record ConsoleOptions(Mode mode, boolean strict, boolean windowsOnly, RulesLevel rules) {
 
     /// For journals and the faults of labs, in which each line stands for one command.
     public static final ConsoleOptions JOURNAL = new ConsoleOptions(Mode.JOURNAL, false);
@@ -22,7 +23,8 @@ public record ConsoleOptions(Mode mode, boolean strict, boolean windowsOnly, boo
     public static final ConsoleOptions STRICT = new ConsoleOptions(Mode.SCRIPT, true);
 
     /// For the prompt of the sandbox and of labs with `interactiveConsole`.
-    public static final ConsoleOptions INTERACTIVE = new ConsoleOptions(Mode.INTERACTIVE, true).withLegacy(false);
+    public static final ConsoleOptions INTERACTIVE =
+            new ConsoleOptions(Mode.INTERACTIVE, true).withRules(RulesLevel.V6);
 
     /// What the lines of a console are run for.
     public enum Mode {
@@ -37,7 +39,12 @@ public record ConsoleOptions(Mode mode, boolean strict, boolean windowsOnly, boo
     }
 
     public ConsoleOptions(Mode mode, boolean strict) {
-        this(mode, strict, false, true);
+        this(mode, strict, false, RulesLevel.V5);
+    }
+
+    /// Returns the options for the prompt of a sandbox, which has had level 6 since before its environment stated one.
+    public static ConsoleOptions forSandbox(FabricState state) {
+        return state.rules().isBefore(RulesLevel.V7) ? INTERACTIVE : INTERACTIVE.withRules(state.rules());
     }
 
     public boolean interactive() {
@@ -55,11 +62,11 @@ public record ConsoleOptions(Mode mode, boolean strict, boolean windowsOnly, boo
 
     /// Returns options that resolve names in the same way, but give every command without blocking or asking.
     public ConsoleOptions namesOnly() {
-        return new ConsoleOptions(Mode.ANALYSIS, strict, windowsOnly, legacy);
+        return new ConsoleOptions(Mode.ANALYSIS, strict, windowsOnly, rules);
     }
 
     public ConsoleOptions withStrict(boolean next) {
-        return new ConsoleOptions(mode, next, windowsOnly, legacy);
+        return new ConsoleOptions(mode, next, windowsOnly, rules);
     }
 
     /// Throws the failure in strict mode, which has no other effect. Cmdlets use `Call.refuseOrWarn`.
@@ -70,16 +77,16 @@ public record ConsoleOptions(Mode mode, boolean strict, boolean windowsOnly, boo
     }
 
     public ConsoleOptions withWindowsOnly(boolean next) {
-        return new ConsoleOptions(mode, strict, next, legacy);
+        return new ConsoleOptions(mode, strict, next, rules);
     }
 
-    public ConsoleOptions withLegacy(boolean next) {
+    public ConsoleOptions withRules(RulesLevel next) {
         return new ConsoleOptions(mode, strict, windowsOnly, next);
     }
 
     /// Returns the options for the menus and scheduled tasks beside this prompt, which withhold the same.
     public ConsoleOptions unattended() {
-        return DEFAULT.withWindowsOnly(windowsOnly).withLegacy(legacy);
+        return DEFAULT.withWindowsOnly(windowsOnly).withRules(rules);
     }
 
     /// Returns an error as this console reports it.

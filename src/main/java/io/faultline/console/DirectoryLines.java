@@ -61,6 +61,11 @@ final class DirectoryLines {
                 };
             case DirectoryCommand.RepairClusterAccount(var cluster) ->
                 "Repair-ClusterNameAccount -Cluster " + q(cluster);
+            case DirectoryCommand.SetFirewallRule(var rule) ->
+                "New-NetFirewallRule -Name " + q(rule.name()) + " -DisplayName " + q(rule.displayName())
+                        + " -Protocol TCP -LocalPort "
+                        + rule.ports().stream().map(String::valueOf).collect(Collectors.joining(",")) + " -Enabled "
+                        + (rule.enabled() ? "True" : "False") + " -CimSession " + q(rule.host());
             case DirectoryCommand.SetClusterShareAccess(var cluster, String server, String share, boolean granted) ->
                 (granted ? "Grant" : "Revoke") + "-SmbShareAccess -Name " + q(share) + " -AccountName "
                         + q(cluster + "$") + (granted ? " -AccessRight Full" : "") + " -CimSession " + q(server)

@@ -15,6 +15,14 @@ public sealed interface Reply permits Reply.Commands, Rows, Reply.Text, Reply.Sa
     String MIGRATION_ROLE_WARNING = "carries live migrations with Role None. Windows requires Role Cluster or"
             + " ClusterAndClient, which also sends heartbeats over the network.";
 
+    /// A runbook forces quorum only where no configuration has changed.
+    String FORCED_QUORUM_WARNING =
+            "On Windows, the cluster takes the configuration of the forced node, and loses any change that this node missed. This simulator keeps all changes.";
+
+    /// The rehearsal of a runbook expects it, because its VMs wait on the disks of the future cluster.
+    String NEW_CSV_WARNING =
+            "This simulator changes the paths of the virtual machines on the disk to C:\\ClusterStorage. On Windows, they would lose their files: add an empty disk, and then run Move-VMStorage.";
+
     /// The warning of the cmdlets that export and import an initial copy, which a runbook expects.
     String MEDIA_WARNING =
             "The files of an initial copy are not simulated: the export writes none, and the import accepts any folder.";

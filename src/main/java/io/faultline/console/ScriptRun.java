@@ -7,6 +7,7 @@ import io.faultline.console.interpreter.Evaluator;
 import io.faultline.console.interpreter.ScriptPlan;
 import io.faultline.console.interpreter.Shown;
 import io.faultline.console.interpreter.Told;
+import io.faultline.console.shape.CommandTargets;
 import io.faultline.console.syntax.Block;
 import io.faultline.console.syntax.Syntax;
 import io.faultline.fabric.Refusal;
@@ -140,6 +141,18 @@ public final class ScriptRun {
         return step(running, moment);
     }
 
+    /// Returns the note for the first command that names no cluster or host.
+    private Optional<String> targetNote(Block script, Moment moment) {
+        if (!variables.explainsMissingTarget()
+                || moment.state().directory().session().here() != null) {
+            return Optional.empty();
+        }
+        var missing = CommandTargets.findMissing(script).stream().findFirst();
+        variables.setExplainsMissingTarget(missing.isEmpty());
+        return missing.map(
+                first -> first.advice() + " This simulator runs such commands anyway, and says so only once.");
+    }
+
     private void start(Evaluator running, Moment moment) {
         evaluator = running;
         begun = moment.now();
@@ -150,15 +163,16 @@ public final class ScriptRun {
             Budget.allocate((long) SizeEstimator.SYNTAX_BYTES * text.length());
             ScriptPlan plan = new Checker(variables).plan(script);
             catchUp(moment);
+            Optional<String> note = targetNote(script, moment);
             if (plan.suspends() || plan.callsFunctions()) {
-                Coroutine created = new Coroutine(() -> metered(running, () -> running.run(script, plan)));
+                Coroutine created = new Coroutine(() -> metered(running, () -> running.run(script, plan, note)));
                 if (plan.suspends()) {
                     running.told().suspendBy(() -> variables.keepingPosition(created::suspend));
                 }
                 coroutine = created;
                 variables.host().register(this);
             } else {
-                running.run(script, plan);
+                running.run(script, plan, note);
             }
         });
         if (coroutine != null) {

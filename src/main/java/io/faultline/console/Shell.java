@@ -3,7 +3,10 @@ package io.faultline.console;
 import io.faultline.console.interpreter.Catalog;
 import io.faultline.console.interpreter.Completer;
 import io.faultline.console.rows.DateTime;
+import io.faultline.console.shape.CommandTargets;
+import io.faultline.console.shape.MissingTarget;
 import io.faultline.console.shape.ShapeCheck;
+import io.faultline.console.shape.TargetArguments;
 import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Statement;
 import io.faultline.console.syntax.Syntax;
@@ -15,6 +18,7 @@ import java.time.LocalTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /// The console's door. It remembers nothing: the same line in the same fabric means the same.
@@ -86,6 +90,23 @@ public final class Shell {
     /// remembers the variables of the scripts that it has seen.
     public static Function<String, List<String>> newShapeCheck() {
         return new ShapeCheck()::check;
+    }
+
+    /// Returns a check that describes each command that names no cluster or host although it runs on the management
+    /// computer. The check follows the sign-ins of the scripts that it has seen.
+    public static Function<String, List<String>> newTargetCheck(boolean startsOnHost) {
+        var onHost = new AtomicBoolean(startsOnHost);
+        return script -> onHost.getAndSet(CommandTargets.isOnHostAfter(script, onHost.get()))
+                ? List.of()
+                : CommandTargets.findMissing(script).stream()
+                        .map(MissingTarget::advice)
+                        .distinct()
+                        .toList();
+    }
+
+    /// Returns a script in which every command names the cluster or the host.
+    public static String withTargets(String script, String cluster, String host) {
+        return TargetArguments.addTo(script, cluster, host);
     }
 
     /// Whether a line leaves something in the variables of its console.

@@ -11,9 +11,9 @@ final class StorageLines {
 
     static String line(StorageCommand command) {
         return switch (command) {
-            case StorageCommand.ConnectTarget(var host, String storage) ->
-                "Connect-IscsiTarget -NodeAddress " + Quotes.quote(SanAccess.defaultAddress(storage)) + " -CimSession "
-                        + q(host);
+            case StorageCommand.ConnectTarget(var host, String storage, boolean persistent) ->
+                "Connect-IscsiTarget -NodeAddress " + Quotes.quote(SanAccess.defaultAddress(storage))
+                        + " -IsPersistent $" + persistent + " -CimSession " + q(host);
             case StorageCommand.AddClusterDisk(var cluster, var volume) ->
                 "Add-ClusterDisk -InputObject " + q(volume) + Unsaid.cluster(cluster);
             case StorageCommand.AddSharedVolume(var cluster, var volume) ->
@@ -32,6 +32,9 @@ final class StorageLines {
             case SanCommand.SetInitiatorStartup c ->
                 "Set-Service -Name MSiSCSI -StartupType " + (c.automatic() ? "Automatic" : "Manual") + " -ComputerName "
                         + host;
+            case SanCommand.RegisterSession c ->
+                "Register-IscsiSession -SessionIdentifier " + q(SanAccess.sessionId(c.host(), c.storage()))
+                        + " -CimSession " + host;
             case SanCommand.AddTargetPortal c ->
                 "New-IscsiTargetPortal -TargetPortalAddress " + q(c.address()) + " -CimSession " + host;
             case SanCommand.PrepareLun c -> step(c, "-InputObject " + q(c.disk())) + " -CimSession " + host;

@@ -9,6 +9,7 @@ import io.faultline.console.cmdlet.Jobs;
 import io.faultline.console.cmdlet.ScriptEnvironment;
 import io.faultline.console.values.Faults;
 import io.faultline.console.values.NetObjects;
+import io.faultline.fabric.RulesLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class Variables {
     private final Random random = new Random(0);
     private int depth;
     private boolean mayHoldActions;
+    private boolean explainsMissingTarget;
 
     /// A place in the chain of scopes. The commands of a pipeline take turns, each in its own scope.
     public static final class Position implements ValueHolder {
@@ -153,6 +155,15 @@ public final class Variables {
         mayHoldActions = true;
     }
 
+    /// Whether the next command that names no cluster or host gets a note.
+    public boolean explainsMissingTarget() {
+        return explainsMissingTarget;
+    }
+
+    public void setExplainsMissingTarget(boolean explains) {
+        explainsMissingTarget = explains && !options.rules().isBefore(RulesLevel.V7);
+    }
+
     /// A queued warning.
     ///
     /// @param perObject whether it is repeated for each input object, as the warnings of Windows are
@@ -217,7 +228,7 @@ public final class Variables {
 
     /// @return what it was before
     public @Nullable Object set(String name, @Nullable Object value) {
-        return scope.set(name, value);
+        return scope.set(name.equalsIgnoreCase("PSItem") ? ITEM : name, value);
     }
 
     /// `[int]$count`: whatever it is set to becomes one.

@@ -1,6 +1,7 @@
 package io.faultline.eventlog;
 
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.event.AccessEvent;
 import io.faultline.fabric.event.ClusterEvent;
@@ -63,7 +64,12 @@ public final class EventLogs {
         List<LogEntry> written = new ArrayList<>();
         for (Recorded<Event> entry : next) {
             written.addAll(background.advanceTo(entry, standing));
-            write(entry.event(), new Pen(entry, written, windowsOnly));
+            write(
+                    entry.event(),
+                    new Pen(
+                            entry,
+                            written,
+                            windowsOnly || !standing.state().rules().isBefore(RulesLevel.V7)));
             faults.record(entry.event(), standing);
             standing.pass(entry.event());
         }

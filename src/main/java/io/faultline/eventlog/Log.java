@@ -8,6 +8,7 @@ public enum Log {
     VMMS("Microsoft-Windows-Hyper-V-VMMS-Admin"),
     WORKER("Microsoft-Windows-Hyper-V-Worker-Admin"),
     SPACES("Microsoft-Windows-StorageSpaces-Driver/Operational"),
+    SPACES_DIAGNOSTIC("Microsoft-Windows-StorageSpaces-Driver/Diagnostic"),
     STORAGE_BUS("Microsoft-Windows-FailoverClustering-SoftwareStorageBusTarget/Operational"),
     UPDATING("Microsoft-Windows-ClusterAwareUpdating-Management/Admin");
 

@@ -262,7 +262,7 @@ public enum Message {
     WORKER_RECOVERED(Log.WORKER, 18526, INFORMATION, "'%s' was resumed after a critical error."),
     WORKER_GIVEN_UP(
             Log.WORKER, 18528, ERROR, "'%s' was turned off because it could not recover from a critical error."),
-    GUEST_FATAL(Log.WORKER, 18590, ERROR, "The guest operating system of '%s' reported a fatal error."),
+    GUEST_FATAL(Log.WORKER, 18590, CRITICAL, "The guest operating system of '%s' reported a fatal error."),
     WORKER_RESTORED(Log.WORKER, 18596, INFORMATION, "'%s' was restored."),
 
     POOL_CROWDED(
@@ -286,14 +286,18 @@ public enum Message {
             313,
             ERROR,
             "Virtual disk '%s' cannot be repaired because the storage pool does not have enough free space."),
-    REGENERATION_STARTED(Log.SPACES, 1008, INFORMATION, "Regeneration of virtual disk '%s' started."),
-    REGENERATION_DONE(Log.SPACES, 1009, INFORMATION, "Regeneration of virtual disk '%s' completed."),
+    REGENERATION_STARTED(
+            Log.SPACES_DIAGNOSTIC, Source.SPACES, 1008, INFORMATION, "Regeneration of virtual disk '%s' started."),
+    REGENERATION_DONE(
+            Log.SPACES_DIAGNOSTIC, Source.SPACES, 1009, INFORMATION, "Regeneration of virtual disk '%s' completed."),
     POOL_INQUORATE(
-            Log.SPACES,
+            Log.SPACES_DIAGNOSTIC,
+            Source.SPACES,
             1108,
             ERROR,
             "Storage pool '%s' does not have quorum. Votes available: %s. Votes required: %s."),
-    CACHE_REBOUND(Log.STORAGE_BUS, 303, WARNING, "Physical disk '%s' was bound to a different cache drive."),
+    CACHE_REBOUND(
+            Log.SYSTEM, Source.STORAGE_BUS, 303, WARNING, "Physical disk '%s' was bound to a different cache drive."),
 
     RUN_STARTED(Log.UPDATING, 1003, INFORMATION, "An Updating Run started on cluster '%s'."),
     RUN_COMPLETED(Log.UPDATING, 1004, INFORMATION, "The Updating Run on cluster '%s' completed."),

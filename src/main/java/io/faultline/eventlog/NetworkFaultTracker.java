@@ -28,8 +28,8 @@ final class NetworkFaultTracker {
     /// The partition of each node that a cut has separated, by the host's index.
     private final Map<Integer, Integer> partitions = new TreeMap<>();
 
-    /// Whether the cluster uses a network, by its index, for networks whose role has been changed.
-    private final Map<Integer, Boolean> clusterUse = new TreeMap<>();
+    /// Whether a cluster uses a network, by both names, for networks whose role has been changed.
+    private final Map<String, Boolean> clusterUse = new TreeMap<>();
 
     void record(Event event, Standing who) {
         switch (event) {
@@ -50,7 +50,7 @@ final class NetworkFaultTracker {
             case NetworkEvent.SiteLineLost e -> failedSiteLinks.add(link(e.site(), e.other()));
             case NetworkEvent.SiteLineReturned e -> failedSiteLinks.remove(link(e.site(), e.other()));
             case NetworkEvent.ClusterNetworkRoleSet e ->
-                clusterUse.put(e.network().index(), e.networkRole() != Network.ROLE_NONE);
+                clusterUse.put(e.cluster() + " " + e.network(), e.networkRole() != Network.ROLE_NONE);
             case ClusterEvent.NetworkCut e -> {
                 for (int part = 0; part < e.parts().size(); part++) {
                     for (HostId node : e.parts().get(part)) {
@@ -87,8 +87,9 @@ final class NetworkFaultTracker {
     private List<NetworkId> clusterNetworks(FabricState state, HostId host) {
         return state.host(host).nics().stream()
                 .map(Nic::network)
-                .filter(id ->
-                        clusterUse.getOrDefault(id.index(), state.network(id).initialClusterUse()))
+                .filter(id -> clusterUse.getOrDefault(
+                        (state.isNode(host) ? state.node(host).cluster() : "") + " " + id,
+                        state.network(id).initialClusterUse()))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.faultline.eventlog;
 
+import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.event.NetworkEvent;
@@ -7,6 +8,8 @@ import io.faultline.fabric.network.Network;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// What nodes say of their networks. A host without a cluster says nothing.
 final class NetworkNotes {
@@ -15,17 +18,16 @@ final class NetworkNotes {
     /// Ports that carry nothing, as host and network.
     private final TreeSet<String> lost = new TreeSet<>();
 
-    /// The names of renamed networks at the time of the current event, by index.
-    private final TreeMap<Integer, String> renamed = new TreeMap<>();
+    /// The names of renamed networks at the time of the current event, by cluster and network.
+    private final TreeMap<String, String> renamed = new TreeMap<>();
 
     void write(NetworkEvent event, Standing who, Pen pen) {
         UplinkEvents.write(event, who, pen);
         switch (event) {
-            case NetworkEvent.ClusterNetworkRenamed(NetworkId network, String name) ->
-                renamed.put(network.index(), name);
-            case NetworkEvent.NetworkLost e -> pen.write(on(e.network(), who), Message.NETWORK_DOWN, name(e.network()));
-            case NetworkEvent.NetworkReturned e ->
-                pen.write(on(e.network(), who), Message.NETWORK_UP, name(e.network()));
+            case NetworkEvent.ClusterNetworkRenamed(NetworkId network, String name, var cluster) ->
+                renamed.put(cluster + " " + network, name);
+            case NetworkEvent.NetworkLost e -> everyCluster(e.network(), Message.NETWORK_DOWN, who, pen);
+            case NetworkEvent.NetworkReturned e -> everyCluster(e.network(), Message.NETWORK_UP, who, pen);
             case NetworkEvent.PortLost e -> {
                 if (e.sends() || e.hears()) {
                     cluster(e.host(), e.network(), Message.INTERFACE_UNREACHABLE, who, pen);
@@ -53,20 +55,27 @@ final class NetworkNotes {
             }
             case NetworkEvent.LineChanged e -> {
                 if (e.lossPercent() > MANY_LOST) {
-                    pen.write(on(e.network(), who), Message.HEARTBEATS_MISSED, name(e.network()));
+                    everyCluster(e.network(), Message.HEARTBEATS_MISSED, who, pen);
                 }
             }
             case NetworkEvent.SiteLineLost _ ->
                 who.state().networks().stream()
                         .filter(Network::usedByCluster)
                         .map(Network::id)
-                        .forEach(network -> pen.write(on(network, who), Message.NETWORK_PARTITIONED, name(network)));
+                        .forEach(network -> everyCluster(network, Message.NETWORK_PARTITIONED, who, pen));
             default -> {}
         }
     }
 
-    private String name(NetworkId network) {
-        return renamed.getOrDefault(network.index(), network.name());
+    private void everyCluster(NetworkId network, Message message, Standing who, Pen pen) {
+        on(network, who).stream()
+                .collect(Collectors.groupingBy(
+                        node -> name(who.cluster(node), network), TreeMap::new, Collectors.toList()))
+                .forEach((name, nodes) -> pen.write(nodes, message, name));
+    }
+
+    private String name(@Nullable ClusterId cluster, NetworkId network) {
+        return renamed.getOrDefault(cluster + " " + network, network.name());
     }
 
     /// Members that have an adapter on it.
@@ -92,12 +101,12 @@ final class NetworkNotes {
                     .filter(node -> !lost.contains(node + " " + network))
                     .count();
             Message whole = hearing > 1 ? Message.NETWORK_PARTITIONED : Message.NETWORK_DOWN;
-            pen.write(witnesses(host, who), whole, name(network));
+            pen.write(witnesses(host, who), whole, name(who.cluster(host), network));
         }
     }
 
     private void cluster(HostId host, NetworkId network, Message message, Standing who, Pen pen) {
-        pen.write(witnesses(host, who), message, host, name(network));
+        pen.write(witnesses(host, who), message, host, name(who.cluster(host), network));
     }
 
     /// Of a host that is off its cluster knows worse.

@@ -4,6 +4,7 @@ import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.DriveId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.event.PoolEvent;
+import io.faultline.fabric.state.DriveLabels;
 import io.faultline.fabric.storage.DriveCondition;
 import io.faultline.fabric.storage.StorageJob;
 import io.faultline.fabric.storage.StoragePool;
@@ -30,10 +31,10 @@ final class PoolNotes {
             case PoolEvent.DriveConditionChanged(DriveId drive, DriveCondition condition) -> {
                 failed.remove(drive);
                 if (condition == DriveCondition.FAILING) {
-                    pen.write(owner, Message.DRIVE_WILL_FAIL, drive);
+                    pen.write(owner, Message.DRIVE_WILL_FAIL, DriveLabels.inEvents(who.state(), drive));
                 } else if (condition == DriveCondition.DEAD) {
                     failed.add(drive);
-                    pen.write(owner, Message.DRIVE_IO_FAILED, drive);
+                    pen.write(owner, Message.DRIVE_IO_FAILED, DriveLabels.inEvents(who.state(), drive));
                 }
             }
             case PoolEvent.DrivesLost e -> {
@@ -46,7 +47,9 @@ final class PoolNotes {
             case PoolEvent.DrivesRetired e -> each(e.drives(), e.host(), Message.DRIVE_RETIRED, who, pen);
             case PoolEvent.DrivesReturned e -> each(e.drives(), e.host(), Message.DRIVE_ARRIVED, who, pen);
             case PoolEvent.CacheRebound e ->
-                e.drives().forEach(drive -> pen.write(who.on(e.host()), Message.CACHE_REBOUND, drive));
+                e.drives()
+                        .forEach(drive -> pen.write(
+                                who.on(e.host()), Message.CACHE_REBOUND, DriveLabels.inEvents(who.state(), drive)));
             case PoolEvent.PoolQuorumLost e -> {
                 List<HostId> node = who.state().storage().pools().stream()
                         .filter(pool -> pool.id().equals(e.pool()))
@@ -79,6 +82,6 @@ final class PoolNotes {
 
     private static void each(List<DriveId> drives, HostId host, Message message, Standing who, Pen pen) {
         ClusterId cluster = who.cluster(host);
-        drives.forEach(drive -> pen.write(who.speaker(cluster), message, drive));
+        drives.forEach(drive -> pen.write(who.speaker(cluster), message, DriveLabels.inEvents(who.state(), drive)));
     }
 }

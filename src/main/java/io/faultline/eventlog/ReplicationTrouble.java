@@ -10,6 +10,8 @@ public final class ReplicationTrouble {
             case "NotReached" -> "the Replica server is unreachable";
             case "PrimaryStorageUnavailable" -> "the primary server cannot access the VM's storage";
             case "ReplicaStorageUnavailable" -> "the Replica server cannot access the replica's storage";
+            case "BrokerOffline" -> "the replica has moved, and its Replica Broker is not online";
+            case "ReplicaMoved" -> "the replica is no longer on the configured Replica server";
             case "ReplicaSuspended" -> "replication is paused on the Replica server";
             case "OutOfBoundsWrite" -> "the primary VM's disk was expanded, but the replica's disk was not";
             case "ReplicaDiskFull" -> "there is not enough space on the replica's volume (0x80070070)";

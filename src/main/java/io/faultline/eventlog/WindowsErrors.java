@@ -46,7 +46,6 @@ public final class WindowsErrors {
             "ObjectNotFound",
             "OwnerInUse",
             "SharedDisk",
-            "StillARole",
             "TestConnectionException",
             "WouldLoseQuorum");
 
@@ -131,7 +130,8 @@ public final class WindowsErrors {
     /// Returns the cause that the events of Hyper-V Replica give for a failed cycle, without a final period.
     static String ofReplication(String reason) {
         String code = switch (reason) {
-            case "HostNotRunning", "NotReached", "NotAReplicaServer", "AuthenticationNotAllowed" -> "0x00002EFD";
+            case "HostNotRunning", "NotReached", "BrokerOffline", "NotAReplicaServer", "AuthenticationNotAllowed" ->
+                "0x00002EFD";
             case "FirewallClosed" -> "0x00002EE2";
             case "HttpsInspected" -> "0x00002EF3";
             case "NotAuthorized" -> "0x80070005";

@@ -35,6 +35,19 @@ public record Refusal(
         return new Refusal(code, reason, parts.text(), NONE, parts);
     }
 
+    /// Returns a limit of the simulator, which has no error code of Windows.
+    ///
+    /// @param what the subject of the sentence "… is not supported in this simulator."
+    /// @param advice complete sentences, or empty
+    public static Refusal unsupported(String reason, String what, String advice) {
+        return new Refusal("NotModelled", reason, (what + " is not supported in this simulator. " + advice).strip());
+    }
+
+    /// Returns this refusal with the code that released scripts and journals know.
+    public Refusal withCode(String released) {
+        return new Refusal(released, reason, text, figures, parts);
+    }
+
     /// Returns this refusal with the message of Windows, for a text that does not begin with it.
     public Refusal reportedAs(String message) {
         return new Refusal(code, reason, text, figures, new RefusalParts(message, "", ""));

@@ -1,5 +1,7 @@
 package io.faultline.lab;
 
+import io.faultline.fabric.RulesLevel;
+
 /// How the checks of a lab are marked. Each revision of a lab says by which, so that every attempt is judged as it was
 /// begun.
 public enum MarkingRules {
@@ -22,7 +24,13 @@ public enum MarkingRules {
     FIFTH,
     /// As [#FIFTH], but a task can be skipped and costs only its own points, damage has three levels, an exam withholds
     /// explanations, and the console no longer accepts the legacy forms that give another result on Windows.
-    SIXTH;
+    SIXTH,
+    /// Scores exactly as [#SIXTH], and selects [RulesLevel#V7].
+    SEVENTH;
+
+    public RulesLevel level() {
+        return RulesLevel.of(ordinal() + 1L);
+    }
 
     /// Returns whether the console keeps the results of legacy forms, such as a Replica Broker without resources.
     public boolean keepsLegacyCommands() {

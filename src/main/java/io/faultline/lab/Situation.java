@@ -57,9 +57,10 @@ public final class Situation {
     private ScenarioAnswerKey answerKey() {
         ScenarioAnswerKey known = answerKey;
         if (known == null) {
+            Scenario graded = scenario.withHoldings(scenario.have().withRules(rules.level()));
             known = rules.assessesDesigns()
-                    ? ScenarioAnswerKey.fromAssessment(scenario)
-                    : ScenarioAnswerKey.fromReview(scenario);
+                    ? ScenarioAnswerKey.fromAssessment(graded)
+                    : ScenarioAnswerKey.fromReview(graded);
             answerKey = known;
         }
         return known;

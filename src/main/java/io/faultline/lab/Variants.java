@@ -122,7 +122,8 @@ public final class Variants {
                         new Replacement(variant.text(set.path()), variant.text(set.value()), text.file(), set.line()))
                 .toList();
         try {
-            return Blueprint.read(text.name(), text.text(), replaced);
+            return Blueprint.read(
+                    text.name(), text.text(), replaced, blueprint.state().rules());
         } catch (ProblemException refused) {
             throw new ProblemException(
                     refused.problems().stream().map(this::whereItIsSet).toList());

@@ -2,12 +2,16 @@ package io.faultline.law;
 
 import io.faultline.fabric.event.ClusterEvent;
 import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.FileEvent;
 import io.faultline.fabric.event.HardwareEvent;
 import io.faultline.fabric.event.HostEvent;
 import io.faultline.fabric.event.HostEvent.HostInstalled;
 import io.faultline.fabric.event.LifecycleEvent;
 import io.faultline.fabric.event.MigrationEvent.MigrationLifeEvent;
 import io.faultline.fabric.event.NetworkEvent;
+import io.faultline.fabric.event.PoolEvent;
+import io.faultline.fabric.event.ReplicationEvent;
+import io.faultline.fabric.event.ResourceEvent;
 import io.faultline.fabric.event.RoleEvent;
 import io.faultline.fabric.event.StorageEvent;
 import io.faultline.fabric.event.UpdatingEvent;
@@ -86,6 +90,21 @@ public final class Laws {
                             HostLaw::coordinator)),
                     MEMBERS),
             new Law(new StorageLaw(), List.of(VmStarted.class, VmResumed.class, VmPausedCritical.class)),
+            new Law(
+                    new UniqueVmIdLaw(),
+                    Stream.concat(LIVES.stream(), Stream.of(ReplicationEvent.ReplicationEnabled.class))
+                            .toList()),
+            new Law(new ReplicaDestinationLaw(), List.of(ReplicationEvent.ReplicatedVmEvent.class)),
+            new Law(new CsvMembershipLaw(), List.of(VmStarted.class, VmResumed.class)),
+            new Law(
+                    new StablePathLaw(),
+                    List.of(
+                            StorageEvent.class,
+                            LifecycleEvent.class,
+                            ResourceEvent.class,
+                            PoolEvent.class,
+                            FileEvent.class,
+                            HardwareEvent.VmCheckpointApplied.class)),
             new Law(new DiskFilesLaw(), DiskFilesLaw.EVENTS),
             new Law(new TransferLaw(), TransferLaw.EVENTS),
             new Law(OperationLaws.NODES, OPERATION),

@@ -29,7 +29,7 @@ public enum DriveStatus {
             case DEAD -> FAILED_MEDIA;
             case PULLED -> LOST_COMMUNICATION;
             case WORKING, SLOW, FAILING ->
-                drive.contact().maintenance()
+                drive.contact().maintenance() && state.isNode(drive.host())
                         ? IN_MAINTENANCE_MODE
                         : !drive.isReached() ? LOST_COMMUNICATION : answering(state, drive);
         };

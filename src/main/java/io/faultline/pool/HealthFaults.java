@@ -3,10 +3,12 @@ package io.faultline.pool;
 import io.faultline.connectivity.WitnessAccess;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.NodeState;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.network.Network;
 import io.faultline.fabric.network.Nic;
+import io.faultline.fabric.state.DriveLabels;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Drive;
 import io.faultline.fabric.storage.StoragePool;
@@ -132,7 +134,14 @@ public final class HealthFaults {
     }
 
     private void drive(String type, String reason, Drive drive, String action) {
-        add("PhysicalDisk." + type, Severity.WARNING, reason, drive.id(), drive.host(), action);
+        boolean named = state.rules().isBefore(RulesLevel.V7);
+        add(
+                "PhysicalDisk." + type,
+                Severity.WARNING,
+                reason,
+                named ? drive.id() : DriveLabels.friendlyName(drive) + ", Serial " + DriveLabels.serial(drive.id()),
+                named ? drive.host() : drive.host() + ", Slot " + DriveLabels.slot(state, drive),
+                action);
     }
 
     private void pool(StoragePool pool) {

@@ -3,12 +3,17 @@ package io.faultline.precondition;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VmId;
+import io.faultline.fabric.VolumeFolder;
 import io.faultline.fabric.VolumeId;
+import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.replica.Replicas;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmExport;
 import io.faultline.fabric.vm.VmState;
+import io.faultline.kernel.SimTime;
+import io.faultline.replica.VmIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,17 +22,18 @@ import java.util.Optional;
 public final class ExportPreconditions {
     private ExportPreconditions() {}
 
-    public static List<Refusal> export(FabricState state, VmId id, VolumeId to) {
+    public static List<Refusal> export(FabricState state, VmId id, VolumeFolder folder) {
+        VolumeId to = folder.volume();
         Vm vm = state.vm(id);
         Volume target = state.volume(to);
         List<Refusal> found = new ArrayList<>();
         if (state.migrationOf(id).isPresent() || state.maintenance().move(id).isPresent()) {
             found.add(new Refusal("0x80071748", "AlreadyMigrating", id + " is being migrated."));
         }
-        if (state.maintenance().export(id).isPresent()) {
-            found.add(new Refusal(
-                    "0x80070050", "AlreadyExported", "The file exists: " + id + " has already been exported."));
+        if (state.maintenance().isExporting(id)) {
+            found.add(new Refusal("InvalidState", "AlreadyExported", id + " is being exported."));
         }
+        unused(state, VmExport.of(vm, folder, 0, SimTime.ZERO)).ifPresent(found::add);
         if (vm.holdsMemory() && !state.host(vm.owner()).windows().exportsLive()) {
             found.add(
                     new Refusal(
@@ -73,10 +79,31 @@ public final class ExportPreconditions {
                 : Optional.of("DestinationUnavailable");
     }
 
-    /// Two machines of one identity do not run: the original has to be off, and is gone then.
-    public static List<Refusal> imported(FabricState state, VmId id, HostId to) {
+    /// Checks that an export would overwrite no file.
+    public static Optional<Refusal> unused(FabricState state, VmExport export) {
+        return export.files().stream()
+                .flatMap(file -> VhdPreconditions.unused(state, file.path()).stream())
+                .findFirst()
+                .map(exists -> new Refusal(
+                        exists.code(),
+                        "AlreadyExported",
+                        "The file exists: the export folder already has a disk of " + export.vm() + "."));
+    }
+
+    public static Optional<VmExport> find(FabricState state, OperatorCommand.ImportVm command) {
+        return state.maintenance().importable().stream()
+                .filter(export -> export.vm().equals(command.vm()))
+                .filter(export ->
+                        command.directory() == null || export.directory().equals(command.directory()))
+                .findFirst();
+    }
+
+    /// An import replaces its original, which must be deleted or unused.
+    public static List<Refusal> imported(FabricState state, OperatorCommand.ImportVm command) {
+        VmId id = command.vm();
+        HostId to = command.host();
         Vm vm = state.vm(id);
-        Optional<VmExport> export = state.maintenance().export(id).filter(VmExport::done);
+        Optional<VmExport> export = find(state, command);
         List<Refusal> found = new ArrayList<>();
         if (export.isEmpty()) {
             found.add(new Refusal(
@@ -85,27 +112,39 @@ public final class ExportPreconditions {
                     "The system cannot find the file specified: there is no completed export of " + id + "."));
             return found;
         }
-        if (state.residents().rows().removed().contains(id.index())) {
+        boolean deleted = state.residents().rows().removed().contains(id.index());
+        if (deleted && id.title().endsWith(Replicas.TEST_SUFFIX)) {
             return List.of(new Refusal(
                     "NotSupported",
                     "NotSupported",
                     "Importing the deleted test VM " + id + " is not supported in this simulator."));
         }
+        if (deleted && state.residents().named(id.name()).findAny().isPresent()) {
+            found.add(Refusal.unsupported("NameTaken", "A second VM named '" + id + "'", ""));
+        }
+        VmIdentity.checkPlacement(state, id, List.of(to)).ifPresent(found::add);
+        export.get()
+                .files()
+                .forEach(file -> VhdPreconditions.mounted(state, file.path()).ifPresent(found::add));
         if (vm.isClustered()
+                || state.replicas().of(id).isPresent()
+                || state.maintenance().isExporting(id)
+                || (!deleted && state.maintenance().vhds().findMount(vm).isPresent())
+                || state.maintenance().vhds().merges().stream()
+                        .anyMatch(merge -> merge.vm().equals(id))
                 || vm.state() != VmState.OFF
                 || state.migrationOf(id).isPresent()
                 || state.maintenance().move(id).isPresent()) {
-            found.add(
-                    new Refusal(
+            found.add(Refusal.unsupported(
                             "OriginalInUse",
-                            "OriginalInUse",
-                            "The original " + id + " is "
+                            "Importing " + id + " while the original is "
                                     + (vm.isClustered()
                                             ? "a clustered role"
-                                            : vm.state().toString()) + " on " + vm.owner()
-                                    + ". Two virtual machines with the same ID cannot run at the same time. Turn off the original first."));
+                                            : vm.state().toString()) + " on " + vm.owner(),
+                            "Turn it off, and remove its clustered role and its replication.")
+                    .withCode("OriginalInUse"));
         }
-        if (vm.owner().equals(to)) {
+        if (!deleted && vm.owner().equals(to)) {
             found.add(new Refusal(
                     "AlreadyThere",
                     "AlreadyThere",

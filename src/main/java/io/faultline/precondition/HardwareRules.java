@@ -7,6 +7,7 @@ import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.host.WindowsFeature;
 import io.faultline.fabric.migration.MigrationType;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmState;
 import java.util.List;
@@ -89,14 +90,14 @@ public final class HardwareRules {
         if (from.equals(to)) {
             return Optional.empty();
         }
-        if (!state.host(from).software().hyperV().migrationPort()) {
+        if (!new HostFirewall(state, from).allowsMigration()) {
             return Optional.of(new Refusal(
                     "0x8007271D",
                     "Firewall",
                     "An attempt was made to access a socket in a way forbidden by its access permissions: the firewall"
                             + " of " + from + " blocks TCP 6600."));
         }
-        return state.host(to).software().hyperV().migrationPort()
+        return new HostFirewall(state, to).allowsMigration()
                 ? Optional.empty()
                 : Optional.of(
                         new Refusal(

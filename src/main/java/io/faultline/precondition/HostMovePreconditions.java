@@ -14,6 +14,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.processor.CpuCompatibility;
+import io.faultline.replica.VmIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,7 @@ public final class HostMovePreconditions {
         if (vm.isPaused()) {
             found.add(MigrationPreconditions.paused(vm));
         }
+        VmIdentity.checkPlacement(state, id, List.of(to)).ifPresent(found::add);
         HardwareRules.role(state, to).ifPresent(found::add);
         hosts(state, from, to, storage != null, found);
         limit(state, vm, to, storage != null, found);

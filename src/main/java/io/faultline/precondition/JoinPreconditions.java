@@ -12,6 +12,7 @@ import io.faultline.fabric.host.WindowsFeature;
 import io.faultline.fabric.network.Network;
 import io.faultline.fabric.network.Nic;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.replica.VmIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,11 @@ public final class JoinPreconditions {
     public static List<Refusal> ofMore(FabricState state, Cluster cluster, HostId host) {
         List<Refusal> found = new ArrayList<>();
         alone(state, host).ifPresent(found::add);
+        state.vms().stream()
+                .filter(vm -> found.isEmpty() && cluster.id().equals(vm.spec().cluster()))
+                .flatMap(vm -> VmIdentity.checkPlacement(state, vm.id(), List.of(vm.owner(), host)).stream())
+                .findFirst()
+                .ifPresent(found::add);
         if (cluster.nodes().size() >= NODES) {
             found.add(tooMany(cluster.nodes().size() + 1));
         }

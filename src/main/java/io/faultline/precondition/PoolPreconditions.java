@@ -175,13 +175,15 @@ public final class PoolPreconditions {
         }
         List<String> users = state.vms().stream()
                 .filter(vm -> vm.spec().uses(disk.volume()) || isOnItsWay(state, vm, disk.volume()))
-                .map(vm -> vm.id().name())
+                .map(vm -> vm.id().title())
                 .toList();
         if (!users.isEmpty()) {
-            found.add(same(
-                    "VolumeInUse",
-                    disk.id() + " contains the virtual hard disks of " + String.join(", ", users)
-                            + ". Move or remove them first."));
+            found.add(Refusal.unsupported(
+                            "VolumeInUse",
+                            disk.id() + " contains the virtual hard disks of " + String.join(", ", users)
+                                    + ". Removing it",
+                            "Windows would delete them with it. Move or remove them first.")
+                    .withCode("VolumeInUse"));
         }
         return found;
     }
@@ -192,8 +194,9 @@ public final class PoolPreconditions {
                         .filter(move -> move.destinations().contains(volume))
                         .isPresent()
                 || state.maintenance().exports().stream()
-                        .anyMatch(export ->
-                                export.vm().equals(vm.id()) && export.volume().equals(volume));
+                        .anyMatch(export -> !export.done()
+                                && export.vm().equals(vm.id())
+                                && export.volume().equals(volume));
     }
 
     /// `New-StorageTier`

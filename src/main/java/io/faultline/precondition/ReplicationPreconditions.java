@@ -41,15 +41,7 @@ public final class ReplicationPreconditions {
         }
         if (state.isNode(host.id())) {
             ClusterId cluster = state.node(host.id()).cluster();
-            if (!vm.isClustered()) {
-                found.add(new Refusal(
-                        "29410",
-                        "NotHighlyAvailable",
-                        "Hyper-V failed to enable replication for virtual machine '"
-                                + vm.id().title()
-                                + "' because the virtual machine is not highly available. Configure it as a clustered role in "
-                                + cluster + " first."));
-            }
+            highlyAvailable(state, vm).ifPresent(found::add);
             if (state.replicas()
                     .ground()
                     .broker(cluster)
@@ -74,6 +66,19 @@ public final class ReplicationPreconditions {
                     .ifPresent(found::add);
         }
         return found;
+    }
+
+    /// Checks that a VM on a cluster node is a clustered role, which both sides of a replication must be.
+    public static Optional<Refusal> highlyAvailable(FabricState state, Vm vm) {
+        return vm.isClustered() || !state.isNode(vm.owner())
+                ? Optional.empty()
+                : Optional.of(new Refusal(
+                        "29410",
+                        "NotHighlyAvailable",
+                        "Hyper-V failed to enable replication for virtual machine '"
+                                + vm.id().title()
+                                + "' because the virtual machine is not highly available. Configure it as a clustered role in "
+                                + state.node(vm.owner()).cluster() + " first."));
     }
 
     /// `05_replica/disks`

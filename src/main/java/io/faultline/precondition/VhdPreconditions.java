@@ -144,10 +144,7 @@ public final class VhdPreconditions {
     public static Optional<Refusal> idle(FabricState state, Vm vm) {
         boolean busy = state.migrationOf(vm.id()).isPresent()
                 || state.maintenance().move(vm.id()).isPresent()
-                || state.maintenance()
-                        .export(vm.id())
-                        .filter(export -> !export.done())
-                        .isPresent();
+                || state.maintenance().isExporting(vm.id());
         return when(
                 busy, () -> new Refusal("0x80071748", "AlreadyMigrating", vm.id() + " is being migrated or exported."));
     }
@@ -299,7 +296,7 @@ public final class VhdPreconditions {
     }
 
     public static Refusal notSupported(String reason, String what) {
-        return new Refusal("NotModelled", reason, what + " is not supported in this simulator.");
+        return Refusal.unsupported(reason, what, "");
     }
 
     private static Refusal fileExists(VhdPath path) {

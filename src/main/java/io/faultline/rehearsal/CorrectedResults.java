@@ -1,5 +1,6 @@
 package io.faultline.rehearsal;
 
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.event.ClusterEvent;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.PoolEvent;
@@ -18,6 +19,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /// Recognizes findings that follow from a simulation result which a later release corrected. Such a lab passed when
 /// it was written, so it gets one warning (W020) instead of an error for every solution and seed.
@@ -46,6 +48,10 @@ final class CorrectedResults {
                     "StorageJob",
                     PoolEvent.DrivesLost.class::isInstance,
                     "A failed drive is now retired at once, and the drives of a server that is down are not retired."));
+
+    /// Matches the reason of a refusal, followed by its command.
+    private static final Pattern NEW_REFUSALS = Pattern.compile(
+            "(?is)^(DuplicateVmId |WouldLoseQuorum .*Stop-ClusterNode|VolumeInUse .*Remove-Cluster\\b)");
 
     private CorrectedResults() {}
 
@@ -78,6 +84,26 @@ final class CorrectedResults {
             }
         }
         return outdated;
+    }
+
+    /// Warns about a solution of a lab before `rules: 7` with a command that Windows refuses and earlier releases ran.
+    static boolean reportNewRefusal(Lab lab, LabSolution solution, LabRun run, Findings findings) {
+        var refused = run.refusals().stream()
+                .filter(_ -> lab.scoring().rules().level().isBefore(RulesLevel.V7))
+                .filter(entry -> entry.refusals().stream()
+                        .anyMatch(refusal -> NEW_REFUSALS
+                                .matcher(refusal.reason() + " " + entry.line().text())
+                                .find()))
+                .findFirst();
+        refused.ifPresent(entry -> findings.add(
+                "W020",
+                solution.file(),
+                entry.line().line(),
+                entry.line().text(),
+                "This solution is not checked, because a corrected simulator refuses this command: "
+                        + entry.refusals().getFirst().text(),
+                "Update the lab and its solutions, and increase 'revision'."));
+        return refused.isPresent();
     }
 
     /// Returns what was corrected, if a correction can have changed how long these runs take.

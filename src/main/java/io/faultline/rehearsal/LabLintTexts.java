@@ -3,6 +3,7 @@ package io.faultline.rehearsal;
 import io.faultline.console.Reply;
 import io.faultline.console.Shell;
 import io.faultline.console.ShellError;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
 final class LabLintTexts {
     private static final Pattern CODE = Pattern.compile("(?s)<code[^>]*>(.*?)</code>");
     private static final Pattern ENTITY = Pattern.compile("&(lt|gt|amp|quot|#\\d{1,3});");
+
+    /// Code in prose that has a value or a pipe and no gap. Other code only mentions a cmdlet or its parameters.
+    private static final Pattern COMPLETE = Pattern.compile("(?!mstsc|Enter-PSSession)[^…]*( [^-…]|\\)\\.)[^…]*");
 
     private final LabFolder folder;
     private final Lab lab;
@@ -61,6 +65,15 @@ final class LabLintTexts {
     /// Checks that the commands in steps and hints read only properties that exist on Windows.
     private void properties(Lab filled) {
         Function<String, List<String>> shapes = Shell.newShapeCheck();
+        Function<String, List<String>> targets =
+                lab.hasFabric() && !lab.scoring().rules().level().isBefore(RulesLevel.V7)
+                        ? Shell.newTargetCheck(Play.of(lab, 1, Mode.ASSISTED)
+                                        .initialState()
+                                        .directory()
+                                        .session()
+                                        .here()
+                                != null)
+                        : _ -> List.of();
         for (Step step : filled.steps()) {
             for (TextBlock block : step.text()) {
                 List<String> commands = switch (block) {
@@ -71,7 +84,16 @@ final class LabLintTexts {
                     case TextBlock.Panel _ -> List.of();
                 };
                 commands.forEach(line -> properties(step.file(), lineOf(step, line), line, shapes.apply(line)));
+                commands.stream()
+                        .filter(line -> block instanceof TextBlock.Run
+                                || COMPLETE.matcher(line).matches())
+                        .forEach(line -> targets(step.file(), lineOf(step, line), line, targets.apply(line)));
             }
+            filled.hints().stream()
+                    .filter(hint -> hint.step().equals(step.id()))
+                    .flatMap(hint -> codeIn(hint.html()).stream())
+                    .filter(COMPLETE.asMatchPredicate())
+                    .forEach(line -> targets("lab.yaml", 0, line, targets.apply(line)));
         }
         filled.hints().stream()
                 .flatMap(hint -> codeIn(hint.html()).stream())
@@ -87,6 +109,18 @@ final class LabLintTexts {
                     command,
                     "'" + command + "' gives another result on Windows. " + String.join(" ", problems),
                     "Use a property that the cmdlet reference lists for this object.");
+        }
+    }
+
+    private void targets(String path, int line, String command, List<String> advice) {
+        if (!advice.isEmpty()) {
+            report(
+                    "L053",
+                    path,
+                    line,
+                    command,
+                    "'" + command + "' names no cluster or host.",
+                    String.join(" ", advice));
         }
     }
 

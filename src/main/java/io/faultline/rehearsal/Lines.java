@@ -96,8 +96,9 @@ final class Lines {
         var console = new Variables(
                 ScriptHost.STANDALONE,
                 ScriptLimits.STANDARD,
-                ConsoleOptions.DEFAULT.withStrict(script.strict()).withLegacy(script.legacy()));
+                ConsoleOptions.DEFAULT.withStrict(script.strict()).withRules(script.rules()));
         console.addInput(script.input());
+        console.setExplainsMissingTarget(true);
         return console;
     }
 

@@ -39,6 +39,6 @@ public record Play(Lab lab, Variant variant, Mode mode) {
                 ? ConsoleOptions.INTERACTIVE.withStrict(lab.scoring().rules().requiresEvidence())
                 : ConsoleOptions.DEFAULT;
         return options.withWindowsOnly(lab.allow().windowsOnly())
-                .withLegacy(lab.scoring().rules().keepsLegacyCommands());
+                .withRules(lab.scoring().rules().level());
     }
 }

@@ -12,6 +12,7 @@ import io.faultline.fabric.replica.ReplicaServer;
 import io.faultline.fabric.replica.ReplicationAuthentication;
 import io.faultline.fabric.replica.ReplicationSettings;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import io.faultline.fabric.state.SystemVolumes;
 import io.faultline.fabric.storage.Volume;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class ReplicaReceiver {
                     to + " does not accept " + settings.authentication() + " authentication on port " + settings.port()
                             + "."));
         }
-        if (!(http ? server.httpOpen() : server.httpsOpen())) {
+        if (!new HostFirewall(state, to).allowsReplication(!http)) {
             return Optional.of(new Refusal(
                     "0x00002EE2",
                     "FirewallClosed",

@@ -154,7 +154,7 @@ class FabricModel implements Model<FabricState, Command, Event, Timer> {
             case SuspendNode c -> NodeDrain.suspend(c, turn);
             case ResumeNode c -> NodeDrain.resume(c, turn);
             case StartNode c -> Membership.startService(c.node(), c.kind(), turn);
-            case StopNode c -> Membership.stopService(c.node(), turn);
+            case StopNode c -> MembershipChange.stop(c, turn);
             case RestartHost c -> HostLife.restart(c.host(), turn);
             case StopHost c -> HostLife.stop(c.host(), turn);
             case StartHost c -> HostLife.start(c.host(), turn);

@@ -207,7 +207,9 @@ public final class Attempt {
     }
 
     public ConsoleOptions consoleOptions() {
-        return play().map(Play::consoleOptions).orElse(ConsoleOptions.INTERACTIVE);
+        return play().map(Play::consoleOptions)
+                .or(() -> beginning.map(Beginning::state).map(ConsoleOptions::forSandbox))
+                .orElse(ConsoleOptions.INTERACTIVE);
     }
 
     /// Returns when a hidden setup ended, also for staff. It is zero without one, and before the first view.

@@ -10,6 +10,7 @@ import io.faultline.coordination.gate.WorkKind;
 import io.faultline.coordination.gate.WorkOwner;
 import io.faultline.coordination.gate.WorkPermit;
 import io.faultline.coordination.gate.WorkRequest;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.kernel.SimTime;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -69,7 +70,7 @@ final class Sandboxes {
     /// Opens an environment of the editor. It is small and has no commands, so it needs no slot.
     AttemptId openEmpty(PersonId owner, String title, String yaml) {
         gate.requireCapacity(request(owner));
-        Beginning beginning = Tasks.own(title, yaml, Blueprint.read("own.yaml", yaml));
+        Beginning beginning = Tasks.own(title, yaml, Blueprint.read("own.yaml", yaml, List.of(), RulesLevel.CURRENT));
         return open(owner, beginning, new Prepared(title, yaml, List.of(), SimTime.ZERO), () -> {});
     }
 
@@ -99,7 +100,8 @@ final class Sandboxes {
             throw refuse(ENVIRONMENT, "The environment is too large for the sandbox.", advice);
         }
         return inSlot(owner, ENVIRONMENT, advice, permit -> {
-            Beginning beginning = begin.apply(Blueprint.read(ENVIRONMENT, prepared.blueprint()));
+            Beginning beginning =
+                    begin.apply(Blueprint.read(ENVIRONMENT, prepared.blueprint(), List.of(), RulesLevel.CURRENT));
             return open(owner, beginning, prepared, permit::checkpoint);
         });
     }
@@ -148,8 +150,11 @@ final class Sandboxes {
         return inSlot(owner, file, "Shorten the script, or run it with faultline simulate.", permit -> {
             permit.setBudget(ScriptPlayback.TIME_LIMIT);
             Script script = Script.read(file, text);
-            Beginning beginning = Tasks.own(
-                    script.blueprint().title(), ScriptFile.blueprintOf(file, text), script.blueprint(), script.seed());
+            String yaml = ScriptFile.blueprintOf(file, text);
+            // A plain blueprint gets the current level. A script keeps the one for which it was written.
+            Blueprint blueprint =
+                    yaml.equals(text) ? Blueprint.read(file, yaml, List.of(), RulesLevel.CURRENT) : script.blueprint();
+            Beginning beginning = Tasks.own(blueprint.title(), yaml, blueprint, script.seed());
             var playback = new ScriptPlayback(around.replay().fresh(beginning), permit::checkpoint);
             playback.play(script);
             return new ImportedSandbox(

@@ -168,7 +168,7 @@ class AdvisorTest {
                 .option(FAILOVER_CLUSTERING)
                 .promises()
                 .getFirst();
-        assertThat(promise.claim().rto()).isEqualTo(Range.of(Duration.ofSeconds(55), Duration.ofSeconds(295)));
+        assertThat(promise.claim().rto()).isEqualTo(Range.of(Duration.ofSeconds(65), Duration.ofSeconds(305)));
         assertThat(promise.claim().parts())
                 .extracting(Claim.Part::name)
                 .containsExactly("silence", "cluster waits", "boot");

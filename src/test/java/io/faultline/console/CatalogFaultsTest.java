@@ -87,7 +87,7 @@ class CatalogFaultsTest {
                             Optional.of(setup.plannedEnd()),
                             lines,
                             setup.strict(),
-                            setup.legacy(),
+                            setup.rules(),
                             List.of()))
                     .entries()
                     .stream()

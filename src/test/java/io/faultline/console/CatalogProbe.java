@@ -9,6 +9,7 @@ import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.RemoteParameters;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Refusal;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.host.Session;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
@@ -84,7 +85,7 @@ record CatalogProbe(Blueprint blueprint) {
 
     /// Returns what a line stands for, without running it.
     Reply interpret(String line) {
-        var options = ConsoleOptions.STRICT.withLegacy(false);
+        var options = ConsoleOptions.STRICT.withRules(RulesLevel.V6);
         var run = new ScriptRun(new Variables(ScriptHost.STANDALONE, ScriptLimits.STANDARD, options), line);
         try {
             return run.next(new Moment(state(), SimTime.ZERO, List.of())).reply();
@@ -99,7 +100,7 @@ record CatalogProbe(Blueprint blueprint) {
         List<String> events = new ArrayList<>();
         var lines = List.of(new ScriptLine("test", 1, line, new Wait.No(), line));
         try {
-            Run run = Rehearsal.run(new Script(blueprint, 1, Optional.empty(), lines, true, false, List.of()));
+            Run run = Rehearsal.run(new Script(blueprint, 1, Optional.empty(), lines, true, RulesLevel.V6, List.of()));
             for (Entry entry : run.entries()) {
                 switch (entry) {
                     case Entry.Refused refused ->

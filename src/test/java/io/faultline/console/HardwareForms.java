@@ -16,6 +16,7 @@ import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.command.StorageCommand;
 import io.faultline.fabric.command.SwitchCommand;
+import io.faultline.fabric.host.CustomFirewallRule;
 import io.faultline.fabric.host.Delegation;
 import io.faultline.fabric.host.WindowsFeature;
 import io.faultline.fabric.migration.ClusterMigration;
@@ -158,6 +159,8 @@ final class HardwareForms {
                 new DirectoryCommand.ChangeClusterAccount(cluster.name(), DirectoryCommand.AccountAction.DELETE),
                 new DirectoryCommand.ChangeClusterAccount(cluster.name(), DirectoryCommand.AccountAction.RESTORE),
                 new DirectoryCommand.RepairClusterAccount(cluster),
+                new DirectoryCommand.SetFirewallRule(
+                        new CustomFirewallRule(host, "Own", "Own rule", List.of(6600), false)),
                 new DirectoryCommand.SetClusterShareAccess(cluster, "FS1", "Witness", true),
                 new DirectoryCommand.SetClusterShareAccess(cluster, "FS1", "Witness", false),
                 new DirectoryCommand.RequestCertificate(),

@@ -102,7 +102,9 @@ class ObjectTypesTest {
                 .containsExactly(Kind.MEASURE, Kind.SELECTED, Kind.EXPANDED, Kind.VALUE, Kind.SAID, Kind.ERROR_RECORD);
         for (Kind kind : Kind.values()) {
             ObjectType type = kind.type();
-            assertThat(type.columns().stream().map(Column::property))
+            assertThat(type.columns().stream()
+                            .filter(column -> !column.displayOnly())
+                            .map(Column::property))
                     .as("columns of %s", kind)
                     .allMatch(name -> type.properties().containsKey(name) || name.equals("PSComputerName"));
             assertThat(type.aliases().values()).as("aliases of %s", kind).allMatch(type.properties()::containsKey);
@@ -133,7 +135,7 @@ class ObjectTypesTest {
                 "(Get-VMProcessor SQL01).MaximumCountPerNumaNode",
                 "(Get-ClusterGroup SQL01).OwnerNode.Model",
                 "(Get-ClusterGroup SQL01).OwnerNode | Select-Object Model",
-                "Get-NetAdapter | Select-Object MacAddress"
+                "Get-NetAdapter | Select-Object DriverVersion"
             })
     void anUnsupportedPropertyIsReportedOnEveryAccessPath(String script) {
         assertThat(Said.by(script, "")).isEqualTo("NotModelled");

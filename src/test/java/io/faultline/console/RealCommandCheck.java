@@ -11,7 +11,6 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.lab.pane.SimulatorOnly;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -42,8 +41,6 @@ public final class RealCommandCheck {
     private static final Set<String> SIMULATOR_PARAMETERS = Set.of("OnEvent", "AddAction");
 
     private static final Set<String> PROGRAMS = Set.of("klist", "logoff", "mstsc", "ping", "&", ".");
-    private static final Set<String> SELECTS_HOST =
-            Set.of("ComputerName", "CimSession", "VM", "VMNetworkAdapter", "CompatibilityReport", "VMRecoverySnapshot");
     private static final Pattern FULL_PATH = Pattern.compile("([A-Za-z]:|\\\\)\\\\.*");
 
     /// The JVM creates the components of a record anew for each call, which would be most of the check's time.
@@ -72,7 +69,8 @@ public final class RealCommandCheck {
     /// @param onHost whether it runs on a Hyper-V host instead of the management computer
     public static List<String> problems(String script, boolean onHost) {
         var check = new RealCommandCheck(false);
-        check.visit(Syntax.read(script), onHost);
+        check.visit(Syntax.read(script));
+        Shell.newTargetCheck(onHost).apply(script).forEach(problem -> check.problems.add(script + ": " + problem));
         Shell.newShapeCheck().apply(script).forEach(problem -> check.problems.add(script + ": " + problem));
         return check.problems;
     }
@@ -80,37 +78,34 @@ public final class RealCommandCheck {
     /// Checks a command that is only mentioned, and may omit arguments or have `…` in their place.
     public static List<String> problemsOfFragment(String fragment) {
         var check = new RealCommandCheck(true);
-        check.visit(
-                Syntax.read(fragment.replace("<property>", "Property")
-                        .replaceAll("= (value|…)$", "= 0")
-                        .replace("…", "")),
-                true);
+        check.visit(Syntax.read(fragment.replace("<property>", "Property")
+                .replaceAll("= (value|…)$", "= 0")
+                .replace("…", "")));
         return check.problems;
     }
 
-    private void visit(@Nullable Object node, boolean onHost) {
+    private void visit(@Nullable Object node) {
         if (node instanceof Statement.Define function) {
             functions.add(function.name());
         }
         if (node instanceof Pipeline pipeline) {
             for (int i = 0; i < pipeline.links().size(); i++) {
                 if (pipeline.links().get(i) instanceof Invocation call) {
-                    check(call, i > 0, onHost)
+                    check(call, i > 0)
                             .forEach(problem -> problems.add(call.span().text() + ": " + problem));
                 }
             }
         }
         if (node instanceof List<?> children) {
-            children.forEach(child -> visit(child, onHost));
+            children.forEach(child -> visit(child));
         } else if (node instanceof Record) {
-            boolean remote = node instanceof Invocation call && call.name().equals("Invoke-Command");
             for (RecordComponent component : COMPONENTS.get(node.getClass())) {
-                visit(ReflectionSupport.invokeMethod(component.getAccessor(), node), onHost || remote);
+                visit(ReflectionSupport.invokeMethod(component.getAccessor(), node));
             }
         }
     }
 
-    private List<String> check(Invocation call, boolean piped, boolean onHost) {
+    private List<String> check(Invocation call, boolean piped) {
         String name = call.name().substring(call.name().indexOf('\\') + 1);
         if (SIMULATOR_ONLY.contains(name)
                 || call.elements().stream()
@@ -131,10 +126,13 @@ public final class RealCommandCheck {
         }
         List<String> found = new ArrayList<>(closest.get().problems());
         Map<String, Expression> arguments = closest.get().arguments();
-        if (Shell.module(name).filter("Hyper-V"::equals).isPresent()) {
-            if (!onHost && !piped && Collections.disjoint(arguments.keySet(), SELECTS_HOST)) {
-                found.add("needs -ComputerName on the management computer");
+        arguments.forEach((parameter, value) -> {
+            if (value instanceof Expression.Many
+                    && !RealCmdlet.takesList(name, parameter).orElse(true)) {
+                found.add("-" + parameter + " takes one value");
             }
+        });
+        if (Shell.module(name).filter("Hyper-V"::equals).isPresent()) {
             arguments.forEach((parameter, value) -> ReferenceParameterSet.literals(value).stream()
                     .filter(text -> isShortcut(parameter, text))
                     .forEach(text -> found.add("-" + parameter + " " + text + " is a shortcut of the simulator")));

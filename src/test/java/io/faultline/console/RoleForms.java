@@ -44,7 +44,7 @@ final class RoleForms {
                 new RoleCommand.SetCoreResource(cluster, CoreResource.NAME, true),
                 new RoleCommand.SetCoreResource(cluster, CoreResource.ADDRESS, false),
                 new RoleCommand.SetCoreResourceProperty(
-                        cluster, CoreResource.WITNESS, RoleProperty.RETRY_PERIOD_ON_FAILURE, amount % 5_000),
+                        cluster, CoreResource.NAME, RoleProperty.RETRY_PERIOD_ON_FAILURE, amount % 5_000),
                 new RoleCommand.SetClusterNetworkRole(
                         cluster, fabric.networks().getFirst().id(), 1),
                 new RoleCommand.RenameClusterNetwork(

@@ -3,6 +3,7 @@ package io.faultline.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.state.FabricState;
@@ -72,5 +73,24 @@ class RoundTripTest {
                         RoleForms.recovery(vm, second),
                         RoleForms.roles(fabric, vm, second, owners, amount))
                 .flatMap(List::stream);
+    }
+
+    /// Recorded solutions and exercises consist of such lines.
+    @Test
+    void theCurrentConsoleReadsAPrintedCommandAsTheEarlierOneDoes() {
+        Set<String> different = new TreeSet<>();
+        for (int seed = 0; seed < 2_000; seed++) {
+            Case c = drawn(new Draw(seed));
+            FabricState state =
+                    c.fabric().withMaintenance(c.fabric().maintenance().with(RulesLevel.V7));
+            String line = Shell.print(state, Bench.NOW, c.command());
+            Reply earlier = Shell.interpret(state, Bench.NOW, line, ConsoleOptions.DEFAULT.withRules(RulesLevel.V6));
+            Reply current = Shell.interpret(state, Bench.NOW, line, ConsoleOptions.DEFAULT.withRules(RulesLevel.V7));
+            if (earlier instanceof Reply.Commands && !earlier.equals(current)) {
+                different.add(c.command().getClass().getSimpleName() + " "
+                        + (current instanceof Reply.Failed f ? f.error().text() : ""));
+            }
+        }
+        assertThat(different).isEmpty();
     }
 }

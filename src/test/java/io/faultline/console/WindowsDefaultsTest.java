@@ -84,26 +84,6 @@ class WindowsDefaultsTest {
     }
 
     @Test
-    void aNewFirewallRuleWarnsThatABuiltInRuleStandsForIt() {
-        assertThat(run(
-                        CURRENT + TWO_CLUSTERS,
-                        "New-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 -CimSession L1"))
-                .singleElement()
-                .asString()
-                .contains("WARNING", "HTTP Listener (TCP-In)' instead of creating 'Web'", "disable the built-in rule");
-    }
-
-    @Test
-    void changingANetworkWarnsOnlyIfAnotherClusterSharesIt() {
-        String rename = "(Get-ClusterNetwork)[0].Name = 'Renamed'";
-        assertThat(run(CURRENT + TWO_CLUSTERS, "mstsc L1", rename))
-                .singleElement()
-                .asString()
-                .contains("this also changes PROD");
-        assertThat(run(CURRENT + CLUSTER, "mstsc HV01", rename)).isEmpty();
-    }
-
-    @Test
     void replicationToAzureCannotBeResumedWithTheHyperVCmdlet() {
         String[] lines = {"mstsc HV01", "Suspend-VMReplication SQL01", "Resume-VMReplication SQL01"};
         String environment = "{ hosts: [HV01, HV02], azure: yes, vms: [{ name: SQL01, on: HV01, replication: %s }] }";

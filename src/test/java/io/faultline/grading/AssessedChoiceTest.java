@@ -133,7 +133,7 @@ class AssessedChoiceTest {
     void theShippedScenariosHaveTheSameAnswersAsWithOlderScoringRules() {
         Lab lab = LabLibrary.shipped().lab("choose-for-the-scenario");
 
-        assertThat(lab.scoring().rules()).isEqualTo(MarkingRules.SIXTH);
+        assertThat(lab.scoring().rules()).isEqualTo(MarkingRules.SEVENTH);
         for (Situation assessed : lab.situations().pool()) {
             Situation ranked = new Situation("", "", "", assessed.scenario(), MarkingRules.THIRD);
             assertThat(Technology.FOUNDING)

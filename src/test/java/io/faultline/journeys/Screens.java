@@ -88,8 +88,8 @@ public final class Screens {
         page.navigate(demo.url() + "/?lab=migrate-between-processor-generations");
         button(page, "Pause").click();
         button(page, "Play").waitFor();
-        run(page, "Get-ClusterNode");
-        run(page, "Move-ClusterVirtualMachineRole -Name APP01 -Node HV03 -MigrationType Live");
+        run(page, "Get-ClusterNode -Cluster CLU1");
+        run(page, "Move-ClusterVirtualMachineRole -Name APP01 -Node HV03 -MigrationType Live -Cluster CLU1");
         button(page, "Step to the next event").click();
         assertThat(page.locator("fabric-map")).containsText("pages left");
         Locator closeReport = button(page, "Close report");

@@ -33,7 +33,7 @@ class WizardDialogIT extends Journey {
         delay.clear();
         delay.pressSequentially("500 ms");
         delay.press("Enter");
-        assertThat(page.locator("command-line")).containsText("(Get-Cluster).SameSubnetDelay = 500");
+        assertThat(page.locator("command-line")).containsText("(Get-Cluster -Name CLU1).SameSubnetDelay = 500");
         assertThat(page.locator(".form-panel")).hasCount(0);
     }
 

@@ -68,7 +68,7 @@ class PartialCreditTest {
     void aShippedIncidentUsesTheCurrentRulesAndEarnsAllOrNothing() {
         Lab incident = IncidentLabs.forSeed(LabLibrary.shipped().lab(DraftCatalog.STANDARD), 1);
 
-        assertThat(incident.scoring().rules()).isEqualTo(MarkingRules.SIXTH);
+        assertThat(incident.scoring().rules()).isEqualTo(MarkingRules.SEVENTH);
         assertThat(Rehearsal.of(Play.of(incident, 1, Mode.CHALLENGE))
                         .stage()
                         .previewAcceptance()

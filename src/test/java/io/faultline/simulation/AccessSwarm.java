@@ -9,6 +9,7 @@ import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.DirectoryCommand;
 import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.host.CustomFirewallRule;
 import io.faultline.fabric.host.HostCertificate;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Dice;
@@ -38,7 +39,11 @@ final class AccessSwarm {
         FileShare share = FileShare.all(state).stream().findFirst().orElse(new FileShare("FS1", "Witness", null));
         return switch (dice.roll("access", "kind", act, 6)) {
             case 0 -> new DirectoryCommand.RepairClusterAccount(cluster.id());
-            case 1 -> new DirectoryCommand.SetClusterShareAccess(cluster.id(), share.server(), share.name(), coin);
+            case 1 ->
+                act % 4 == 0
+                        ? new DirectoryCommand.SetFirewallRule(
+                                new CustomFirewallRule(host, "Own", "Own", List.of(80, 6600), coin))
+                        : new DirectoryCommand.SetClusterShareAccess(cluster.id(), share.server(), share.name(), coin);
             case 2 ->
                 new DirectoryCommand.SelectCertificate(host, coin ? "00" : ReplicaCertificates.thumbprint(state, host));
             default ->

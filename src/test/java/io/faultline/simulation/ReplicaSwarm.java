@@ -226,7 +226,20 @@ final class ReplicaSwarm {
                     ReplicaServer.Monitoring.USUAL));
             simulation.submit(new OpenReplicaListener(host.id(), false, true));
         }
+        for (var cluster : simulation.state().clusters()) {
+            simulation.submit(new SetBrokerAccount(cluster.id(), true));
+            simulation.submit(new AddReplicaBroker(
+                    cluster.id(), "NEWBROKER" + cluster.id().index()));
+        }
         for (Replication r : simulation.state().replicas().all()) {
+            HostId holder = simulation.state().vm(r.replica()).owner();
+            if (r.isWhole() && !holder.equals(r.receiver())) {
+                for (String name : List.of(holder.name(), server(simulation.state(), holder))) {
+                    simulation.submit(new SetReplication(
+                            r.primary(),
+                            r.settings().withServer(name, 80, r.settings().authentication())));
+                }
+            }
             if (r.ends().replica() == ReplicationState.SUSPENDED) {
                 simulation.submit(new ResumeReplication(r.replica(), false, null));
             }

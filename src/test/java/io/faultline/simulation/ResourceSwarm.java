@@ -163,13 +163,16 @@ final class ResourceSwarm {
             return switch (roll("step", 5)) {
                 case 0 -> new SanCommand.StartInitiator(other);
                 case 1 -> new SanCommand.SetInitiatorStartup(other, roll("automatic", 2) == 0);
-                case 2 -> new SanCommand.AddTargetPortal(other, "10.9.9.8");
+                case 2 ->
+                    SanAccess.hasSession(state, other, SAN)
+                            ? new SanCommand.RegisterSession(other, SAN)
+                            : new SanCommand.AddTargetPortal(other, "10.9.9.8");
                 default -> prepare(other, disk, pick("preparation", List.of(DiskSetup.Step.values())));
             };
         } else if (!disk.trouble().hasPath(host)) {
             return initiator.portals().isEmpty()
                     ? new SanCommand.AddTargetPortal(host, PORTAL)
-                    : new StorageCommand.ConnectTarget(host, SAN);
+                    : new StorageCommand.ConnectTarget(host, SAN, act % 3 > 0);
         } else if (disk.isUnformatted() || state.clusters().isEmpty()) {
             DiskSetup setup = lun.setupOn(host);
             DiskSetup.Step next = setup.partitioned() ? DiskSetup.Step.FORMAT : DiskSetup.Step.PARTITION;

@@ -1,5 +1,6 @@
 package io.faultline.simulation;
 
+import io.faultline.simulation.relationship.RelationshipSwarm;
 import java.util.List;
 
 /// The swarm over any number of seeds, for measurements.
@@ -17,6 +18,7 @@ public final class SwarmRun {
         for (long seed = first; seed < first + seeds; seed++) {
             try {
                 Swarm.run(seed, coverage);
+                RelationshipSwarm.run(seed);
             } catch (AssertionError found) {
                 broken++;
                 System.out.println(found.getMessage() + found.getCause());

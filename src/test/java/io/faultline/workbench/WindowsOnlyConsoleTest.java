@@ -44,7 +44,10 @@ class WindowsOnlyConsoleTest {
                         .as(line)
                         .contains("Insufficient system resources")
                         .doesNotContain("32 GB", "NotEnoughMemory");
-                assertThat(explained.run(line)).as(line).contains("requires 32 GB");
+                // Logs have the wording of Windows in every lab.
+                assertThat(explained.run(line).contains("requires 32 GB"))
+                        .as(line)
+                        .isEqualTo(!line.matches(".*Get-(WinEvent|EventLog|ClusterLog).*"));
             }
             String drain = "Suspend-ClusterNode HV02 -Drain -Wait";
             assertThat(withheld.run(drain)).contains("roles were not moved").doesNotContain("32 GB");

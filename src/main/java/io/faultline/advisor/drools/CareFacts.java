@@ -31,7 +31,7 @@ record CareFacts(FabricState state, Cluster cluster) {
                         name,
                         property.toString(),
                         cluster.settings().get(property),
-                        property.defaultOn(cluster.version())));
+                        property.defaultOn(cluster.version(), state.rules())));
             }
         }
         cluster.nodes().forEach(node -> node(node, facts));

@@ -46,7 +46,7 @@ final class FabricFacts {
         facts.add(new ClusterVotes(name, votes.total(), votes.held(), votes.needed(), votes.spare()));
         facts.add(detection(cluster));
         facts.add(new Heartbeats(name, (int) state.networks().stream()
-                .filter(network -> network.usedByCluster() && reaches(cluster, network))
+                .filter(network -> network.in(cluster.id()).usedByCluster() && reaches(cluster, network))
                 .count()));
         List<Volume> shared = state.volumes().stream()
                 .filter(volume -> cluster.id().equals(volume.cluster()) && !volume.isPooled())
@@ -83,7 +83,7 @@ final class FabricFacts {
     }
 
     private Detection detection(Cluster cluster) {
-        ClusterSettings usual = ClusterSettings.defaultsOf(cluster.version());
+        ClusterSettings usual = ClusterSettings.defaultsOf(cluster.version(), state.rules());
         return new Detection(
                 state.clusters().size() > 1 ? cluster.id().name() : "",
                 (int) cluster.settings().detection(Route.SAME_SUBNET).toSeconds(),

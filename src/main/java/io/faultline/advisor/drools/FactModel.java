@@ -18,9 +18,11 @@ public enum FactModel {
     /// Adds design facts for prerequisites and architectures. The facts of [#V4] keep their meaning.
     V5,
     /// Adds design facts about the current state, and further figures. The facts of [#V5] keep their meaning.
-    V6;
+    V6,
+    /// Suites expect the heartbeat timeout of 20 s from Windows Server 2019. The facts are those of [#V6].
+    V7;
 
-    public static final FactModel CURRENT = V6;
+    public static final FactModel CURRENT = V7;
 
     private static final Set<Need> V1_NEEDS =
             EnumSet.range(Need.PLANNED_HOST_MAINTENANCE, Need.STORAGE_MOVE_WITHOUT_DOWNTIME);
@@ -48,6 +50,7 @@ public enum FactModel {
             case V4 -> 4;
             case V5 -> 5;
             case V6 -> 6;
+            case V7 -> 7;
         };
     }
 
@@ -55,14 +58,14 @@ public enum FactModel {
         return switch (this) {
             case V1 -> V1_NEEDS.contains(need);
             case V2 -> V2_NEEDS.contains(need);
-            case V3, V4, V5, V6 -> true;
+            case V3, V4, V5, V6, V7 -> true;
         };
     }
 
     public boolean knows(Processor processor) {
         return switch (this) {
             case V1, V2 -> processor.generation().isEmpty() || V2_GENERATIONS.contains(processor.generation());
-            case V3, V4, V5, V6 -> true;
+            case V3, V4, V5, V6, V7 -> true;
         };
     }
 }

@@ -11,6 +11,7 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.network.Network;
 import io.faultline.fabric.network.Nic;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import io.faultline.fabric.vm.CompatibilityMode;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmHardware;
@@ -34,17 +35,19 @@ record MoveFacts(FabricState state, Cluster cluster) {
                 cluster.id().toString(),
                 networks.size(),
                 (int) networks.stream()
-                        .filter(network -> !network.usedByCluster()
+                        .filter(network -> !network.in(cluster.id()).usedByCluster()
                                 || (MigrationNetworks.isDedicated(state, network)
                                         && state.networks().stream()
-                                                .anyMatch(other -> other.usedByCluster() && !networks.contains(other))))
+                                                .anyMatch(other ->
+                                                        other.in(cluster.id()).usedByCluster()
+                                                                && !networks.contains(other))))
                         .count(),
                 cluster.nodes().size()));
         facts.add(processors());
         for (HostId node : cluster.nodes()) {
             facts.add(new Door(
                     node.toString(),
-                    state.host(node).software().hyperV().migrationPort(),
+                    new HostFirewall(state, node).allowsMigration(),
                     cluster.nodes().size() - 1));
             facts.add(sending(node, networks));
         }

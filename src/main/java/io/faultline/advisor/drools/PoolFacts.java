@@ -153,7 +153,7 @@ record PoolFacts(FabricState state, Cluster cluster, StoragePool pool, List<Driv
 
     private double speed(HostId node) {
         return state.host(node).nics().stream()
-                .filter(nic -> state.network(nic.network()).usedByCluster())
+                .filter(nic -> state.network(nic.network(), node).usedByCluster())
                 .mapToDouble(Nic::bytesPerSecond)
                 .max()
                 .orElse(0);

@@ -7,6 +7,7 @@ import io.faultline.fabric.replica.ReplicaGround;
 import io.faultline.fabric.replica.ReplicaServer;
 import io.faultline.fabric.replica.ReplicationAuthentication;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,7 +50,7 @@ record ReplicaServerFacts(FabricState state, ReplicaGround ground, ReplicaPlaces
                         server.host().toString(),
                         place,
                         http ? server.httpPort() : server.httpsPort(),
-                        http ? server.httpOpen() : server.httpsOpen()));
+                        new HostFirewall(state, server.host()).allowsReplication(!http)));
             }
         }
     }

@@ -10,6 +10,7 @@ import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignLimits;
 import io.faultline.advisor.facts.DesignThresholds;
 import io.faultline.advisor.facts.RuleResult;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.source.Problem;
@@ -167,7 +168,11 @@ public final class RuleBase {
 
     /// Returns the facts of a case in the suite of a rule. In model 1, `hosts` counts both sites of a stretched
     /// cluster.
-    public List<Fact> factsOfCase(Scenario scenario, String ruleId) {
+    public List<Fact> factsOfCase(Scenario written, String ruleId) {
+        // An older suite was written for the earlier heartbeat timeout.
+        Scenario scenario = model(ruleId).compareTo(FactModel.V7) < 0
+                ? written.withHoldings(written.have().withRules(RulesLevel.V6))
+                : written;
         Holdings have = scenario.have();
         return model(ruleId) == FactModel.V1 && !have.elsewhere().otherHosts().isKnown()
                 ? FactsOf.scenario(scenario, have.hosts().or(0), limits())

@@ -8,6 +8,7 @@ import io.faultline.console.Variables;
 import io.faultline.console.Where;
 import io.faultline.console.budget.Budget;
 import io.faultline.fabric.Refusal;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Flow;
@@ -111,7 +112,12 @@ public record Call(
 
     /// Returns whether the command comes from a journal, or from a lab or script without `rules: 6`.
     public boolean legacy() {
-        return variables.options().legacy();
+        return isBefore(RulesLevel.V6);
+    }
+
+    /// Returns whether the command comes from content that was written for an earlier level.
+    public boolean isBefore(RulesLevel level) {
+        return variables.options().rules().isBefore(level);
     }
 
     /// Reports what Windows refuses but older content relies on: a warning for such content, otherwise an error.

@@ -229,7 +229,11 @@ public final class Lookup {
 
     public static NetworkId network(Call call, String name) {
         return find(call.state().networks(), n -> n.id().name(), name)
-                .or(() -> find(call.state().networks(), Network::clusterName, name))
+                .or(() -> call.state().clusters().stream()
+                        .map(Cluster::id)
+                        .filter(LookupScope.of(call)::contains)
+                        .flatMap(cluster -> find(call.state().networks(cluster), Network::clusterName, name).stream())
+                        .findFirst())
                 .map(Network::id)
                 .orElseThrow(() -> unknown(
                         call,

@@ -27,6 +27,8 @@ public record RealCmdlet(String name, String module, String ledger, List<RealPar
     private static final Map<String, RealCmdlet> ALL = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private static final Map<String, List<String>> PROPERTIES = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
+    private static final Map<String, Boolean> TAKES_LIST = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
     /// The modules that are too large to list, by how their nouns begin. An empty name marks a listed part of one.
     private static final Map<String, String> NOUN_PREFIXES = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -80,6 +82,11 @@ public record RealCmdlet(String name, String module, String ledger, List<RealPar
     public static boolean takes(String cmdlet, String parameter, String value) {
         return parameters(cmdlet, parameter).stream()
                 .anyMatch(p -> p.values().isEmpty() || p.values().stream().anyMatch(value::equalsIgnoreCase));
+    }
+
+    /// Returns whether a parameter takes a list on Windows, if its declaration says otherwise.
+    public static Optional<Boolean> takesList(String cmdlet, String parameter) {
+        return Optional.ofNullable(TAKES_LIST.get(cmdlet + " " + parameter));
     }
 
     /// Whether a property of what a cmdlet gives can be set there.
@@ -140,6 +147,10 @@ public record RealCmdlet(String name, String module, String ledger, List<RealPar
         String name = words.removeFirst();
         if (module.equals("~")) {
             words.forEach(noun -> NOUN_PREFIXES.put(noun.replace("!", ""), noun.startsWith("!") ? "" : name));
+            return;
+        }
+        if (module.equals("=")) {
+            words.forEach(word -> TAKES_LIST.put(name + " " + word.replace("[]", ""), word.endsWith("[]")));
             return;
         }
         if (module.equals(".")) {

@@ -1,41 +1,14 @@
 package io.faultline.console.cmdlet;
 
-import io.faultline.console.budget.Budget;
 import io.faultline.fabric.VmId;
-import io.faultline.fabric.replica.Replicas;
-import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Resolves the GUID that a primary VM shares with its replicas.
 public final class SharedVmIds {
     private SharedVmIds() {}
-
-    /// Returns the VM that a replica was copied from, also after a reversal or removal; any other VM is its own.
-    static VmId original(Replicas replicas, VmId vm) {
-        if (vm.shown().isEmpty()) {
-            return vm;
-        }
-        return replicas.of(vm)
-                .flatMap(current -> olderSide(current, vm))
-                .or(() -> {
-                    Budget.work(replicas.all().size());
-                    return replicas.all().stream()
-                            .flatMap(former -> olderSide(former, vm).stream())
-                            .findFirst();
-                })
-                .map(source -> original(replicas, source))
-                .orElse(vm);
-    }
-
-    private static Optional<VmId> olderSide(Replication replication, VmId vm) {
-        VmId other = replication.isPrimary(vm) ? replication.replica() : replication.primary();
-        boolean involved = replication.isPrimary(vm) || replication.replica().equals(vm);
-        return involved && other.index() < vm.index() ? Optional.of(other) : Optional.empty();
-    }
 
     /// Returns the VMs with a GUID, preferring the cluster or hosts that the call is aimed at, and then the primary.
     public static List<VmId> find(Call call, String guid) {

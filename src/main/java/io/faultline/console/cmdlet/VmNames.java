@@ -10,6 +10,7 @@ import io.faultline.fabric.VmId;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.replica.VmIdentity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +82,15 @@ public final class VmNames {
     /// Hyper-V finds the VM of its own host, also after its replication was removed. A journal keeps its meaning.
     private static List<VmId> onCurrentHost(Call call, List<Vm> namesakes) {
         HostId here = call.state().directory().session().here();
+        if (call.cmdlet().module() == Module.FAILOVER_CLUSTERS && namesakes.size() > 1) {
+            LookupScope scope = LookupScope.of(call);
+            return namesakes.stream()
+                    .filter(vm -> scope.contains(vm.owner()))
+                    .filter(vm -> call.state().isNode(vm.owner())
+                            || call.variables().options().verbatim())
+                    .map(Vm::id)
+                    .toList();
+        }
         boolean applies = call.cmdlet().module() == Module.HYPER_V
                 && !call.cmdlet().name().equals("Import-VM")
                 && !call.variables().options().verbatim();
@@ -174,7 +184,7 @@ public final class VmNames {
     /// GUID of the VM that it was copied from.
     public static String guid(VmId id) {
         VmId vm = ScriptContext.current()
-                .map(context -> SharedVmIds.original(context.moment().state().replicas(), id))
+                .map(context -> VmIdentity.original(context.moment().state().replicas(), id))
                 .orElse(id);
         long seed = vm.name().hashCode() * 0x9E3779B97F4A7C15L + vm.index();
         long random = (seed ^ seed >>> 30) * 0xBF58476D1CE4E5B9L;

@@ -11,6 +11,7 @@ import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Confirmations;
 import io.faultline.console.cmdlet.Reachability;
 import io.faultline.console.cmdlet.Waiting;
+import io.faultline.console.cmdlet.cluster.Simplifications;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.syntax.Span;
 import io.faultline.eventlog.OperationFailures;
@@ -71,6 +72,7 @@ final class ActionProcessor {
             call = connection.call().get();
             commands = action.commands(call);
             Reachability.requireCluster(call);
+            Simplifications.warn(call, commands);
             output.showWarnings();
             if (CommonParameters.isTrial(call)) {
                 showWhatIf(call, commands);

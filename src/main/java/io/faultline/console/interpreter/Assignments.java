@@ -8,6 +8,7 @@ import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.Clusters;
 import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.cluster.ClusterObjects;
+import io.faultline.console.cmdlet.cluster.ClusterStates;
 import io.faultline.console.cmdlet.cluster.GroupCmdlets;
 import io.faultline.console.cmdlet.cluster.ResourceCmdlets;
 import io.faultline.console.cmdlet.cluster.ResourceLookup;
@@ -42,7 +43,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `(Get-ClusterNode HV01).NodeWeight = 0`: which properties can be set. Names are looked up, the query is not asked: a
@@ -270,7 +270,7 @@ final class Assignments {
     private static Command network(Setting setting) {
         NetworkId network = Lookup.network(setting.call(), setting.name());
         ClusterId cluster = Clusters.cluster(setting.call()).id();
-        warnIfShared(setting.call(), cluster, network);
+
         if (setting.target().name().equalsIgnoreCase("Name")) {
             return new RoleCommand.RenameClusterNetwork(cluster, network, setting.text());
         }
@@ -283,20 +283,6 @@ final class Assignments {
                 .findFirst()
                 .orElseGet(setting::whole);
         return new RoleCommand.SetClusterNetworkRole(cluster, network, role);
-    }
-
-    private static void warnIfShared(Call call, ClusterId cluster, NetworkId network) {
-        List<String> others = call.state().hosts().stream()
-                .filter(host -> host.nicOn(network).isPresent())
-                .flatMap(host -> Stream.ofNullable(host.node()))
-                .map(node -> node.cluster().name())
-                .filter(name -> !name.equals(cluster.name()))
-                .distinct()
-                .toList();
-        if (!others.isEmpty()) {
-            call.warn("In this simulator, clusters on one network share its name and role, so this also changes "
-                    + String.join(", ", others) + ".");
-        }
     }
 
     private static Command role(Setting setting) {
@@ -344,7 +330,12 @@ final class Assignments {
                 .findFirst()
                 .orElseThrow(() -> setting.unknown(
                         known.stream().map(ClusterProperty::toString).toList()));
-        return new OperatorCommand.SetClusterProperty(cluster.id(), property, setting.whole());
+        int value = ClusterStates.RESILIENCY_LEVELS.stream()
+                .filter(name -> property == ClusterProperty.RESILIENCY_LEVEL && name.equalsIgnoreCase(setting.text()))
+                .map(name -> ClusterStates.RESILIENCY_LEVELS.indexOf(name) + 1)
+                .findFirst()
+                .orElseGet(setting::whole);
+        return new OperatorCommand.SetClusterProperty(cluster.id(), property, value);
     }
 
     private static ShellFailure notModelled(Expression.Property target) {

@@ -10,6 +10,7 @@ import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.ScriptBlock;
 import io.faultline.console.cmdlet.Type;
+import io.faultline.console.cmdlet.WindowsBinding;
 import io.faultline.console.cmdlet.recovery.JobCmdlets;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Listing;
@@ -22,6 +23,7 @@ import io.faultline.console.syntax.Expression;
 import io.faultline.console.syntax.Invocation;
 import io.faultline.console.syntax.Numbers;
 import io.faultline.console.syntax.Span;
+import io.faultline.fabric.RulesLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +44,7 @@ final class Binder {
     private final Mistakes mistakes;
     private final ParameterNames named;
     private final Evaluator evaluator;
+    private WindowsBinding windows;
     private final Map<String, @Nullable Object> bound = new LinkedHashMap<>();
 
     private final List<Object> objects = new ArrayList<>(0);
@@ -52,6 +55,20 @@ final class Binder {
         this.mistakes = new Mistakes(cmdlet);
         this.named = new ParameterNames(cmdlet);
         this.evaluator = evaluator;
+        this.windows =
+                new WindowsBinding(cmdlet, evaluator.variables().options().rules());
+    }
+
+    /// Accepts every declared argument, for a query that the console has composed itself.
+    Binder composed() {
+        windows = new WindowsBinding(cmdlet, RulesLevel.V5);
+        return this;
+    }
+
+    private Parameter find(String name, Span at) {
+        Parameter parameter = named.find(name, at);
+        windows.checkName(parameter, name, at);
+        return parameter;
     }
 
     /// @param given what came through the pipe, by parameter name
@@ -83,7 +100,7 @@ final class Binder {
                         ? Prefix.matches(parts[1], cmdlet.parameters())
                         : List.of();
                 if (meant.size() == 1 && !bound.containsKey(meant.getFirst().name())) {
-                    put(meant.getFirst(), constant(value, invocation.span()), invocation.span());
+                    put(meant.getFirst(), parts[1], constant(value, invocation.span()), invocation.span());
                 }
             });
         }
@@ -109,7 +126,7 @@ final class Binder {
 
     /// How many elements more it takes.
     private int flag(Element.Flag flag, Element next) {
-        Parameter parameter = named.find(flag.name(), flag.span());
+        Parameter parameter = find(flag.name(), flag.span());
         if (parameter.type() instanceof Type.Switch
                 || (!(next instanceof Element.Positional) && JobCmdlets.wasSwitch(parameter))) {
             once(parameter, flag.span());
@@ -117,7 +134,7 @@ final class Binder {
             return 0;
         }
         if (next instanceof Element.Positional p) {
-            put(parameter, p.value(), flag.span());
+            put(parameter, flag.name(), p.value(), flag.span());
             return 1;
         }
         throw mistakes.noArgument(parameter, flag.span());
@@ -149,7 +166,7 @@ final class Binder {
                         ? mistakes.notModelled("A positional argument in this position", value.span())
                         : mistakes.noPlace(value.span().text(), value.span());
             }
-            put(free.remove(index), value, value.span());
+            put(free.remove(index), "", value, value.span());
         }
     }
 
@@ -161,7 +178,7 @@ final class Binder {
                         && evaluator.variables().get(name) instanceof ScriptBlock;
     }
 
-    private void put(Parameter parameter, Expression value, Span at) {
+    private void put(Parameter parameter, String name, Expression value, Span at) {
         once(parameter, at);
         Object given = value(parameter, value);
         if (given == null && cmdlet.name().equals("Set-ClusterParameter") && parameter.isCalled("Value")) {
@@ -169,6 +186,9 @@ final class Binder {
         }
         if (LookupScope.hasLocalScope(cmdlet.module())) {
             Objects.list(given).stream().filter(one -> one != null).findFirst().ifPresent(objects::add);
+        }
+        if (given instanceof List<?> values && values.size() > 1) {
+            windows.checkList(parameter, name, value.span());
         }
         Object converted = new Conversion(parameter, mistakes, value.span()).of(given);
         boolean typed = parameter.type() instanceof Type.Text(Names kind)
@@ -347,7 +367,7 @@ final class Binder {
         for (int i = 0; i < elements.size(); i++) {
             switch (elements.get(i)) {
                 case Element.Positional p -> loose.add(p.value());
-                case Element.Bound b -> put(named.find(b.name(), b.span()), b.value(), b.span());
+                case Element.Bound b -> put(find(b.name(), b.span()), b.name(), b.value(), b.span());
                 case Element.Splat _ -> throw new IllegalStateException("Taken apart before");
                 case Element.Flag f -> i += flag(f, i + 1 < elements.size() ? elements.get(i + 1) : f);
             }

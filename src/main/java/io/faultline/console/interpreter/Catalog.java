@@ -10,6 +10,7 @@ import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.OptionalParameters;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.RemoteParameters;
+import io.faultline.console.cmdlet.WindowsBinding;
 import io.faultline.console.cmdlet.cluster.CauCmdlets;
 import io.faultline.console.cmdlet.cluster.ClusterParameters;
 import io.faultline.console.cmdlet.cluster.ClusterQueries;
@@ -294,6 +295,8 @@ public final class Catalog {
 
     /// Returns the cmdlets that the help and completion of a console list.
     static Stream<Cmdlet> listed(ConsoleOptions options) {
-        return ALL.stream().flatMap(cmdlet -> IncidentCmdlets.described(cmdlet, options).stream());
+        return ALL.stream()
+                .flatMap(cmdlet -> IncidentCmdlets.described(cmdlet, options).stream())
+                .map(cmdlet -> new WindowsBinding(cmdlet, options.rules()).visible());
     }
 }

@@ -103,12 +103,13 @@ public final class Evaluator implements ValueHolder {
     }
 
     /// Runs a whole script. One that cannot be suspended returns before its commands are executed; see [#finish].
-    public void run(Block script, ScriptPlan checked) {
+    public void run(Block script, ScriptPlan checked, Optional<String> note) {
         plan = checked;
         if (!checked.unsupported().isEmpty()) {
             screen.warn("The script stops if it reaches one of these, which are not supported in this simulator: "
                     + String.join(", ", checked.unsupported()) + ".");
         }
+        note.ifPresent(screen::warn);
         runToEnd(() -> new Statements(this, screen).run(script));
         List<Row> downloads = variables.environment().files().takeDownloads();
         if (!downloads.isEmpty()) {

@@ -17,6 +17,7 @@ import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.Remoting;
 import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.cmdlet.storage.FileServerSession;
+import io.faultline.console.cmdlet.vm.LiveDevices;
 import io.faultline.console.rows.Cells;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
@@ -46,8 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class Invoker {
 
     /// Cmdlets whose output is displayed even if a variable or a pipe would take it.
-    private static final Set<String> HOST_OUTPUT =
-            Set.of("Out-Host", "Out-Default", "Out-GridView", "Out-File", "Export-Csv");
+    private static final Set<String> HOST_OUTPUT = Set.of("Out-Host", "Out-Default", "Out-File", "Export-Csv");
     /// Cmdlets that skip `$null` in their input.
     private static final Set<String> SKIP_NULL = Set.of(
             "Sort-Object",
@@ -180,7 +180,8 @@ final class Invoker {
                             && taker(cmdlet, row).isPresent()));
             Map<String, Object> given =
                     object.map(row -> given(cmdlet, invocation, row)).orElse(Map.of());
-            Call call = output.configure(bind(cmdlet, resolved, given, object));
+            Call call =
+                    output.configure(bind(cmdlet, resolved, new Binder(cmdlet, resolved, evaluator), given, object));
             OptionalParameters.verify(call);
             // A cmdlet may search the fabric without returning anything.
             Budget.work((call.state().vms().size() + call.state().hosts().size()) / 16);
@@ -238,6 +239,7 @@ final class Invoker {
         if (!found.rows().isEmpty()) {
             output.warnOfUnread(call);
         }
+        LiveDevices.track(query, call, found);
         output.write(found);
     }
 
@@ -266,16 +268,17 @@ final class Invoker {
         if (!(cmdlet.body() instanceof Body.Query body)) {
             return Listing.of(List.of());
         }
-        Listing found = ask(body, bind(cmdlet, query, Map.of()));
+        Listing found = ask(
+                body, bind(cmdlet, query, new Binder(cmdlet, query, evaluator).composed(), Map.of(), Optional.empty()));
         return new Listing(found.rows(), found.columns(), found.format(), List.of());
     }
 
     Call bind(Cmdlet cmdlet, Invocation invocation, Map<String, Object> given) {
-        return bind(cmdlet, invocation, given, Optional.empty());
+        return bind(cmdlet, invocation, new Binder(cmdlet, invocation, evaluator), given, Optional.empty());
     }
 
-    private Call bind(Cmdlet cmdlet, Invocation invocation, Map<String, Object> given, Optional<Row> input) {
-        Binder binder = new Binder(cmdlet, invocation, evaluator);
+    private Call bind(
+            Cmdlet cmdlet, Invocation invocation, Binder binder, Map<String, Object> given, Optional<Row> input) {
         Map<String, @Nullable Object> bound = binder.bind(given);
         List<Object> objects = new ArrayList<>(input.stream().toList());
         objects.addAll(binder.objects());

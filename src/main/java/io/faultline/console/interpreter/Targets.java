@@ -132,7 +132,7 @@ record Targets(Evaluator evaluator) {
                 assign(inner, evaluator.expressions().cast(type, value, target.span()));
             }
             // The console has no encoding: its output is Unicode text.
-            case Expression.Constant setting when setting.name().equalsIgnoreCase("OutputEncoding") -> {}
+            case Expression.Constant setting when setting.name().matches("(?i)OutputEncoding|SecurityProtocol") -> {}
             default -> throw Faults.notModelled("This type of assignment", target.span());
         }
     }

@@ -209,7 +209,7 @@ public enum Kind {
                 columns().stream()
                         .filter(column -> isTried(row, column.property()))
                         .toList();
-            default -> columns();
+            default -> row.viewType().columns();
         };
     }
 

@@ -146,7 +146,7 @@ public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, 
             return render(List.of(Column.of("DateTime")), Rows.Format.VALUES);
         }
         boolean list = (columns.isEmpty()
-                        && rows.stream().anyMatch(row -> row.kind().type().layout() == ObjectType.Layout.LIST))
+                        && rows.stream().anyMatch(row -> row.viewType().layout() == ObjectType.Layout.LIST))
                 || (shown.size() > 4 && rows.stream().anyMatch(this::isFree));
         return render(shown, list ? Rows.Format.LIST : Rows.Format.TABLE);
     }

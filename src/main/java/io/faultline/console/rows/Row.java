@@ -26,6 +26,7 @@ public final class Row implements ValueHolder {
     private final Kind kind;
     private final Map<String, @Nullable Object> values;
     private final String known;
+    private final boolean hasRecordedView = ScriptContext.printsAsRecorded();
 
     /// The DateTime or TimeSpan whose parts this row shows.
     private @Nullable Object time;
@@ -73,6 +74,12 @@ public final class Row implements ValueHolder {
         Budget.allocate((methods.size() + 1L) * SizeEstimator.ENTRY_BYTES);
         methods = new TreeMap<>(methods);
         methods.put(name.toLowerCase(Locale.ROOT), method);
+    }
+
+    /// Returns its type, with the default view of the console that created it.
+    ObjectType viewType() {
+        ObjectType older = kind.type().older();
+        return hasRecordedView || older == null ? kind.type() : older;
     }
 
     public Kind kind() {
@@ -218,6 +225,14 @@ public final class Row implements ValueHolder {
     Object peek(String property) {
         Budget.work(1);
         refresh();
+        // The views of the Storage module calculate this column; it is no property.
+        if (property.equals("StorageEfficiency")
+                && kind.type().isDeclared()
+                && values.get("AllocatedSize") instanceof Long size
+                && values.get("FootprintOnPool") instanceof Long footprint
+                && footprint > 0) {
+            return String.format(Locale.ROOT, "%.2f%%", 100.0 * size / footprint);
+        }
         return stored(property);
     }
 

@@ -9,7 +9,16 @@ import org.jspecify.annotations.Nullable;
 public final class Invocations {
     private final List<Invocation> found = new ArrayList<>();
 
+    private final List<Pipeline> pipelines = new ArrayList<>();
+
     private Invocations() {}
+
+    /// Returns all pipelines, each before those that it contains.
+    public static List<Pipeline> pipelines(Block script) {
+        var search = new Invocations();
+        search.block(script);
+        return List.copyOf(search.pipelines);
+    }
 
     public static List<Invocation> in(Block script) {
         var search = new Invocations();
@@ -25,6 +34,7 @@ public final class Invocations {
 
     private void pipeline(@Nullable Pipeline pipeline) {
         if (pipeline != null) {
+            pipelines.add(pipeline);
             links(pipeline.links());
         }
     }

@@ -52,6 +52,13 @@ final class TreeReader {
                                 + declared.name().replace("'", "''") + "'] = " + variable + " }")
                         .statements());
             }
+            if (declared.otherwise() == null) { // an omitted parameter is defined all the same
+                String variable = "${" + declared.name() + "}";
+                String omitted = declared.type().equalsIgnoreCase("[switch]") ? "$false" : "$null";
+                all.addAll(Syntax.read("if ($null -eq (& { Set-StrictMode -Off; " + variable + " })) { " + variable
+                                + " = " + omitted + " }")
+                        .statements());
+            }
             if (declared.otherwise() instanceof Expression value) {
                 Span at = value.span();
                 all.add(new Statement.Assignment(

@@ -2,7 +2,6 @@ package io.faultline.console.values;
 
 import io.faultline.console.budget.Budget;
 import io.faultline.console.budget.SizeEstimator;
-import io.faultline.console.cmdlet.HostObject;
 import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.ScriptBlock;
 import io.faultline.console.rows.Cells;

@@ -1,6 +1,5 @@
 package io.faultline.console.values;
 
-import io.faultline.console.cmdlet.HostObject;
 import io.faultline.console.syntax.Span;
 import org.jspecify.annotations.Nullable;
 

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The few of .NET's functions that reports reckon with: `[math]::Round($size, 2)`. No type stands behind them.
 public final class Statics {
+    private static final String TLS = "System.Net.SecurityProtocolType";
+
     private Statics() {}
 
     public static @Nullable Object call(String type, String name, List<@Nullable Object> given, Span at) {
@@ -193,6 +195,11 @@ public final class Statics {
             case "environment.username" -> "Administrator";
             case "environment.is64bitprocess", "environment.is64bitoperatingsystem" -> true;
             case "pscredential.empty" -> new NetObjects.Credential("", new NetObjects.SecureString(""));
+            case "net.servicepointmanager.securityprotocol", "net.securityprotocoltype.tls12" ->
+                new EnumValue(TLS, "Tls12", 3072L);
+            case "net.securityprotocoltype.tls13" -> new EnumValue(TLS, "Tls13", 12288L);
+            case "net.securityprotocoltype.tls11" -> new EnumValue(TLS, "Tls11", 768L);
+            case "net.securityprotocoltype.tls" -> new EnumValue(TLS, "Tls", 192L);
             case "string.empty" -> "";
             case "environment.newline" -> "\r\n";
             case "timespan.zero" -> Duration.ZERO;

@@ -2,6 +2,7 @@ package io.faultline.fabric.command;
 
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.host.CustomFirewallRule;
 import io.faultline.fabric.host.RegistryValue;
 import io.faultline.fabric.host.WindowsFeature;
 import java.util.List;
@@ -114,4 +115,7 @@ public sealed interface DirectoryCommand extends Command {
 
     /// `logoff`
     record SignOut() implements DirectoryCommand {}
+
+    /// `New-NetFirewallRule`, or a change of such a rule
+    record SetFirewallRule(CustomFirewallRule rule) implements DirectoryCommand {}
 }

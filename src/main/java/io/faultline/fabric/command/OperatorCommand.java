@@ -5,6 +5,7 @@ import io.faultline.fabric.FileLayout;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.VhdMove;
 import io.faultline.fabric.VmId;
+import io.faultline.fabric.VolumeFolder;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
@@ -59,10 +60,20 @@ public sealed interface OperatorCommand extends Command {
     }
 
     /// `Export-VM`
-    record ExportVm(VmId vm, VolumeId volume) implements OperatorCommand {}
+    record ExportVm(VmId vm, VolumeId volume, String folder) implements OperatorCommand {
+        public ExportVm(VmId vm, VolumeId volume) {
+            this(vm, volume, "");
+        }
+    }
 
     /// `Import-VM`: the machine is on this host then, and its original is gone.
-    record ImportVm(VmId vm, HostId host) implements OperatorCommand {}
+    ///
+    /// @param directory the folder of the export; null for the latest one
+    record ImportVm(VmId vm, HostId host, @Nullable VolumeFolder directory) implements OperatorCommand {
+        public ImportVm(VmId vm, HostId host) {
+            this(vm, host, null);
+        }
+    }
 
     /// `Move-VMStorage`
     ///
@@ -114,7 +125,13 @@ public sealed interface OperatorCommand extends Command {
     record StartNode(HostId node, StartKind kind) implements OperatorCommand {}
 
     /// `Stop-ClusterNode`
-    record StopNode(HostId node) implements OperatorCommand {}
+    ///
+    /// @param asService whether it is `Stop-Service`, which does not protect the quorum
+    record StopNode(HostId node, boolean asService) implements OperatorCommand {
+        public StopNode(HostId node) {
+            this(node, false);
+        }
+    }
 
     /// `Restart-Computer`
     record RestartHost(HostId host) implements OperatorCommand {}

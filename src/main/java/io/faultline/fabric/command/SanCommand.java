@@ -14,6 +14,9 @@ public sealed interface SanCommand extends Command {
     /// `Set-Service MSiSCSI -StartupType`
     record SetInitiatorStartup(HostId host, boolean automatic) implements SanCommand {}
 
+    /// `Register-IscsiSession`
+    record RegisterSession(HostId host, String storage) implements SanCommand {}
+
     /// `New-IscsiTargetPortal`
     record AddTargetPortal(HostId host, String address) implements SanCommand {}
 

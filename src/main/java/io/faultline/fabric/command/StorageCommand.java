@@ -7,7 +7,11 @@ import io.faultline.fabric.VolumeId;
 /// How hosts come to their shared disks, and a cluster to its own.
 public sealed interface StorageCommand extends Command {
     /// `Connect-IscsiTarget`: to all shared disks of one storage.
-    record ConnectTarget(HostId host, String storage) implements StorageCommand {}
+    record ConnectTarget(HostId host, String storage, boolean persistent) implements StorageCommand {
+        public ConnectTarget(HostId host, String storage) {
+            this(host, storage, true);
+        }
+    }
 
     /// `Add-ClusterDisk`
     record AddClusterDisk(ClusterId cluster, VolumeId volume) implements StorageCommand {}

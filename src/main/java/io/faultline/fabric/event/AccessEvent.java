@@ -3,6 +3,7 @@ package io.faultline.fabric.event;
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.host.ClusterAccount;
+import io.faultline.fabric.host.CustomFirewallRule;
 import io.faultline.fabric.host.HostCertificate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,4 +27,6 @@ public sealed interface AccessEvent extends Event {
 
     /// A new certificate is in the Personal store of the host. Hyper-V does not use it yet.
     record CertificateIssued(HostId host, HostCertificate certificate) implements AccessEvent {}
+
+    record FirewallRuleSet(CustomFirewallRule firewallRule) implements AccessEvent {}
 }

@@ -59,7 +59,8 @@ public sealed interface MigrationEvent extends Event {
     record ColdMigrationFailed(int id, VmId vm, HostId from, HostId to, String reason) implements MigrationLifeEvent {}
 
     /// A copy of a VM is being written to a volume, as it is now.
-    record VmExportStarted(VmId vm, VolumeId volume, double bytes, long flow) implements MigrationLifeEvent {}
+    record VmExportStarted(VmId vm, VolumeId volume, double bytes, long flow, String path)
+            implements MigrationLifeEvent {}
 
     record VmExported(VmId vm, VolumeId volume) implements MigrationLifeEvent {}
 
@@ -69,7 +70,7 @@ public sealed interface MigrationEvent extends Event {
     record VmExportFailed(VmId vm, VolumeId volume, String reason) implements MigrationLifeEvent {}
 
     /// The VM is on another host, as it was when it was exported; the original is gone.
-    record VmImported(VmId vm, HostId from, HostId to, VolumeId volume) implements MigrationLifeEvent {}
+    record VmImported(VmId vm, HostId from, HostId to, VolumeId volume, String path) implements MigrationLifeEvent {}
 
     /// @param bytes memory that this pass has to send
     record MigrationPassStarted(int id, VmId vm, int pass, double bytes, long flow) implements MigrationEvent {}

@@ -1,5 +1,6 @@
 package io.faultline.fabric.event;
 
+import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.Refusal;
@@ -52,10 +53,14 @@ public sealed interface NetworkEvent extends Event {
     /// An administrator changed the role of a cluster network.
     ///
     /// @param networkRole 0 for None, 1 for Cluster, 3 for ClusterAndClient
-    record ClusterNetworkRoleSet(NetworkId network, int networkRole) implements NetworkEvent {}
+    record ClusterNetworkRoleSet(
+            NetworkId network, int networkRole, @Aside ClusterId cluster) implements NetworkEvent {}
 
     /// An administrator renamed a cluster network.
-    record ClusterNetworkRenamed(NetworkId network, String clusterNetworkName) implements NetworkEvent {}
+    record ClusterNetworkRenamed(
+            NetworkId network,
+            String clusterNetworkName,
+            @Aside ClusterId cluster) implements NetworkEvent {}
 
     /// What happens to the virtual switches and physical adapters of a host.
     sealed interface SwitchEvent extends NetworkEvent {

@@ -76,7 +76,7 @@ public sealed interface ReplicationEvent extends Event {
     /// Changes could not be sent; it tries again (32022, 32315).
     ///
     /// @param reason `HostNotRunning`, `NotReached`, `ReplicaSuspended`, `PrimaryStorageUnavailable`,
-    ///     `ReplicaStorageUnavailable`
+    ///     `ReplicaStorageUnavailable`; `ReplicaMoved` or `BrokerOffline` if the replica is not found
     record ReplicationSendFailed(int replication, VmId vm, String reason, int tries) implements ReplicatedVmEvent {}
 
     /// It stopped for a reason that does not go away by itself (32086).

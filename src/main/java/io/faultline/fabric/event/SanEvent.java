@@ -12,6 +12,11 @@ public sealed interface SanEvent extends Event {
 
     record TargetPortalAdded(HostId host, String portal) implements SanEvent {}
 
+    record IscsiPersistenceSet(HostId host, String storage, boolean persistent) implements SanEvent {}
+
+    /// A session that was not persistent ended with a restart.
+    record IscsiSessionEnded(HostId host, String storage) implements SanEvent {}
+
     /// A host initialized, partitioned or formatted a LUN.
     ///
     /// @param setting        the partition style, drive letter or file system of the step; otherwise empty

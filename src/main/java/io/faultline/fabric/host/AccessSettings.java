@@ -13,7 +13,8 @@ public record AccessSettings(
         List<ClusterAccount> accounts,
         List<ShareDenial> denials,
         List<HostCertificate> unusedCertificates,
-        List<SmbShare> shares) {
+        List<SmbShare> shares,
+        List<CustomFirewallRule> firewallRules) {
 
     public static final AccessSettings DEFAULT = new AccessSettings(List.of(), List.of(), List.of());
 
@@ -46,7 +47,7 @@ public record AccessSettings(
         if (!next.contains(share)) {
             next.add(share);
         }
-        return new AccessSettings(accounts, denials, unusedCertificates, next);
+        return new AccessSettings(accounts, denials, unusedCertificates, next, firewallRules);
     }
 
     /// Returns the account of a cluster or broker that is known to exist.
@@ -65,7 +66,7 @@ public record AccessSettings(
         if (!account.canAuthenticate()) {
             next.add(account);
         }
-        return new AccessSettings(next, denials, unusedCertificates, shares);
+        return new AccessSettings(next, denials, unusedCertificates, shares, firewallRules);
     }
 
     public boolean permits(ClusterId cluster, String path) {
@@ -82,10 +83,26 @@ public record AccessSettings(
         if (!granted) {
             next.add(denial);
         }
-        return new AccessSettings(accounts, next, unusedCertificates, shares);
+        return new AccessSettings(accounts, next, unusedCertificates, shares, firewallRules);
     }
 
     public AccessSettings withUnusedCertificates(List<HostCertificate> next) {
-        return new AccessSettings(accounts, denials, next, shares);
+        return new AccessSettings(accounts, denials, next, shares, firewallRules);
+    }
+
+    public AccessSettings(
+            List<ClusterAccount> accounts,
+            List<ShareDenial> denials,
+            List<HostCertificate> unusedCertificates,
+            List<SmbShare> shares) {
+        this(accounts, denials, unusedCertificates, shares, List.of());
+    }
+
+    /// Adds a firewall rule, or replaces the one with its name.
+    public AccessSettings with(CustomFirewallRule rule) {
+        List<CustomFirewallRule> next = new ArrayList<>(firewallRules);
+        next.removeIf(other -> other.host().equals(rule.host()) && other.name().equalsIgnoreCase(rule.name()));
+        next.add(rule);
+        return new AccessSettings(accounts, denials, unusedCertificates, shares, List.copyOf(next));
     }
 }

@@ -1,7 +1,10 @@
 package io.faultline.fabric.network;
 
+import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.NetworkId;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster network.
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param line             how well it carries
 /// @param role             the Role that an administrator has set: 0, 1 or 3; null until then
 /// @param clusterName      its name in the cluster; network adapters keep the name of `id`
+/// @param byCluster the role and name in each cluster that has changed them; see [#in]
 public record Network(
         NetworkId id,
         String subnet,
@@ -21,10 +25,48 @@ public record Network(
         boolean up,
         Line line,
         @Nullable Integer role,
-        String clusterName) {
+        String clusterName,
+        List<ClusterUse> byCluster) {
     public static final int ROLE_NONE = 0;
     public static final int ROLE_CLUSTER = 1;
     public static final int ROLE_CLUSTER_AND_CLIENT = 3;
+
+    /// What one cluster has set.
+    public record ClusterUse(ClusterId cluster, @Nullable Integer role, String name) {}
+
+    public Network(
+            NetworkId id,
+            String subnet,
+            boolean initialClusterUse,
+            boolean usedForMigration,
+            boolean up,
+            Line line,
+            @Nullable Integer role,
+            String clusterName) {
+        this(id, subnet, initialClusterUse, usedForMigration, up, line, role, clusterName, List.of());
+    }
+
+    /// Returns the network with the role and name that it has in a cluster.
+    public Network in(ClusterId cluster) {
+        if (byCluster.isEmpty()) {
+            return this;
+        }
+        ClusterUse use = byCluster.stream()
+                .filter(one -> one.cluster().equals(cluster))
+                .findFirst()
+                .orElse(new ClusterUse(cluster, null, id.name()));
+        return new Network(
+                id, subnet, initialClusterUse, usedForMigration, up, line, use.role(), use.name(), byCluster);
+    }
+
+    /// Stores the role and name of `changed` for one cluster.
+    public Network withUse(ClusterId cluster, Network changed) {
+        List<ClusterUse> next = Stream.concat(
+                        byCluster.stream().filter(use -> !use.cluster().equals(cluster)),
+                        Stream.of(new ClusterUse(cluster, changed.role, changed.clusterName)))
+                .toList();
+        return new Network(id, subnet, initialClusterUse, usedForMigration, up, line, role, clusterName, next);
+    }
 
     /// As it should be.
     public Network(NetworkId id, String subnet, boolean usedByCluster, boolean usedForMigration) {
@@ -52,19 +94,19 @@ public record Network(
     }
 
     public Network withRole(int next) {
-        return new Network(id, subnet, initialClusterUse, usedForMigration, up, line, next, clusterName);
+        return new Network(id, subnet, initialClusterUse, usedForMigration, up, line, next, clusterName, byCluster);
     }
 
     public Network withClusterName(String next) {
-        return new Network(id, subnet, initialClusterUse, usedForMigration, up, line, role, next);
+        return new Network(id, subnet, initialClusterUse, usedForMigration, up, line, role, next, byCluster);
     }
 
     public Network withUp(boolean isUp) {
-        return new Network(id, subnet, initialClusterUse, usedForMigration, isUp, line, role, clusterName);
+        return new Network(id, subnet, initialClusterUse, usedForMigration, isUp, line, role, clusterName, byCluster);
     }
 
     public Network withLine(Line next) {
-        return new Network(id, subnet, initialClusterUse, usedForMigration, up, next, role, clusterName);
+        return new Network(id, subnet, initialClusterUse, usedForMigration, up, next, role, clusterName, byCluster);
     }
 
     /// Whether this is its subnet, "10.0.1.0/24", or an address in it, "10.0.1.17".

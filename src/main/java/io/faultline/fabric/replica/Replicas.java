@@ -76,7 +76,7 @@ public record Replicas(
     public Replicas plus(Replication added, HostId primaryHost, HostId replicaHost) {
         return new Replicas(
                 ground,
-                all.plus(added),
+                all.plus(added.withReceiver(replicaHost)),
                 sending(added, false),
                 marked(added),
                 recovery,

@@ -1,5 +1,6 @@
 package io.faultline.fabric.replica;
 
+import io.faultline.fabric.HostId;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.VmDisks;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param preparing a planned failover waits until the VM is off and everything has arrived
 /// @param seeded    the replica has disks already, so that its first copy takes only what differs
 /// @param interrupted what was left of the shipment of a resynchronization when it was last suspended
+/// @param receiver  the host on which the primary last found its replica
 public record Replication(
         int id,
         VmId primary,
@@ -41,7 +43,47 @@ public record Replication(
         @Nullable VmId test,
         boolean preparing,
         boolean seeded,
-        @Nullable Shipment interrupted) {
+        @Nullable Shipment interrupted,
+        @Nullable HostId receiver) {
+    /// Creates a relationship whose primary has not reached a server yet.
+    public Replication(
+            int id,
+            VmId primary,
+            VmId replica,
+            ReplicationSettings settings,
+            ReplicationEnds ends,
+            ChangeLog log,
+            int schedule,
+            SimTime begun,
+            int tries,
+            @Nullable Shipment shipment,
+            List<RecoveryPoint> points,
+            ReplicationTally tally,
+            @Nullable ReplicaFailover failover,
+            @Nullable VmId test,
+            boolean preparing,
+            boolean seeded,
+            @Nullable Shipment interrupted) {
+        this(
+                id,
+                primary,
+                replica,
+                settings,
+                ends,
+                log,
+                schedule,
+                begun,
+                tries,
+                shipment,
+                points,
+                tally,
+                failover,
+                test,
+                preparing,
+                seeded,
+                interrupted,
+                null);
+    }
 
     public Replication {
         points = List.copyOf(points);
@@ -188,6 +230,10 @@ public record Replication(
         return copy(draft -> draft.interrupted = rest);
     }
 
+    public Replication withReceiver(HostId host) {
+        return host.equals(receiver) ? this : copy(draft -> draft.receiver = host);
+    }
+
     public Replication withSeeded(boolean next) {
         return copy(draft -> draft.seeded = next);
     }
@@ -247,7 +293,11 @@ public record Replication(
         @Nullable
         Shipment interrupted;
 
+        @Nullable
+        HostId receiver;
+
         Draft(Replication original) {
+            receiver = original.receiver;
             id = original.id;
             primary = original.primary;
             replica = original.replica;
@@ -285,7 +335,8 @@ public record Replication(
                     test,
                     preparing,
                     seeded,
-                    interrupted);
+                    interrupted,
+                    receiver);
         }
     }
 }

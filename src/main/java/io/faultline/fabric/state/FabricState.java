@@ -8,6 +8,7 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.NetworkId;
 import io.faultline.fabric.NodeState;
 import io.faultline.fabric.Rows;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.cluster.Cluster;
@@ -112,6 +113,10 @@ public record FabricState(
     /// Under way or queued, in order of their ids.
     public Migrations migrations() {
         return moves.migrations();
+    }
+
+    public RulesLevel rules() {
+        return maintenance.rules();
     }
 
     public MigrationPolicy policy() {
@@ -248,6 +253,17 @@ public record FabricState(
 
     public Network network(NetworkId id) {
         return networks().get(id.index());
+    }
+
+    /// Returns a network as the cluster of a host has configured it.
+    public Network network(NetworkId id, HostId host) {
+        Node node = host(host).node();
+        return node == null ? network(id) : network(id).in(node.cluster());
+    }
+
+    /// Returns the networks as a cluster has configured them.
+    public List<Network> networks(ClusterId cluster) {
+        return networks().stream().map(network -> network.in(cluster)).toList();
     }
 
     public FabricState withCluster(Cluster next) {

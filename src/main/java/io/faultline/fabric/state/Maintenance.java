@@ -2,6 +2,7 @@ package io.faultline.fabric.state;
 
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.migration.StorageMove;
 import io.faultline.fabric.task.ScheduledTasks;
@@ -23,6 +24,7 @@ import java.util.Optional;
 /// @param meters   of VMs whose use of resources is measured
 /// @param vhds     virtual hard disk files that are detached or mounted
 /// @param backgroundEvents whether the hosts log the routine activity of Windows
+/// @param rules    selects the defaults of new clusters and iSCSI sessions
 public record Maintenance(
         List<UpdatingRun> runs,
         List<HostId> evicting,
@@ -31,7 +33,20 @@ public record Maintenance(
         ScheduledTasks tasks,
         List<Meter> meters,
         VhdInventory vhds,
-        boolean backgroundEvents) {
+        boolean backgroundEvents,
+        RulesLevel rules) {
+    public Maintenance(
+            List<UpdatingRun> runs,
+            List<HostId> evicting,
+            List<StorageMove> moves,
+            List<VmExport> exports,
+            ScheduledTasks tasks,
+            List<Meter> meters,
+            VhdInventory vhds,
+            boolean backgroundEvents) {
+        this(runs, evicting, moves, exports, tasks, meters, vhds, backgroundEvents, RulesLevel.V5);
+    }
+
     public static final Maintenance NONE = new Maintenance(
             List.of(), List.of(), List.of(), List.of(), ScheduledTasks.NONE, List.of(), VhdInventory.EMPTY, false);
 
@@ -74,13 +89,13 @@ public record Maintenance(
         List<UpdatingRun> next = new ArrayList<>(runs);
         next.removeIf(other -> other.cluster().equals(run.cluster()));
         next.add(run);
-        return new Maintenance(next, evicting, moves, exports, tasks, meters, vhds, backgroundEvents);
+        return new Maintenance(next, evicting, moves, exports, tasks, meters, vhds, backgroundEvents, rules);
     }
 
     public Maintenance withEvicting(HostId node) {
         List<HostId> next = new ArrayList<>(evicting);
         next.add(node);
-        return new Maintenance(runs, next, moves, exports, tasks, meters, vhds, backgroundEvents);
+        return new Maintenance(runs, next, moves, exports, tasks, meters, vhds, backgroundEvents, rules);
     }
 
     public Maintenance withoutEvicting(HostId node) {
@@ -94,7 +109,8 @@ public record Maintenance(
                         tasks,
                         meters,
                         vhds,
-                        backgroundEvents);
+                        backgroundEvents,
+                        rules);
     }
 
     public Optional<StorageMove> move(VmId vm) {
@@ -109,7 +125,7 @@ public record Maintenance(
     public Maintenance with(StorageMove move) {
         List<StorageMove> next = new ArrayList<>(moves);
         next.add(move);
-        return new Maintenance(runs, evicting, next, exports, tasks, meters, vhds, backgroundEvents);
+        return new Maintenance(runs, evicting, next, exports, tasks, meters, vhds, backgroundEvents, rules);
     }
 
     public Maintenance withoutMove(VmId vm) {
@@ -121,40 +137,50 @@ public record Maintenance(
                 tasks,
                 meters,
                 vhds,
-                backgroundEvents);
+                backgroundEvents,
+                rules);
     }
 
-    /// What lies there of a VM, or is being written.
+    /// Returns the latest export of a VM, which may still be in progress.
     public Optional<VmExport> export(VmId vm) {
-        for (VmExport export : exports) {
-            if (export.vm().index() == vm.index()) {
-                return Optional.of(export);
-            }
-        }
-        return Optional.empty();
+        return exports.reversed().stream()
+                .filter(export -> export.vm().index() == vm.index())
+                .findFirst();
     }
 
-    /// In place of the one that the VM had before.
+    public boolean isExporting(VmId vm) {
+        return export(vm).filter(export -> !export.done()).isPresent();
+    }
+
+    /// Returns the finished exports whose disks are still in place, the latest first.
+    public List<VmExport> importable() {
+        return exports.reversed().stream()
+                .filter(export -> export.done() && vhds.detached().containsAll(export.files()))
+                .toList();
+    }
+
+    /// Adds an export, in place of an earlier one in its folder.
     public Maintenance with(VmExport export) {
-        List<VmExport> next = new ArrayList<>(withoutExport(export.vm()).exports());
+        List<VmExport> next = new ArrayList<>(without(export).exports());
         next.add(export);
-        return new Maintenance(runs, evicting, moves, next, tasks, meters, vhds, backgroundEvents);
+        return new Maintenance(runs, evicting, moves, next, tasks, meters, vhds, backgroundEvents, rules);
     }
 
+    public Maintenance without(VmExport export) {
+        List<VmExport> next = exports.stream()
+                .filter(other ->
+                        !other.vm().equals(export.vm()) || !other.directory().equals(export.directory()))
+                .toList();
+        return new Maintenance(runs, evicting, moves, next, tasks, meters, vhds, backgroundEvents, rules);
+    }
+
+    /// Drops the latest export of a VM.
     public Maintenance withoutExport(VmId vm) {
-        return new Maintenance(
-                runs,
-                evicting,
-                moves,
-                exports.stream().filter(export -> !export.vm().equals(vm)).toList(),
-                tasks,
-                meters,
-                vhds,
-                backgroundEvents);
+        return export(vm).map(this::without).orElse(this);
     }
 
     public Maintenance with(ScheduledTasks next) {
-        return new Maintenance(runs, evicting, moves, exports, next, meters, vhds, backgroundEvents);
+        return new Maintenance(runs, evicting, moves, exports, next, meters, vhds, backgroundEvents, rules);
     }
 
     public Optional<Meter> meter(VmId vm) {
@@ -162,14 +188,18 @@ public record Maintenance(
     }
 
     public Maintenance withMeters(List<Meter> next) {
-        return new Maintenance(runs, evicting, moves, exports, tasks, next, vhds, backgroundEvents);
+        return new Maintenance(runs, evicting, moves, exports, tasks, next, vhds, backgroundEvents, rules);
     }
 
     public Maintenance with(VhdInventory next) {
-        return new Maintenance(runs, evicting, moves, exports, tasks, meters, next, backgroundEvents);
+        return new Maintenance(runs, evicting, moves, exports, tasks, meters, next, backgroundEvents, rules);
     }
 
     public Maintenance withBackgroundEvents() {
-        return new Maintenance(runs, evicting, moves, exports, tasks, meters, vhds, true);
+        return new Maintenance(runs, evicting, moves, exports, tasks, meters, vhds, true, rules);
+    }
+
+    public Maintenance with(RulesLevel next) {
+        return new Maintenance(runs, evicting, moves, exports, tasks, meters, vhds, backgroundEvents, next);
     }
 }

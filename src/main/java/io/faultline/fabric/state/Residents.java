@@ -122,4 +122,17 @@ public record Residents(
     private static Table<Long> more(Table<Long> held, HostId host, long bytes) {
         return bytes == 0 ? held : held.with(host.index(), held.get(host.index()) + bytes);
     }
+
+    /// Lists a deleted VM again. Any other VM is left as it is.
+    public Residents restoring(Vm vm) {
+        return !rows.removed().contains(vm.id().index())
+                ? this
+                : new Residents(
+                        rows.restoring(vm.id().index()),
+                        loads,
+                        index.plus(vm.id()),
+                        Guests.plus(guests, vm.id(), vm.owner()),
+                        held,
+                        leftOver + (vm.isLeftOver() ? 1 : 0));
+    }
 }

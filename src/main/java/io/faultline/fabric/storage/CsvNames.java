@@ -1,5 +1,6 @@
 package io.faultline.fabric.storage;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -82,6 +83,31 @@ public final class CsvNames {
                             || findByPath(siblings, MOUNT_ROOT + name).isPresent()));
         }
         return disk.withResource(resource);
+    }
+
+    /// Returns the volumes to store when a disk becomes a CSV or stops being one, so that the others keep their mount
+    /// points.
+    public static List<Volume> keepingMountPoints(List<Volume> all, Volume changed) {
+        List<Volume> siblings = all.stream()
+                .filter(other -> other.isCsv()
+                        && !other.id().equals(changed.id())
+                        && Objects.equals(other.cluster(), changed.cluster()))
+                .toList();
+        boolean inOrder = siblings.stream()
+                .filter(CsvNames::isNumbered)
+                .allMatch(other -> other.id().index() < changed.id().index()
+                        && other.resource().mountFolder().isEmpty());
+        if (inOrder || !isNumbered(changed.withCsv(true))) {
+            return List.of(changed);
+        }
+        List<Volume> fixed = new ArrayList<>();
+        siblings.forEach(other -> fixed.add(other.withResource(
+                other.resource().withMountFolder(mountPoint(all, other).substring(MOUNT_ROOT.length())))));
+        String folder = changed.csv()
+                ? firstFree("Volume", name -> hasVolume(all, name) || hasFolder(fixed, changed, name))
+                : "";
+        fixed.add(changed.withResource(changed.resource().withMountFolder(folder)));
+        return fixed;
     }
 
     private static String firstFree(String stem, Predicate<String> taken) {

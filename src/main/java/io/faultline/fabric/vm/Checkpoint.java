@@ -11,13 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// @param bytes  written since, until the next one
 /// @param merges it was removed, and what was written since is being merged into the file before it
 /// @param features the processor features that the saved memory depends on; null without memory
+/// @param configuration the settings of the VM at that time; null if applying it changes none
 public record Checkpoint(
         String name,
         SimTime at,
         long memory,
         long bytes,
         boolean merges,
-        @Nullable FeatureSet features) {
+        @Nullable FeatureSet features,
+        @Nullable VmConfiguration configuration) {
+    public Checkpoint(String name, SimTime at, long memory, long bytes, boolean merges, @Nullable FeatureSet features) {
+        this(name, at, memory, bytes, merges, features, null);
+    }
+
     /// The name of the checkpoint that Hyper-V Replica keeps during a failover.
     public static final String FAILOVER = "Replica failover";
 
@@ -30,7 +36,7 @@ public record Checkpoint(
     }
 
     public Checkpoint withBytes(long next) {
-        return new Checkpoint(name, at, memory, next, merges, features);
+        return new Checkpoint(name, at, memory, next, merges, features, configuration);
     }
 
     public Checkpoint merging() {

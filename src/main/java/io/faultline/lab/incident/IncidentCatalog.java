@@ -1,5 +1,6 @@
 package io.faultline.lab.incident;
 
+import io.faultline.fabric.RulesLevel;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.Problems;
@@ -44,7 +45,9 @@ public final class IncidentCatalog {
                         (int) root.onlyKeys("revision", "rules")
                                 .required("revision")
                                 .number(1, 1_000_000),
-                        root.optional("rules").map(rules -> rules.number(5, 6)).orElse(5L)));
+                        root.optional("rules")
+                                .map(rules -> rules.number(5, RulesLevel.CURRENT.number()))
+                                .orElse(5L)));
         List<IncidentTarget> targets = read(files, "environments", naming, IncidentEnvironment::read).values().stream()
                 .flatMap(List::stream)
                 .toList();

@@ -63,7 +63,7 @@ public final class DecisionLab {
                 answer: { kind: text, min: 200, ask: Your decision record }
                 rubric:
             %s
-            scoring: { rules: 4, pass: 60 }
+            scoring: { rules: 7, pass: 60 }
             """;
     private static final String TEXT = """
             # Choose and justify a design

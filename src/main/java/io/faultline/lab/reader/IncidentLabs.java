@@ -93,7 +93,8 @@ public final class IncidentLabs {
     public static Lab forDraw(Lab series, IncidentDraw draw) {
         Incident undrawn = series.incident().orElseThrow();
         var incident = new Incident(undrawn.series(), undrawn.catalog(), Optional.of(draw.ticket()), Optional.of(draw));
-        return assemble(compile(draw), incident, draw.blueprint(), series.source());
+        return assemble(
+                compile(draw), incident, draw.blueprint(series.scoring().rules().level()), series.source());
     }
 
     /// Returns the series that have something to draw.

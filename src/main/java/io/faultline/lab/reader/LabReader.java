@@ -241,7 +241,9 @@ final class LabReader {
             settings.add(new Setting(entry.key(), entry.value().text(), entry.line()));
         }
         root.check();
-        Variants variants = new Variants(params, language, settings, text, Blueprint.read(text.name(), text.text()));
+        MarkingRules rules = root.optional("scoring").map(LabReader::rules).orElse(MarkingRules.FIRST);
+        Variants variants = new Variants(
+                params, language, settings, text, Blueprint.read(text.name(), text.text(), List.of(), rules.level()));
         Optional<Variant> first = variants.first();
         if (first.isPresent() && !settings.isEmpty()) {
             variants.blueprint(first.get()); // refuses what cannot be set

@@ -30,7 +30,8 @@ public record ClusterConfigView(
         Map<String, String> roles = new TreeMap<>();
         state.networks()
                 .forEach(network -> roles.put(
-                        network.id().name(), NetworkRole.of(state, network).label()));
+                        network.id().name(),
+                        NetworkRole.of(state, network.in(cluster.id())).label()));
 
         return new ClusterConfigView(
                 roles,

@@ -6,6 +6,7 @@ import io.faultline.fabric.host.Host;
 import io.faultline.fabric.host.HostCertificate;
 import io.faultline.fabric.host.Node;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import io.faultline.fabric.storage.DriveCondition;
 import io.faultline.fabric.storage.Volume;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.function.Predicate;
 /// @param faultyNetworks its networks that are down, lose packets or add latency
 /// @param lostVolumes    volumes that have failed, or to which it has no path or no permission
 /// @param fullVolumes    the full volumes of the whole environment
+/// @param persistentIscsi whether all of its iSCSI sessions return after a restart
 public record HostHealthView(
         boolean partitioned,
         boolean witnessBlocked,
@@ -33,7 +35,8 @@ public record HostHealthView(
         List<String> faultyNetworks,
         List<String> faultyDrives,
         List<String> lostVolumes,
-        List<String> fullVolumes) {
+        List<String> fullVolumes,
+        boolean persistentIscsi) {
 
     static HostHealthView of(FabricState state, Host host) {
         HostId id = host.id();
@@ -47,7 +50,7 @@ public record HostHealthView(
                                         state.isNode(other) && state.node(other).side() != node.side()),
                 witness != null && witness.unreachedBy().contains(id),
                 host.software().failsNext(),
-                host.software().hyperV().migrationPort(),
+                new HostFirewall(state, host.id()).allowsMigration(),
                 state.directory().account(id).logonRight(),
                 replica.certificate(id)
                         .map(held -> held.flaw() == HostCertificate.Flaw.NONE
@@ -75,7 +78,8 @@ public record HostHealthView(
                                 || !volume.trouble().hasPath(id)
                                 || (volume.trouble().denied().contains(id)
                                         && !FileShare.isUnusedNewShare(state, volume))),
-                volumes(state, volume -> volume.trouble().full()));
+                volumes(state, volume -> volume.trouble().full()),
+                host.software().initiator().temporary().isEmpty());
     }
 
     private static List<String> volumes(FabricState state, Predicate<Volume> filter) {

@@ -5,6 +5,7 @@ import io.faultline.fabric.replica.ReplicaBroker;
 import io.faultline.fabric.replica.ReplicaServer;
 import io.faultline.fabric.replica.ReplicationAuthentication;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,8 +44,8 @@ public record ReplicaServerView(
                 server.entries().stream()
                         .map(ReplicaServer.AuthorizationEntry::primary)
                         .toList(),
-                server.httpOpen(),
-                server.httpsOpen(),
+                new HostFirewall(state, server.host()).allowsReplication(false),
+                new HostFirewall(state, server.host()).allowsReplication(true),
                 broker);
     }
 }

@@ -11,6 +11,7 @@ import io.faultline.console.ScriptStep;
 import io.faultline.console.ShellError;
 import io.faultline.console.Variables;
 import io.faultline.fabric.Refusal;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.command.Command;
 import io.faultline.kernel.SimTime;
 import io.faultline.planning.runbook.rehearse.ProcedureRecording.RecordedCommand;
@@ -55,7 +56,8 @@ final class ScriptExecution implements AutoCloseable {
     }
 
     static Variables newConsole() {
-        return new Variables(ScriptHost.STANDALONE, ScriptLimits.STANDARD, ConsoleOptions.INTERACTIVE);
+        return new Variables(
+                ScriptHost.STANDALONE, ScriptLimits.STANDARD, ConsoleOptions.INTERACTIVE.withRules(RulesLevel.CURRENT));
     }
 
     /// Simulates one instant or runs the script to its next command, and returns whether there is more to do.
@@ -116,7 +118,11 @@ final class ScriptExecution implements AutoCloseable {
                 if (text.warning()
                         && !text.message().startsWith(WRITE_ORDER)
                         && !text.message().endsWith(Reply.MIGRATION_ROLE_WARNING)
-                        && !List.of(Reply.MEDIA_WARNING, Reply.RETRY_STATE_WARNING)
+                        && !List.of(
+                                        Reply.MEDIA_WARNING,
+                                        Reply.RETRY_STATE_WARNING,
+                                        Reply.FORCED_QUORUM_WARNING,
+                                        Reply.NEW_CSV_WARNING)
                                 .contains(text.message())) {
                     problems.add(text.text());
                 }

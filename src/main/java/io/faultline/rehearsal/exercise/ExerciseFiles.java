@@ -1,6 +1,7 @@
 package io.faultline.rehearsal.exercise;
 
 import io.faultline.blueprint.ScriptLine;
+import io.faultline.fabric.RulesLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.stream.Collectors;
 /// Writes the definition, the text and the blueprint of an exercise.
 ///
 /// @param tasks the selected checks
-/// @param legacy whether the lab selects `rules: 5`, whose console keeps the forms of earlier releases
+/// @param rules the level that the lab selects
 record ExerciseFiles(
         ReplayedRecording recording,
         String title,
@@ -19,7 +20,7 @@ record ExerciseFiles(
         List<GradedTask> tasks,
         List<ExerciseConstraint> constraints,
         List<ExerciseQuestion> questions,
-        boolean legacy) {
+        RulesLevel rules) {
 
     private static final String STEP = "exercise";
     private static final String TEXT = "text/10-exercise.md";
@@ -31,11 +32,12 @@ record ExerciseFiles(
     record GradedTask(String id, int points, String text, StateCheck check) {}
 
     ExerciseFiles withoutQuestions() {
-        return new ExerciseFiles(recording, title, description, tasks, constraints, List.of(), legacy);
+        return new ExerciseFiles(recording, title, description, tasks, constraints, List.of(), rules);
     }
 
-    ExerciseFiles withLegacyCommands() {
-        return new ExerciseFiles(recording, title, description, tasks, constraints, questions, true);
+    ExerciseFiles withPreviousRules() {
+        return new ExerciseFiles(
+                recording, title, description, tasks, constraints, questions, RulesLevel.of(rules.number() - 1L));
     }
 
     /// Returns the files by path.
@@ -85,7 +87,7 @@ record ExerciseFiles(
                         ? "modes: [challenge, exam]"
                         : "modes: [challenge] # no exam: every learner has the same correct answers",
                 "interactiveConsole: true",
-                "scoring: { rules: " + (legacy ? 5 : 6) + ", pass: 60 }",
+                "scoring: { rules: " + rules.number() + ", pass: 60 }",
                 "",
                 "# Runs before the learner starts.",
                 "setup:",

@@ -5,8 +5,10 @@ import static io.faultline.rehearsal.exercise.ExerciseException.require;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.blueprint.ScriptFile.TimedCommand;
 import io.faultline.blueprint.ScriptLine;
+import io.faultline.console.ConsoleOptions;
 import io.faultline.console.Reply;
 import io.faultline.console.Shell;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.cluster.CoreGroup;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.OperatorCommand;
@@ -273,5 +275,10 @@ final class ReplayedRecording {
 
     boolean isReplica(String vm) {
         return observer.isReplica(vm);
+    }
+
+    /// Returns the level of the sandbox's console.
+    RulesLevel rules() {
+        return ConsoleOptions.forSandbox(blueprint.state()).rules();
     }
 }

@@ -134,7 +134,10 @@ final class ClusterHealth {
                 state.networks().stream().filter(Network::initialClusterUse).count();
         readings.condition(
                 CLUSTER_NETWORK,
-                state.networks().stream().filter(Network::usedByCluster).count() >= Math.min(2, available),
+                state.networks(cluster.id()).stream()
+                                .filter(Network::usedByCluster)
+                                .count()
+                        >= Math.min(2, available),
                 "%s {has|have} no redundant network for heartbeats.");
         readings.condition(
                 CLUSTER_NETWORK,

@@ -27,6 +27,7 @@ import io.faultline.fabric.network.PhysicalAdapter;
 import io.faultline.fabric.network.SwitchType;
 import io.faultline.fabric.network.VirtualSwitch;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import io.faultline.fabric.storage.Volume;
 import java.util.List;
 
@@ -47,10 +48,13 @@ final class HostHealth {
                 "VMs on %s lack the right to log on as a service.");
         HyperV hyperV = host.software().hyperV();
         readings.option(HOST_MIGRATION, hyperV.migration().enabled(), "Live migration is disabled on %s.");
-        readings.option(HOST_MIGRATION, hyperV.migrationPort(), "The firewall of %s blocks live migration.");
+        readings.option(
+                HOST_MIGRATION,
+                new HostFirewall(state, host.id()).allowsMigration(),
+                "The firewall of %s blocks live migration.");
         readings.option(
                 HOST_FIREWALL,
-                !hyperV.remoteDesktopPort(),
+                !new HostFirewall(state, host.id()).allowsRemoteDesktop(),
                 "%s {has|have} inbound firewall rules enabled that Hyper-V does not need, such as Remote Desktop.");
         List<String> delegated = state.directory().account(host.id()).set().services();
         readings.condition(

@@ -23,6 +23,7 @@ import io.faultline.fabric.replica.ReplicationAuthentication;
 import io.faultline.fabric.replica.ReplicationSettings;
 import io.faultline.fabric.replica.ReplicationState;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmDrives;
 import io.faultline.kernel.SimTime;
@@ -128,7 +129,10 @@ final class ReplicaHealth {
                         "Replicas on %s are stored on a local disk, so they cannot fail over within the cluster.");
             }
             readings.option(
-                    REPLICA_SERVER, server.httpOpen() || server.httpsOpen(), "The firewall of %s blocks replication.");
+                    REPLICA_SERVER,
+                    new HostFirewall(state, server.host()).allowsReplication(false)
+                            || new HostFirewall(state, server.host()).allowsReplication(true),
+                    "The firewall of %s blocks replication.");
             readings.option(
                     REPLICA_SERVER,
                     server.anyServer() || !server.entries().isEmpty(),

@@ -2,6 +2,7 @@ package io.faultline.rehearsal.incident;
 
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.console.Shell;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.grading.AcceptanceReport;
 import io.faultline.grading.TestResult;
 import io.faultline.lab.Lab;
@@ -91,7 +92,16 @@ final class DrawLint {
         details.evidence().forEach(evidence -> shown.add(evidence.query()));
         shown.addAll(details.repair());
         shown.addAll(draw.symptomDetails().finish());
+        Function<String, List<String>> targets =
+                play.lab().scoring().rules().level().isBefore(RulesLevel.V7)
+                        ? _ -> List.of()
+                        : Shell.newTargetCheck(false);
         for (ScriptLine line : shown) {
+            targets.apply(line.command())
+                    .forEach(advice -> add(
+                            "L053",
+                            new Position(line.file(), line.line())
+                                    .problem("'" + line.command() + "' names no cluster or host.", advice)));
             for (String problem : shapes.apply(line.command())) {
                 add(
                         play.lab().scoring().rules().keepsLegacyCommands() ? "W026" : "L052",

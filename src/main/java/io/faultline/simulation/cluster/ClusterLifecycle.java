@@ -85,20 +85,39 @@ public final class ClusterLifecycle {
             refuse(
                     turn,
                     c.cluster(),
-                    "SpacesDirectEnabled",
-                    "SpacesDirectEnabled",
-                    "Storage Spaces Direct is enabled on " + c.cluster()
-                            + ". Run Disable-ClusterStorageSpacesDirect first.");
+                    Refusal.unsupported(
+                                    "SpacesDirectEnabled",
+                                    "Destroying " + c.cluster() + " while Storage Spaces Direct is enabled",
+                                    "Run Disable-ClusterStorageSpacesDirect first.")
+                            .withCode("SpacesDirectEnabled"));
         } else if (turn.state().maintenance().underWay(c.cluster()).isPresent()) {
-            refuse(turn, c.cluster(), "AlreadyUpdating", "AlreadyUpdating", "An Updating Run is in progress.");
+            refuse(
+                    turn,
+                    c.cluster(),
+                    Refusal.unsupported(
+                                    "AlreadyUpdating",
+                                    "Destroying a cluster during an Updating Run",
+                                    "Run Stop-CauRun first.")
+                            .withCode("AlreadyUpdating"));
         } else if (!away.isEmpty()) {
             refuse(
                     turn,
                     c.cluster(),
-                    "0x800713AC",
-                    "NodeNotUp",
-                    "A cluster node is not available for this operation: the configuration cannot be removed from "
-                            + some(away) + ".");
+                    Refusal.unsupported(
+                            "NodeNotUp",
+                            "Destroying a cluster with unavailable nodes",
+                            "Start or evict " + some(away) + " first."));
+        } else if (turn.state().volumes().stream()
+                .anyMatch(volume -> volume.isCsv()
+                        && c.cluster().equals(volume.cluster())
+                        && DiskPreconditions.isUsed(turn.state(), volume))) {
+            refuse(
+                    turn,
+                    c.cluster(),
+                    Refusal.unsupported(
+                            "VolumeInUse",
+                            "Destroying a cluster whose Cluster Shared Volumes store virtual machines",
+                            "On Windows, they would lose their disks. Move or delete them first."));
         } else {
             turn.emit(new ClusterRemoved(c.cluster(), cluster.nodes()));
         }

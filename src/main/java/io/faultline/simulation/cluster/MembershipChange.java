@@ -8,6 +8,7 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.NodeState;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.command.OperatorCommand.AddNode;
 import io.faultline.fabric.command.OperatorCommand.RemoveNode;
 import io.faultline.fabric.event.ClusterEvent.CoreGroupMoved;
@@ -35,6 +36,7 @@ import io.faultline.precondition.PlacementRules;
 import io.faultline.simulation.pool.ScalingIn;
 import io.faultline.simulation.role.DrainPlan;
 import io.faultline.simulation.support.Reaction;
+import io.faultline.simulation.support.Refusals;
 import java.util.List;
 import java.util.Optional;
 
@@ -107,10 +109,10 @@ public final class MembershipChange {
             refuse(
                     turn,
                     c.node(),
-                    "0x80071391",
-                    "CantEvictNode",
-                    "The cluster node cannot be evicted now: " + c.node() + " is " + node.state()
-                            + ". Wait until it is Up or Down.");
+                    Refusal.unsupported(
+                            "CantEvictNode",
+                            "Evicting " + c.node() + " while it is isolated, quarantined, joining or leaving",
+                            "Try again when the cluster has finished with it."));
         } else if (!standsWithout(turn.state(), c.node())) {
             refuse(
                     turn,
@@ -125,14 +127,15 @@ public final class MembershipChange {
                 refuse(
                         turn,
                         c.node(),
-                        "0x80071391",
-                        "CantEvictNode",
-                        "The cluster node cannot be evicted while it owns roles that no other node can host: "
-                                + String.join(
-                                        ", ",
-                                        staying.stream()
-                                                .map(vm -> vm.id().name())
-                                                .toList()) + ".");
+                        Refusal.unsupported(
+                                "CantEvictNode",
+                                "Evicting a node with roles that no other node can host",
+                                "Stop "
+                                        + String.join(
+                                                ", ",
+                                                staying.stream()
+                                                        .map(vm -> vm.id().name())
+                                                        .toList()) + " first."));
                 return;
             }
             leave(c, turn, () -> {
@@ -152,6 +155,15 @@ public final class MembershipChange {
         }
     }
 
+    /// `Stop-ClusterNode` is not permitted if it would bring the cluster below quorum.
+    public static void stop(OperatorCommand.StopNode c, Turn<FabricState, Event, Timer> turn) {
+        if (!c.asService() && turn.state().isMember(c.node()) && !standsWithout(turn.state(), c.node())) {
+            Refusals.wouldLoseQuorum(turn, c.node());
+        } else {
+            Membership.stopService(c.node(), turn);
+        }
+    }
+
     /// Running roles without a place elsewhere.
     private static List<Vm> staying(FabricState state, HostId node) {
         List<DrainPlan.Move> moves = DrainPlan.of(state, node, null).moves();
@@ -166,7 +178,9 @@ public final class MembershipChange {
     public static boolean standsWithout(FabricState state, HostId id) {
         Cluster cluster = state.clusterOf(id);
         List<HostId> rest = state.members(cluster).stream()
-                .filter(node -> !node.equals(id) && state.host(node).isRunning())
+                .filter(node -> !node.equals(id)
+                        && state.host(node).isRunning()
+                        && !state.node(node).drain().leaving())
                 .toList();
         return cluster.hasDynamicQuorum() && !cluster.quorum().forced()
                 ? QuorumArbitration.hasVoters(state, rest)

@@ -20,6 +20,9 @@ public final class AccessEvolution {
         AccessSettings access = state.directory().access();
         return switch (event) {
             case AccessEvent.ClusterAccountSet e -> failNetworkName(withAccount(state, e.computerAccount()), e);
+            case AccessEvent.FirewallRuleSet(var rule) ->
+                state.withDirectory(
+                        state.directory().with(state.directory().access().with(rule)));
             case AccessEvent.ClusterShareAccessSet e ->
                 with(state, access.withPermission(e.cluster(), e.sharePath(), e.granted()));
             case AccessEvent.WitnessAccessLost _ -> state;

@@ -4,8 +4,10 @@ import static io.faultline.simulation.support.Reaction.watch;
 import static io.faultline.simulation.support.Refusals.refuse;
 
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.command.DirectoryCommand;
 import io.faultline.fabric.command.DirectoryCommand.*;
+import io.faultline.fabric.event.AccessEvent;
 import io.faultline.fabric.event.ClusterEvent.NodeRestarted;
 import io.faultline.fabric.event.DirectoryEvent;
 import io.faultline.fabric.event.DirectoryEvent.*;
@@ -51,6 +53,11 @@ public final class AccountLife {
             case DirectoryCommand.JoinDomain c -> DomainJoin.decide(c, turn);
             case DirectoryCommand.ChangeClusterAccount c -> ClusterAccounts.change(c, turn);
             case DirectoryCommand.RepairClusterAccount c -> ClusterAccounts.repair(c.cluster(), turn);
+            case DirectoryCommand.SetFirewallRule(var rule) -> {
+                if (Hardware.answers(rule.host(), rule.host(), turn)) {
+                    turn.emit(new AccessEvent.FirewallRuleSet(rule));
+                }
+            }
             case DirectoryCommand.SetClusterShareAccess c -> ClusterAccounts.setShareAccess(c, turn);
             case DirectoryCommand.RequestCertificate _ -> CertificateEnrollment.request(turn);
             case DirectoryCommand.SelectCertificate c -> CertificateEnrollment.select(c, turn);
@@ -108,10 +115,11 @@ public final class AccountLife {
             refuse(
                     turn,
                     Session.MANAGEMENT,
-                    "TicketsOfNobody",
-                    "NotOnAHost",
-                    "This would purge the Kerberos tickets of " + Session.MANAGEMENT
-                            + ", which is not the source of a live migration. Use Enter-PSSession to connect to the source host first.");
+                    Refusal.unsupported(
+                                    "NotOnAHost",
+                                    "Purging the Kerberos tickets of " + Session.MANAGEMENT,
+                                    "Use Enter-PSSession to connect to the source host of the live migration first.")
+                            .withCode("TicketsOfNobody"));
         } else if (Hardware.answers(host, host, turn)) {
             turn.emit(new TicketsRenewed(host));
         }

@@ -4,6 +4,7 @@ import static io.faultline.simulation.support.Refusals.clusterDown;
 import static io.faultline.simulation.support.Refusals.refuse;
 
 import io.faultline.connectivity.NetworkRole;
+import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.Names;
 import io.faultline.fabric.command.RoleCommand.RenameClusterNetwork;
 import io.faultline.fabric.command.RoleCommand.SetClusterNetworkRole;
@@ -16,13 +17,13 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Turn;
 import java.util.Arrays;
 
-/// Changes the role and the name of a cluster network. Clusters that share a network share these settings.
+/// Changes the role and the name of a cluster network.
 public final class ClusterNetworkSettings {
     private ClusterNetworkSettings() {}
 
     public static void setRole(SetClusterNetworkRole c, Turn<FabricState, Event, Timer> turn) {
         FabricState state = turn.state();
-        Network network = state.network(c.network());
+        Network network = state.network(c.network()).in(c.cluster());
         if (!state.cluster(c.cluster()).up()) {
             clusterDown(turn, c.cluster());
         } else if (Arrays.stream(NetworkRole.values()).noneMatch(role -> role.number() == c.role())) {
@@ -33,7 +34,7 @@ public final class ClusterNetworkSettings {
                     "OutOfRange",
                     "The parameter is incorrect: Role must be 0 (None), 1 (Cluster) or 3 (ClusterAndClient), not "
                             + c.role() + ".");
-        } else if (c.role() == Network.ROLE_NONE && isLastOfANode(state, network)) {
+        } else if (c.role() == Network.ROLE_NONE && isLastOfANode(state, c.cluster(), network)) {
             refuse(
                     turn,
                     c.network(),
@@ -50,16 +51,19 @@ public final class ClusterNetworkSettings {
                     "Removing client access from '" + network.clusterName()
                             + "', the network of the cluster IP address, is not supported in this simulator.");
         } else if (network.isMigrationOnly() || NetworkRole.of(state, network).number() != c.role()) {
-            Wiring.change(new ClusterNetworkRoleSet(c.network(), c.role()), turn, Wiring.links(state, c.network()));
+            Wiring.change(
+                    new ClusterNetworkRoleSet(c.network(), c.role(), c.cluster()),
+                    turn,
+                    Wiring.links(state, c.network()));
         }
     }
 
-    private static boolean isLastOfANode(FabricState state, Network network) {
+    private static boolean isLastOfANode(FabricState state, ClusterId cluster, Network network) {
         return network.usedByCluster()
-                && state.hosts().stream()
-                        .filter(host -> host.node() != null)
+                && state.cluster(cluster).nodes().stream()
+                        .map(state::host)
                         .anyMatch(host -> host.nics().stream()
-                                .map(nic -> state.network(nic.network()))
+                                .map(nic -> state.network(nic.network()).in(cluster))
                                 .filter(Network::usedByCluster)
                                 .allMatch(network::equals));
     }
@@ -75,7 +79,7 @@ public final class ClusterNetworkSettings {
                     "0x80070057",
                     "InvalidName",
                     "The parameter is incorrect: in this simulator, a name must have 1 to 64 characters.");
-        } else if (state.networks().stream()
+        } else if (state.networks(c.cluster()).stream()
                 .anyMatch(other -> !other.id().equals(c.network()) && other.isCalled(c.name()))) {
             refuse(
                     turn,
@@ -84,7 +88,7 @@ public final class ClusterNetworkSettings {
                     "NameTaken",
                     "The object already exists: another network or its adapters are named '" + c.name() + "'.");
         } else {
-            turn.emit(new ClusterNetworkRenamed(c.network(), c.name()));
+            turn.emit(new ClusterNetworkRenamed(c.network(), c.name(), c.cluster()));
         }
     }
 }

@@ -22,6 +22,7 @@ import io.faultline.fabric.event.ClusterEvent.QuorumLost;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HostEvent.*;
 import io.faultline.fabric.event.LifecycleEvent.ClusterRemoved;
+import io.faultline.fabric.event.SanEvent;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.event.VmEvent.VmRestored;
 import io.faultline.fabric.host.Host;
@@ -213,6 +214,10 @@ public final class HostLife {
 
     public static void boots(Timer.HostBoots timer, Turn<FabricState, Event, Timer> turn) {
         Host host = turn.state().host(timer.host());
+        host.software()
+                .initiator()
+                .temporary()
+                .forEach(storage -> turn.emit(new SanEvent.IscsiSessionEnded(host.id(), storage)));
         turn.emit(new HostStarted(timer.host()));
         // A replication transfer keeps its path when its VM moves, so one may have waited for this host.
         host.nics()

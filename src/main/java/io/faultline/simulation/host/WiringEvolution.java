@@ -10,6 +10,7 @@ import io.faultline.fabric.event.ClusterEvent.NetworkRepaired;
 import io.faultline.fabric.event.NetworkEvent;
 import io.faultline.fabric.event.NetworkEvent.*;
 import io.faultline.fabric.network.Line;
+import io.faultline.fabric.network.Network;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import java.util.List;
@@ -25,9 +26,15 @@ public final class WiringEvolution {
             case NetworkReturned e ->
                 state.withNetwork(state.network(e.network()).withUp(true));
             case NetworkEvent.ClusterNetworkRoleSet e ->
-                state.withNetwork(state.network(e.network()).withRole(e.networkRole()));
+                configured(
+                        state,
+                        e.cluster(),
+                        state.network(e.network()).in(e.cluster()).withRole(e.networkRole()));
             case NetworkEvent.ClusterNetworkRenamed e ->
-                state.withNetwork(state.network(e.network()).withClusterName(e.clusterNetworkName()));
+                configured(
+                        state,
+                        e.cluster(),
+                        state.network(e.network()).in(e.cluster()).withClusterName(e.clusterNetworkName()));
             case PortLost e -> port(state, e.host(), e.network(), e.sends(), e.hears());
             case PortReturned e -> port(state, e.host(), e.network(), true, true);
             case NetAdapterSet e ->
@@ -97,5 +104,15 @@ public final class WiringEvolution {
     /// Whether members do not all hear each other.
     static boolean isOpen(FabricState state, ClusterId cluster) {
         return Connectivity.parts(state, state.members(state.cluster(cluster))).size() > 1;
+    }
+
+    /// Views of the whole environment, such as the map, show the settings of a cluster only if no other one uses the
+    /// network.
+    private static FabricState configured(FabricState state, ClusterId cluster, Network changed) {
+        boolean shared = state.clusters().stream()
+                .filter(other -> !other.id().equals(cluster))
+                .flatMap(other -> other.nodes().stream())
+                .anyMatch(node -> state.host(node).nicOn(changed.id()).isPresent());
+        return state.withNetwork((shared ? state.network(changed.id()) : changed).withUse(cluster, changed));
     }
 }

@@ -2,6 +2,7 @@ package io.faultline.simulation.migration;
 
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.VmId;
+import io.faultline.fabric.VolumeFolder;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.event.MigrationEvent;
 import io.faultline.fabric.event.MigrationEvent.*;
@@ -55,23 +56,11 @@ public final class MigrationEvolution {
                                 .with(disks(state, e.vm(), e.volume(), e.flow(), at)));
             case MigrationDisksMirrored e -> state;
             case VmExportStarted e ->
-                state.withMaintenance(
-                        state.maintenance().with(new VmExport(e.vm(), e.volume(), e.bytes(), e.flow(), at, false)));
-            case VmExported e ->
-                state.maintenance()
-                        .export(e.vm())
-                        .map(export -> state.withMaintenance(state.maintenance().with(export.whole())))
-                        .orElse(state);
+                state.withMaintenance(state.maintenance()
+                        .with(VmExport.of(state.vm(e.vm()), new VolumeFolder(e.volume(), e.path()), e.flow(), at)));
+            case VmExported _, VmImported _ -> throw new IllegalArgumentException("ExportEvolution applies " + event);
             case VmExportFailed e -> state.withMaintenance(state.maintenance().withoutExport(e.vm()));
-            case VmImported e ->
-                MissedWrites.copied(
-                        state.withMaintenance(state.maintenance().withoutExport(e.vm()))
-                                .withVm(
-                                        e.vm(),
-                                        vm -> vm.withSpec(vm.spec().withVolume(e.volume()))
-                                                .on(e.to())
-                                                .withDrainedFrom(null)),
-                        e.vm());
+
             case ColdMigrationCompleted e -> arrived(state, e.id(), e.to(), state.vm(e.vm()));
             case ColdMigrationFailed e -> ended(state, e.id(), e.vm());
             case LiveMigrationCompleted e ->

@@ -110,7 +110,9 @@ public final class DriveLife {
 
     static void use(SetDriveUsage c, Turn<FabricState, Event, Timer> turn) {
         Drive drive = turn.state().storage().drive(c.drive());
-        if (drive.usage() == c.usage()) {
+        if (drive.pool() == null && !turn.state().isNode(drive.host())) {
+            refuse(turn, c.drive(), "NotInPool", "NotInPool", c.drive() + " is not in a storage pool.");
+        } else if (drive.usage() == c.usage()) {
             refuse(
                     turn,
                     c.drive(),
@@ -199,9 +201,12 @@ public final class DriveLife {
             refuse(
                     turn,
                     c.drive(),
-                    "LastCopy",
-                    "LastCopy",
-                    c.drive() + " holds the last up-to-date copy of data on " + String.join(", ", lost) + ".");
+                    Refusal.unsupported(
+                                    "LastCopy",
+                                    c.drive() + " holds the last up-to-date copy of data on " + String.join(", ", lost)
+                                            + ". Removing it",
+                                    "On Windows, data can be lost.")
+                            .withCode("LastCopy"));
             return;
         }
         turn.emit(new DriveRemoved(pool, c.drive()));

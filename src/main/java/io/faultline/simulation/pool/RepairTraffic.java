@@ -79,7 +79,7 @@ final class RepairTraffic {
         double out = read[host.index()];
         take(Link.drivesOf(host), in + out);
         List<NetworkId> networks = state.networks().stream()
-                .filter(Network::usedByCluster)
+                .filter(network -> state.network(network.id(), host).usedByCluster())
                 .map(Network::id)
                 .toList();
         networks.stream()

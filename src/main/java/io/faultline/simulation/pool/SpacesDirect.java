@@ -175,10 +175,12 @@ public final class SpacesDirect {
             refuse(
                     turn,
                     c.cluster(),
-                    "VolumesThere",
-                    "VolumesThere",
-                    "Storage Spaces Direct cannot be disabled while "
-                            + pool.get().id() + " contains volumes. Remove the volumes first.");
+                    Refusal.unsupported(
+                                    "VolumesThere",
+                                    "Disabling Storage Spaces Direct while "
+                                            + pool.get().id() + " contains volumes",
+                                    "Remove the volumes first.")
+                            .withCode("VolumesThere"));
         } else {
             turn.emit(new SpacesDirectDisabled(c.cluster(), pool.get().id()));
         }

@@ -15,6 +15,7 @@ import io.faultline.fabric.command.PoolCommand.SetServerMaintenance;
 import io.faultline.fabric.event.ClusterEvent.NodeDrained;
 import io.faultline.fabric.event.ClusterEvent.NodeResumed;
 import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.LifecycleEvent;
 import io.faultline.fabric.event.PoolEvent.PoolIoPaused;
 import io.faultline.fabric.event.PoolEvent.StorageMaintenanceSet;
 import io.faultline.fabric.event.Timer;
@@ -35,6 +36,7 @@ import java.util.Objects;
 public final class StorageMaintenance {
     public static final List<Reaction> REACTIONS = List.of(
             on(NodeDrained.class, (e, turn) -> follow(e.node(), true, turn)),
+            on(LifecycleEvent.NodeAdded.class, (e, turn) -> follow(e.node(), false, turn)),
             on(NodeResumed.class, (e, turn) -> follow(e.node(), false, turn)));
 
     private StorageMaintenance() {}

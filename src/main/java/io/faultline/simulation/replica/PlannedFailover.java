@@ -69,7 +69,9 @@ public final class PlannedFailover {
         double bytes = r.log().unsent(turn.now());
         long[] path = ReplicaPath.of(
                 state, state.vm(r.primary()).owner(), state.vm(r.replica()).owner());
-        Optional<Refusal> refusal = path.length == 0 || r.ends().replica() != ReplicationState.REPLICATING
+        Optional<Refusal> refusal = path.length == 0
+                        || new ReplicationAccess(state).findLostReplica(r).isPresent()
+                        || r.ends().replica() != ReplicationState.REPLICATING
                 ? Optional.of(new Refusal(
                         "0x00002EFD",
                         "NotReached",

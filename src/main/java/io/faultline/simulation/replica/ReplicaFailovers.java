@@ -157,10 +157,7 @@ public final class ReplicaFailovers {
 
     private static void endTest(Replication r, VmId test, Turn<FabricState, Event, Timer> turn) {
         FabricState state = turn.state();
-        boolean exporting = state.maintenance()
-                .export(test)
-                .filter(export -> !export.done())
-                .isPresent();
+        boolean exporting = state.maintenance().isExporting(test);
         if (exporting
                 || state.migrationOf(test).isPresent()
                 || state.maintenance().move(test).isPresent()) {

@@ -41,7 +41,11 @@ final class ReplicaReversal {
 
     /// Marks a VM as the future replica of the other VM of its present or former relationship.
     static void mark(Replication r, VmId side, Turn<FabricState, Event, Timer> turn) {
-        if (turn.state().vm(side).holdsMemory()
+        Optional<Refusal> noRole = ReplicationPreconditions.highlyAvailable(
+                turn.state(), turn.state().vm(side));
+        if (noRole.isPresent()) {
+            refuse(turn, side, noRole.get());
+        } else if (turn.state().vm(side).holdsMemory()
                 || (r.isOver() && turn.state().vm(side).state() != VmState.OFF)) {
             refuse(
                     turn,

@@ -2,6 +2,8 @@ package io.faultline.simulation.replica;
 
 import static io.faultline.simulation.support.Refusals.refuse;
 
+import io.faultline.connectivity.Computer;
+import io.faultline.connectivity.NameDirectory;
 import io.faultline.connectivity.StorageAccess;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Refusal;
@@ -14,6 +16,7 @@ import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.Turn;
 import io.faultline.precondition.VhdPreconditions;
 import io.faultline.replica.ReplicaPath;
+import io.faultline.replica.ReplicaReceiver;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -38,15 +41,31 @@ final class ReplicationAccess {
         if (!hasPath(primary.owner(), replica.owner())) {
             return Optional.of(state.host(replica.owner()).isRunning() ? "NotReached" : "HostNotRunning");
         }
-        return findStorageObstacle(primary, replica);
+        return findLostReplica(replication).or(() -> findStorageObstacle(primary, replica));
+    }
+
+    /// A primary finds a replica that has moved only through the configured name (ledger `replica.moves`).
+    Optional<String> findLostReplica(Replication replication) {
+        HostId host = state.vm(replication.replica()).owner();
+        if (host.equals(replication.receiver())) {
+            return Optional.empty();
+        }
+        String server = replication.settings().server();
+        List<HostId> named = ReplicaReceiver.named(state, server);
+        boolean brokered = NameDirectory.findNetworkName(state, server).orElse(null) instanceof Computer.Broker broker
+                && state.cluster(broker.cluster()).nodes().contains(host);
+        return named.isEmpty()
+                ? Optional.of("BrokerOffline")
+                : brokered || named.contains(host) ? Optional.empty() : Optional.of("ReplicaMoved");
     }
 
     /// Records a failure if an idle relationship has lost its storage, which no transfer would detect.
     static void checkIdle(Replication replication, Turn<FabricState, Event, Timer> turn) {
         FabricState state = turn.state();
         if (replication.isWhole() && replication.failover() == null && replication.shipment() == null) {
-            new ReplicationAccess(state)
-                    .findStorageObstacle(state.vm(replication.primary()), state.vm(replication.replica()))
+            var access = new ReplicationAccess(state);
+            access.findStorageObstacle(state.vm(replication.primary()), state.vm(replication.replica()))
+                    .or(() -> access.findLostReplica(replication))
                     .ifPresent(reason -> ReplicationCycles.failed(replication, reason, turn));
         }
     }

@@ -5,6 +5,7 @@ import static io.faultline.simulation.support.Reaction.watchMoves;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.ReplicationEvent;
 import io.faultline.fabric.event.ReplicationEvent.*;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.replica.Replication;
@@ -26,7 +27,12 @@ import java.util.Optional;
 /// Every 30 s, 5 or 15 min what a VM has written is closed and shipped, while it writes to the next log. A log waits
 /// until the one before has arrived (`13_replica_depth/late cycle`), and until its host has a free sender.
 public final class ReplicationCycles {
-    public static final List<Reaction> REACTIONS = List.of(watchMoves((e, turn) -> endBroken(turn)));
+    public static final List<Reaction> REACTIONS = List.of(
+            watchMoves((e, turn) -> endBroken(turn)),
+            Reaction.onAny(
+                    (e, turn) -> endBroken(turn),
+                    ReplicationEvent.ReplicaBrokerSet.class,
+                    ReplicationEvent.ReplicaBrokerRemoved.class));
 
     /// Minutes to wait after the first, second… failure, then half an hour (`14_site_recovery/retry`).
     private static final int[] WAITS = {1, 2, 4, 8, 10};

@@ -65,7 +65,13 @@ public final class ReplicationEvolution {
 
     private static FabricState with(FabricState state, ReplicatedVmEvent event, UnaryOperator<Replication> change) {
         Replicas replicas = state.replicas();
-        return state.withReplicas(replicas.with(change.apply(replicas.get(event.replication()))));
+        Replication before = replicas.get(event.replication());
+        Replication after = change.apply(before);
+        boolean connected = (before.shipment() == null && after.shipment() != null)
+                || event instanceof ReplicationReversed
+                || !after.settings().server().equals(before.settings().server());
+        return state.withReplicas(replicas.with(
+                connected ? after.withReceiver(state.vm(after.replica()).owner()) : after));
     }
 
     /// Nobody wants this VM to run any more, so that no host or cluster starts it by itself.

@@ -21,6 +21,7 @@ import io.faultline.precondition.ReplicationPreconditions;
 import io.faultline.replica.ReplicaNames;
 import io.faultline.replica.ReplicaReceiver;
 import io.faultline.replica.ReplicaSeeds;
+import io.faultline.replica.VmIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,11 @@ final class ReplicationSetup {
             return;
         }
         HostId host = takers.get(turn.dice().roll("replica", c.vm().name(), id, takers.size()));
+        Optional<Refusal> duplicate = VmIdentity.checkNewReplica(state, c.vm(), host);
+        if (duplicate.isPresent()) {
+            refuse(turn, c.vm(), duplicate.get());
+            return;
+        }
         VolumeId volume = ReplicaReceiver.volume(state, vm.owner(), host).orElseThrow();
         VmId replica = ReplicaNames.of(state, vm.id().title(), c.settings().server());
         turn.emit(new ReplicationEnabled(id, c.vm(), replica, host, volume, c.settings()));

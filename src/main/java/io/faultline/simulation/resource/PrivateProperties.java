@@ -81,7 +81,7 @@ record PrivateProperties(ResourceContext context) {
     }
 
     private Optional<Network> network(String name) {
-        return context.state().networks().stream()
+        return context.state().networks(context.cluster().id()).stream()
                 .filter(network -> network.isCalled(name))
                 .findFirst();
     }

@@ -58,6 +58,7 @@ public final class SanSetup {
             case SanCommand.SetInitiatorStartup c ->
                 turn.emit(new SanEvent.InitiatorSet(host, initiator.running(), c.automatic()));
             case SanCommand.AddTargetPortal c -> addPortal(c, initiator, turn);
+            case SanCommand.RegisterSession c -> turn.emit(new SanEvent.IscsiPersistenceSet(host, c.storage(), true));
             case SanCommand.PrepareLun c -> prepare(c, turn);
         }
     }
@@ -163,12 +164,28 @@ public final class SanSetup {
         IscsiInitiator old = SanAccess.initiator(state, event.host());
         return switch (event) {
             case SanEvent.InitiatorSet e ->
-                with(state, e.host(), new IscsiInitiator(e.serviceRunning(), e.automaticStart(), old.portals()));
+                with(
+                        state,
+                        e.host(),
+                        new IscsiInitiator(e.serviceRunning(), e.automaticStart(), old.portals(), old.temporary()));
             case SanEvent.TargetPortalAdded e -> {
                 List<String> portals = Stream.concat(old.portals().stream(), Stream.of(e.portal()))
                         .distinct()
                         .toList();
-                yield with(state, e.host(), new IscsiInitiator(old.running(), old.automatic(), portals));
+                yield with(
+                        state, e.host(), new IscsiInitiator(old.running(), old.automatic(), portals, old.temporary()));
+            }
+            case SanEvent.IscsiPersistenceSet e ->
+                with(state, e.host(), old.withTemporary(e.storage(), !e.persistent()));
+            case SanEvent.IscsiSessionEnded e -> {
+                FabricState next = with(state, e.host(), old.withTemporary(e.storage(), false));
+                for (Volume disk : SanAccess.disks(state)) {
+                    if (disk.storage().equals(e.storage())) {
+                        Volume left = disk.withTrouble(disk.trouble().withSession(e.host(), false));
+                        next = disk.isUnformatted() ? next.withLun(left) : next.withVolume(left);
+                    }
+                }
+                yield next;
             }
             case SanEvent.LunPrepared e -> prepared(state, e);
         };

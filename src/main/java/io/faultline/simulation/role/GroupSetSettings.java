@@ -133,7 +133,19 @@ public final class GroupSetSettings {
     }
 
     public static void remove(RemoveGroupSet c, Turn<FabricState, Event, Timer> turn) {
-        find(c.cluster(), c.name(), turn).ifPresent(set -> turn.emit(new GroupSetRemoved(c.cluster(), set.name())));
+        find(c.cluster(), c.name(), turn)
+                .ifPresent(set -> rules(c.cluster(), turn).sets().stream()
+                        .filter(other -> other.providers().contains(set.name()))
+                        .findFirst()
+                        .ifPresentOrElse(
+                                other -> refuse(
+                                        turn,
+                                        set.name(),
+                                        "SetIsProvider",
+                                        "SetIsProvider",
+                                        "The group set " + set.name() + " is a provider for " + other.name()
+                                                + ". Run Remove-ClusterGroupSetDependency first."),
+                                () -> turn.emit(new GroupSetRemoved(c.cluster(), set.name()))));
     }
 
     private static ClusterRules rules(ClusterId id, Turn<FabricState, Event, Timer> turn) {

@@ -3,6 +3,7 @@ package io.faultline.simulation.role;
 import static io.faultline.simulation.support.Refusals.clusterDown;
 import static io.faultline.simulation.support.Refusals.refuse;
 
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.command.OperatorCommand.AddRole;
 import io.faultline.fabric.command.OperatorCommand.RemoveRole;
@@ -16,6 +17,8 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.Turn;
+import io.faultline.replica.VmIdentity;
+import java.util.Optional;
 
 /// A VM becomes a role of a cluster, and stops being one. If its disks lie where the other nodes do not reach them, the
 /// cluster warns, and no other node can run it (ledger `membership.roles`).
@@ -25,6 +28,8 @@ public final class RoleChange {
     public static void add(AddRole c, Turn<FabricState, Event, Timer> turn) {
         Vm vm = turn.state().vm(c.vm());
         Node node = turn.state().host(vm.owner()).node();
+        Optional<Refusal> duplicate = VmIdentity.checkPlacement(
+                turn.state(), c.vm(), turn.state().cluster(c.cluster()).nodes());
         if (turn.state().migrationOf(c.vm()).isPresent()) {
             refuse(turn, c.vm(), "0x80071748", "AlreadyMigrating", c.vm() + " is being migrated.");
         } else if (vm.isClustered()) {
@@ -45,6 +50,8 @@ public final class RoleChange {
                     "0x800706BA",
                     "HostNotRunning",
                     "The RPC server is unavailable: " + vm.owner() + " is not responding.");
+        } else if (duplicate.isPresent()) {
+            refuse(turn, c.vm(), duplicate.get());
         } else {
             turn.emit(new RoleAdded(c.cluster(), c.vm()));
             for (VolumeId id : vm.spec().volumes()) {

@@ -15,6 +15,7 @@ import io.faultline.fabric.command.StorageCommand.*;
 import io.faultline.fabric.event.ClusterEvent.CsvCoordinatorMoved;
 import io.faultline.fabric.event.ClusterEvent.WitnessSet;
 import io.faultline.fabric.event.Event;
+import io.faultline.fabric.event.SanEvent;
 import io.faultline.fabric.event.StorageEvent.*;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.state.FabricState;
@@ -102,8 +103,11 @@ public final class ClusterDisks {
                     new Refusal("DiskNotOnline", "DiskNotOnline", disk.id() + " is offline or in maintenance mode."));
         }
         return DiskPreconditions.isUsed(state, disk)
-                ? Optional.of(new Refusal(
-                        "VolumeInUse", "VolumeInUse", disk.id() + " is in use: virtual machines are stored on it."))
+                ? Optional.of(Refusal.unsupported(
+                                "VolumeInUse",
+                                "Removing " + disk.id() + " while virtual machines are stored on it",
+                                "On Windows, they would lose their disks. Move them first.")
+                        .withCode("VolumeInUse"))
                 : Optional.empty();
     }
 
@@ -145,7 +149,9 @@ public final class ClusterDisks {
         List<Volume> disks = Stream.concat(
                         turn.state().volumes().stream(),
                         SanAccess.luns(turn.state()).stream().filter(Volume::isUnformatted))
-                .filter(disk -> discovered && disk.storage().equals(c.storage()))
+                .filter(disk -> discovered
+                        && turn.state().host(c.host()).isRunning()
+                        && disk.storage().equals(c.storage()))
                 .filter(disk -> disk.trouble().signedOff().contains(c.host()))
                 .toList();
         if (!turn.state().host(c.host()).isRunning()) {
@@ -177,6 +183,8 @@ public final class ClusterDisks {
                     "0xEFFF003F",
                     "AlreadyConnected",
                     c.host() + " already has an iSCSI session with " + c.storage() + ".");
+        } else if (!c.persistent()) {
+            turn.emit(new SanEvent.IscsiPersistenceSet(c.host(), c.storage(), false));
         }
         for (Volume disk : disks) {
             turn.emit(new DiskConnected(c.host(), disk.id()));

@@ -175,7 +175,7 @@ public final class CsvRedirection {
         }
         turn.state().places().lines().forEach(line -> turn.capacityChanged(SiteLines.links(line)));
         for (Network network : turn.state().networks()) {
-            if (network.usedByCluster()) {
+            if (network.usedByCluster() || !network.byCluster().isEmpty()) {
                 for (Host host : turn.state().hosts()) {
                     turn.capacityChanged(Link.outOf(host.id(), network.id()), Link.into(host.id(), network.id()));
                 }

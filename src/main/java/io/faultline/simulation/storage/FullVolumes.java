@@ -72,14 +72,9 @@ public final class FullVolumes {
 
     /// The filler also takes the space of unfinished copies, so that their failure frees nothing.
     private static long fillerBytes(FabricState state, Volume volume) {
-        long exported = state.maintenance().exports().stream()
-                .filter(export -> export.done() && export.volume().equals(volume.id()))
-                .mapToLong(export -> (long) export.bytes())
-                .sum();
         return Math.max(
                 0,
                 volume.sizeBytes()
-                        - exported
                         - VolumeSpace.diskFiles(state, volume.id())
                         - VolumeSpace.recoveryPoints(state, volume.id()));
     }

@@ -104,12 +104,15 @@ public final class StorageEvolution {
                                 state.volumes(),
                                 v.withCluster(e.cluster()).withCsv(false).withCoordinator(e.node())));
             case SharedVolumeAdded e ->
-                volume(
+                remounted(
                         state,
-                        e.volume(),
-                        v -> CsvNames.withDefaultNames(
-                                state.volumes(), v.withCluster(e.cluster()).withCsv(true)));
-            case SharedVolumeRemoved e -> volume(state, e.volume(), v -> v.withCsv(false));
+                        CsvNames.withDefaultNames(
+                                state.volumes(),
+                                state.volume(e.volume())
+                                        .withCluster(e.cluster())
+                                        .withCsv(true)));
+            case SharedVolumeRemoved e ->
+                remounted(state, state.volume(e.volume()).withCsv(false));
             case ShareAccessSet e -> trouble(state, e.volume(), t -> t.withAccess(e.host(), e.granted()));
             case DiskConnected e -> trouble(state, e.volume(), t -> t.withSession(e.node(), true));
             case DiskFailed e ->
@@ -200,5 +203,13 @@ public final class StorageEvolution {
 
     private static FabricState volume(FabricState state, VolumeId id, UnaryOperator<Volume> change) {
         return state.withVolume(change.apply(state.volume(id)));
+    }
+
+    private static FabricState remounted(FabricState state, Volume changed) {
+        FabricState next = state;
+        for (Volume volume : CsvNames.keepingMountPoints(state.volumes(), changed)) {
+            next = next.withVolume(volume);
+        }
+        return next;
     }
 }

@@ -12,6 +12,7 @@ import io.faultline.fabric.VmId;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.command.OperatorCommand.SetCriticalError;
+import io.faultline.fabric.event.ClusterEvent;
 import io.faultline.fabric.event.ClusterEvent.ClusterFormed;
 import io.faultline.fabric.event.ClusterEvent.CsvCoordinatorMoved;
 import io.faultline.fabric.event.ClusterEvent.NodeIsolated;
@@ -83,6 +84,17 @@ public final class StorageResiliency {
             on(ClusterFormed.class, (e, turn) -> turn.state().volumes().forEach(v -> check(v.id(), turn))),
             on(NodeIsolated.class, (e, turn) -> turn.state().vmsOn(e.node()).forEach(vm -> check(vm.id(), turn))),
             on(NodeUp.class, (e, turn) -> turn.state().vmsOn(e.node()).forEach(vm -> check(vm.id(), turn))),
+            onAny(
+                    (e, turn) -> turn.state().vms().stream()
+                            .filter(vm -> !vm.isClustered())
+                            .forEach(vm -> check(vm.id(), turn)),
+                    ClusterEvent.NodeDown.class,
+                    ClusterEvent.NodeQuarantined.class,
+                    ClusterEvent.NodeJoining.class,
+                    ClusterEvent.PartStopped.class,
+                    ClusterEvent.QuorumLost.class,
+                    ClusterEvent.ClusterStopped.class,
+                    StorageEvent.SharedVolumeAdded.class),
             on(LiveMigrationCompleted.class, (e, turn) -> check(e.vm(), turn)),
             on(VmRestored.class, (e, turn) -> check(e.vm(), turn)),
             on(VmResumed.class, (e, turn) -> check(e.vm(), turn)),
@@ -117,7 +129,8 @@ public final class StorageResiliency {
         Vm vm = turn.state().vm(id);
         Host host = turn.state().host(vm.owner());
         Node node = host.node();
-        if (!host.isRunning() || node != null && !node.isMember() && node.state() != NodeState.ISOLATED) {
+        if (!host.isRunning()
+                || vm.isClustered() && node != null && !node.isMember() && node.state() != NodeState.ISOLATED) {
             return;
         }
         Volume volume = turn.state().volume(vm.spec().volume());

@@ -84,4 +84,17 @@ public final class Ballooning {
         return spec.withGuest(spec.guest()
                 .withDynamic(new DynamicMemory(e.startupBytes(), e.minimumBytes(), e.maximumBytes(), demand)));
     }
+
+    /// Replaces a VM that may now have less memory than its guest was using.
+    static FabricState withConfiguration(FabricState state, Vm vm) {
+        VmLoad load = state.residents().loads().get(vm.id().index());
+        return state.withVm(vm)
+                .withLoad(
+                        vm.id(),
+                        new VmLoad(
+                                Math.min(
+                                        load.workingSetBytes(),
+                                        vm.spec().memory().bytes()),
+                                load.dirtyBytesPerSecond()));
+    }
 }

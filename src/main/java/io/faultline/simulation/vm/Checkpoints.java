@@ -31,7 +31,9 @@ import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Checkpoint;
 import io.faultline.fabric.vm.CheckpointType;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.fabric.vm.VmConfiguration;
 import io.faultline.fabric.vm.VmDisks;
+import io.faultline.fabric.vm.VmSpec;
 import io.faultline.fabric.vm.VmState;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Turn;
@@ -102,9 +104,10 @@ public final class Checkpoints {
             refuse(
                     turn,
                     c.vm(),
-                    "InvalidParameter",
-                    "NameTaken",
-                    c.vm() + " already has a checkpoint named '" + c.name() + "'.");
+                    Refusal.unsupported(
+                            "NameTaken",
+                            c.vm() + " already has a checkpoint named '" + c.name() + "'. A duplicate name",
+                            ""));
         } else {
             boolean withMemory = vm.state() == VmState.SAVED || (vm.isRunning() && type == CheckpointType.STANDARD);
             long memory = withMemory ? vm.spec().memory().bytes() : 0;
@@ -284,14 +287,17 @@ public final class Checkpoints {
     }
 
     /// With its memory it waits for a start as a saved VM does.
-    static VmState after(Vm vm, String name) {
-        return vm.spec()
-                        .disks()
-                        .checkpoint(name)
-                        .filter(one -> one.memory() > 0)
-                        .isPresent()
-                ? VmState.SAVED
-                : VmState.OFF;
+    static FabricState applied(FabricState state, VmCheckpointApplied event, SimTime at) {
+        Vm vm = state.vm(event.vm());
+        Checkpoint checkpoint = vm.spec().disks().checkpoint(event.checkpoint()).orElseThrow();
+        VmConfiguration stored = checkpoint.configuration();
+        VmSpec spec = (stored == null ? vm.spec() : stored.applyTo(vm.spec()))
+                .withDisks(changed(vm.spec().disks(), checkpoint.name(), one -> one.withBytes(0)));
+        return Ballooning.withConfiguration(
+                state,
+                vm.ended(checkpoint.memory() > 0 ? VmState.SAVED : VmState.OFF, at)
+                        .withFeatures(checkpoint.features())
+                        .withSpec(spec));
     }
 
     public static VmDisks with(VmDisks disks, Checkpoint next) {

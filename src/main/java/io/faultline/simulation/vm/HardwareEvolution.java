@@ -16,6 +16,7 @@ import io.faultline.fabric.state.SystemVolumes;
 import io.faultline.fabric.vm.Checkpoint;
 import io.faultline.fabric.vm.CheckpointMerge;
 import io.faultline.fabric.vm.RoleState;
+import io.faultline.fabric.vm.VmConfiguration;
 import io.faultline.fabric.vm.VmDisks;
 import io.faultline.fabric.vm.VmGuest;
 import io.faultline.fabric.vm.VmHardware;
@@ -73,22 +74,14 @@ public final class HardwareEvolution {
                                         e.memoryBytes(),
                                         0,
                                         false,
-                                        e.memoryBytes() > 0 ? state.vm(e.vm()).features() : null)));
+                                        e.memoryBytes() > 0 ? state.vm(e.vm()).features() : null,
+                                        VmConfiguration.of(state.vm(e.vm()).spec()))));
             case VmCheckpointGrew e ->
                 disks(
                         state,
                         e.vm(),
                         disks -> Checkpoints.changed(disks, e.checkpoint(), one -> one.withBytes(e.bytes())));
-            case VmCheckpointApplied e ->
-                disks(state, e.vm(), disks -> Checkpoints.changed(disks, e.checkpoint(), one -> one.withBytes(0)))
-                        .withVm(
-                                e.vm(),
-                                vm -> vm.ended(Checkpoints.after(vm, e.checkpoint()), at)
-                                        .withFeatures(vm.spec()
-                                                .disks()
-                                                .checkpoint(e.checkpoint())
-                                                .orElseThrow()
-                                                .features()));
+            case VmCheckpointApplied e -> Checkpoints.applied(state, e, at);
             case VmCheckpointRemoved e ->
                 disks(
                         CheckpointMerges.started(state, e),

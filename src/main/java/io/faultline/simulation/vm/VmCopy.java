@@ -5,6 +5,7 @@ import static io.faultline.simulation.support.Refusals.refuse;
 
 import io.faultline.connectivity.Link;
 import io.faultline.fabric.Refusal;
+import io.faultline.fabric.VolumeFolder;
 import io.faultline.fabric.command.OperatorCommand.ExportVm;
 import io.faultline.fabric.command.OperatorCommand.ImportVm;
 import io.faultline.fabric.event.Event;
@@ -27,7 +28,8 @@ public final class VmCopy {
     private VmCopy() {}
 
     public static void export(ExportVm c, Turn<FabricState, Event, Timer> turn) {
-        List<Refusal> refusals = ExportPreconditions.export(turn.state(), c.vm(), c.volume());
+        List<Refusal> refusals =
+                ExportPreconditions.export(turn.state(), c.vm(), new VolumeFolder(c.volume(), c.folder()));
         if (!refusals.isEmpty()) {
             refuse(turn, c.vm(), refusals);
             return;
@@ -39,12 +41,15 @@ public final class VmCopy {
                 .toArray();
         double bytes = vm.spec().disks().taken();
         long flow = turn.startFlow(bytes, Double.MAX_VALUE, new Timer.VmWritten(c.vm(), turn.now()), disks);
-        turn.emit(new VmExportStarted(c.vm(), c.volume(), bytes, flow));
+        turn.emit(new VmExportStarted(c.vm(), c.volume(), bytes, flow, c.folder()));
     }
 
     public static void written(Timer.VmWritten timer, Turn<FabricState, Event, Timer> turn) {
         VmExport export = turn.state().maintenance().export(timer.vm()).orElseThrow();
-        turn.emit(new VmExported(export.vm(), export.volume()));
+        turn.emit(
+                ExportPreconditions.unused(turn.state(), export).isPresent()
+                        ? new VmExportFailed(export.vm(), export.volume(), "FileExists")
+                        : new VmExported(export.vm(), export.volume()));
     }
 
     public static boolean isStale(FabricState state, Timer.VmWritten timer) {
@@ -55,10 +60,11 @@ public final class VmCopy {
     }
 
     public static void read(ImportVm c, Turn<FabricState, Event, Timer> turn) {
-        List<Refusal> refusals = ExportPreconditions.imported(turn.state(), c.vm(), c.host());
+        List<Refusal> refusals = ExportPreconditions.imported(turn.state(), c);
         if (refusals.isEmpty()) {
-            VmExport export = turn.state().maintenance().export(c.vm()).orElseThrow();
-            turn.emit(new VmImported(c.vm(), turn.state().vm(c.vm()).owner(), c.host(), export.volume()));
+            VmExport export = ExportPreconditions.find(turn.state(), c).orElseThrow();
+            turn.emit(new VmImported(
+                    c.vm(), turn.state().vm(c.vm()).owner(), c.host(), export.volume(), export.folder()));
         } else {
             refuse(turn, c.vm(), refusals);
         }

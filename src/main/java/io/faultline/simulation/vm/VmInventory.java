@@ -52,11 +52,8 @@ final class VmInventory {
         }
         List<Refusal> refusals = new ArrayList<>();
         if (state.vms().stream().anyMatch(vm -> vm.id().name().equalsIgnoreCase(c.name()))) {
-            refusals.add(new Refusal(
-                    "InvalidParameter",
-                    "NameTaken",
-                    "A VM named '" + c.name()
-                            + "' already exists. Hyper-V allows duplicate names, but this simulator does not."));
+            refusals.add(Refusal.unsupported(
+                    "NameTaken", "A VM named '" + c.name() + "' already exists. A duplicate name", ""));
         }
         HardwareRules.role(state, c.host()).ifPresent(refusals::add);
         VmMemoryPreconditions.checkStartup(c.name(), c.memoryBytes(), state.host(c.host()))
@@ -152,19 +149,21 @@ final class VmInventory {
             refuse(
                     turn,
                     id,
-                    "0x80071398",
-                    "StillARole",
-                    "'" + id + "' is a clustered role in " + vm.spec().cluster() + ". Run Remove-ClusterGroup first.");
+                    Refusal.unsupported(
+                            "StillARole",
+                            "Deleting '" + id + "' while it is a clustered role",
+                            "Run Remove-ClusterGroup first."));
         } else if (state.replicas().of(id).isPresent()) {
             refuse(
                     turn,
                     id,
-                    "InvalidState",
-                    "Replicated",
-                    "Replication is enabled for '" + id + "'. Run Remove-VMReplication first.");
+                    Refusal.unsupported(
+                            "Replicated",
+                            "Deleting '" + id + "' while its replication is enabled",
+                            "Run Remove-VMReplication first."));
         } else if (state.migrationOf(id).isPresent()
                 || state.maintenance().move(id).isPresent()
-                || state.maintenance().export(id).isPresent()) {
+                || state.maintenance().isExporting(id)) {
             refuse(turn, id, "0x80071748", "AlreadyMigrating", id + " is being migrated or exported.");
         } else {
             turn.emit(new VmRemoved(id, vm.owner()));

@@ -14,6 +14,7 @@ import io.faultline.grading.WrongRepairs;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Outcome;
@@ -369,5 +370,18 @@ public final class GivenLines {
                 "“" + text + "” caused an internal simulator error. The command was skipped and does not affect "
                         + "your score. The error has been logged.");
         return new Outcome.OurFault(fault.toString());
+    }
+
+    /// Gives the note on a missing cluster or host, unless a line got it before the attempt was reopened.
+    void explainMissingTargetOnce(List<ConsoleEntry> earlier) {
+        prompt.setExplainsMissingTarget(true);
+        var check = Shell.newTargetCheck(false);
+        for (ConsoleEntry entry : earlier) {
+            if (prompt.explainsMissingTarget()
+                    && entry.typed().length() < 1_000
+                    && !check.apply(entry.typed()).isEmpty()) {
+                prompt.setExplainsMissingTarget(false);
+            }
+        }
     }
 }

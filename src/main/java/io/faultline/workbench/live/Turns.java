@@ -76,8 +76,12 @@ public final class Turns implements AttemptRole {
         this.presence = presence;
         this.run = loaded.run();
         this.written = loaded.written();
-        ConsoleOptions options = beginning.play().map(Play::consoleOptions).orElse(ConsoleOptions.INTERACTIVE);
+        ConsoleOptions options = beginning
+                .play()
+                .map(Play::consoleOptions)
+                .orElseGet(() -> ConsoleOptions.forSandbox(beginning.state()));
         this.given = new GivenLines(opening.id(), written.lines(), notices, host, options);
+        given.explainMissingTargetOnce(loaded.typed());
         ConsoleLog log = new ConsoleLog(loaded.typed());
         this.console = new ConsoleSide(opening.id(), given, log, showing, this::write, post);
         this.lab = new LabSide(opening, beginning, given, around.wall(), presence.gate());

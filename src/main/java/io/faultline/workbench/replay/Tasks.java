@@ -2,6 +2,8 @@ package io.faultline.workbench.replay;
 
 import io.faultline.blueprint.Blueprint;
 import io.faultline.blueprint.Blueprints;
+import io.faultline.blueprint.ScriptFile;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Dice;
 import io.faultline.lab.Lab;
@@ -15,6 +17,7 @@ import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
+import java.util.List;
 import java.util.Optional;
 
 /// Turns a task into what it begins with, now or as it was when an attempt was opened.
@@ -34,7 +37,7 @@ public final class Tasks {
             case Task.OfLab(var id) -> of(task, labs.forNewAttempt(id, terms.hash()), terms.mode(), terms.seed());
             case Task.FreeBench(var name) -> {
                 String text = task.equals(Task.FreeBench.TOUR) ? TOUR : Blueprints.text(name);
-                Blueprint blueprint = Blueprint.read(name + ".yaml", text);
+                Blueprint blueprint = Blueprint.read(name + ".yaml", text, List.of(), RulesLevel.CURRENT);
                 yield of(task, blueprint.title(), text, blueprint, blueprint.seed());
             }
         };
@@ -108,6 +111,14 @@ public final class Tasks {
 
     private static Beginning of(Task task, String title, String text, Blueprint blueprint, long seed) {
         FabricState state = FirstState.of(blueprint.state(), new Dice(seed));
-        return new Beginning(task, title, "", text, state, seed, blueprint.startsAt(), Optional.empty());
+        return new Beginning(
+                task,
+                title,
+                "",
+                ScriptFile.withRules(text, state.rules()),
+                state,
+                seed,
+                blueprint.startsAt(),
+                Optional.empty());
     }
 }

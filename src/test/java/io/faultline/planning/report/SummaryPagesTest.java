@@ -147,7 +147,7 @@ class SummaryPagesTest {
         Report report = recordOf(findings(TestInventories.cluster(3, 6), hostFailure(VmOutcome.Target.MISSED)));
 
         assertThat(rows(report, "Results").getFirst().note()).startsWith("Some VMs missed");
-        assertThat(rows(report, "Results").getFirst().cells()).contains("RPO 0 s, RTO 5 min");
+        assertThat(rows(report, "Results").getFirst().cells()).contains("RPO 0 s, RTO 5 min 5 s");
         assertThat(recordOf(findings(TestInventories.cluster(3, 6), hostFailure(VmOutcome.Target.MET)))
                         .summary()
                         .toString())

@@ -69,19 +69,19 @@ class ClusterDesignTest {
     void aShortRtoGetsAResiliencyPeriodThatTheRunsUse() {
         DesignResult design = assess("unplannedHostFailure: { rto: 2m }", SOUND).recommended();
 
-        assertThat(changes(design)).containsExactly("Set ResiliencyDefaultPeriod to 60 s");
+        assertThat(changes(design)).containsExactly("Set ResiliencyDefaultPeriod to 50 s");
         assertThat(design.design().values().origin(ScenarioField.RESILIENCY_PERIOD))
                 .contains(Origin.PROPOSED);
         assertThat(design.design().values().origin(ScenarioField.HOSTS)).contains(Origin.GIVEN);
         assertThat(design.design().values().origin(ScenarioField.GUEST_BOOT)).contains(Origin.ASSUMED);
         RequirementVerdict verdict = simulate(design).design().requirements().getFirst();
         assertThat(verdict.state()).isEqualTo(VerdictState.MET_IF);
-        assertThat(verdict.simulated().orElseThrow().worstRto()).contains(Duration.ofSeconds(10 + 60 + 45));
+        assertThat(verdict.simulated().orElseThrow().worstRto()).contains(Duration.ofSeconds(20 + 50 + 45));
     }
 
     @Test
     void oneRunThatMissesTheTargetOverturnsMet() {
-        RequirementVerdict calculated = assess("unplannedHostFailure: { rto: 5m }", SOUND)
+        RequirementVerdict calculated = assess("unplannedHostFailure: { rto: 305s }", SOUND)
                 .recommended()
                 .requirements()
                 .getFirst();

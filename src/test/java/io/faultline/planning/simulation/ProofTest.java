@@ -35,7 +35,7 @@ class ProofTest {
     @Test
     void aClusterBringsVmsBackAfterSilenceWaitAndBoot() {
         assertThat(runs(HOST, 3, 1)).hasSize(3).allSatisfy(run -> {
-            assertThat(run.rto()).contains(Duration.ofSeconds(10 + 240 + 30));
+            assertThat(run.rto()).contains(Duration.ofSeconds(20 + 240 + 30));
             assertThat(run.rpo()).isZero();
         });
     }

@@ -4,6 +4,7 @@ import io.faultline.blueprint.Blueprint;
 import io.faultline.blueprint.Script;
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.fabric.Refusal;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.rehearsal.Entry;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.Run;
@@ -37,7 +38,7 @@ record StrictScript(Run run) {
                 .map(ScriptLine::of)
                 .toList();
         return new StrictScript(Rehearsal.run(new Script(
-                Blueprint.read("test.yaml", blueprint), 1, Optional.empty(), script, true, true, List.of())));
+                Blueprint.read("test.yaml", blueprint), 1, Optional.empty(), script, true, RulesLevel.V5, List.of())));
     }
 
     static StrictScript of(String blueprint, String... lines) {

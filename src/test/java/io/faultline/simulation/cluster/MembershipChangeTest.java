@@ -9,13 +9,14 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.NodeState;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.event.ClusterEvent;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.LifecycleEvent;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.state.FabricState;
-import io.faultline.fabric.vm.RoleState;
+import io.faultline.fabric.vm.StopKind;
 import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.testing.Story;
 import java.util.List;
@@ -133,21 +134,20 @@ class MembershipChangeTest {
     }
 
     @Test
-    void aClusterEndsAndIsMadeAgainWithItsDisksAndRoles() {
+    void aClusterIsMadeAgainWithItsDisksOnceNoVmUsesThem() {
         Story story = Story.of(cluster(3, vm("SQL01").on("HV01")));
         story.when(new OperatorCommand.RemoveRole(story.vm("SQL01"), true));
+        assertThat(reason(remove(story))).isEqualTo("VolumeInUse");
+        story.when(new OperatorCommand.StopVm(story.vm("SQL01"), StopKind.TURN_OFF));
+        story.when(new HardwareCommand.RemoveVm(story.vm("SQL01")));
         remove(story);
         assertThat(story.state().clusters()).isEmpty();
         assertThat(story.state().hosts()).allMatch(host -> host.node() == null);
-        assertThat(story.machine("SQL01").isRunning()).isTrue();
         create(story, "CLU9", "HV01", "HV02", "HV03");
         assertThat(clu(story).id().name()).isEqualTo("CLU9");
         assertThat(votes(story).total()).isEqualTo(3);
-        story.when(new OperatorCommand.AddRole(clu(story).id(), story.vm("SQL01")));
-        assertThat(story.machine("SQL01").role()).isEqualTo(RoleState.ONLINE);
-        story.failsPower("HV01").settle();
-        assertThat(story.machine("SQL01").owner().name()).isNotEqualTo("HV01");
-        assertThat(story.machine("SQL01").isRunning()).isTrue();
+        assertThat(story.state().volumes().getFirst().cluster())
+                .isEqualTo(clu(story).id());
     }
 
     @Test

@@ -234,7 +234,7 @@ class QuorumArbitrationTest {
     void aPreventedNodeJoinsAndNeverForms() {
         Story story = Story.of(cluster(3));
         for (String name : names(3)) {
-            story.when(new OperatorCommand.StopNode(story.host(name))).settle();
+            story.when(new OperatorCommand.StopNode(story.host(name), true)).settle();
         }
         story.when(new OperatorCommand.StartNode(story.host("HV01"), StartKind.PREVENT_QUORUM));
         story.when(new OperatorCommand.StartNode(story.host("HV02"), StartKind.PREVENT_QUORUM));

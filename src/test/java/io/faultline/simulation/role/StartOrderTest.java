@@ -151,7 +151,11 @@ class StartOrderTest {
         Story story = settings(tiers(), "Databases", null, 3_000L);
         story.failsPower("HV02").advance(Duration.ofSeconds(260));
         assertThat(story.machine("WEB").isRunning()).isFalse();
-        story.when(new RoleCommand.RemoveGroupSet(id(story), "Databases"));
+        story.state().cluster(id(story)).rules().sets().stream()
+                .filter(set -> !set.providers().isEmpty())
+                .toList()
+                .reversed()
+                .forEach(set -> story.when(new RoleCommand.RemoveGroupSet(id(story), set.name())));
         assertThat(story.machine("WEB").isRunning()).isTrue();
     }
 

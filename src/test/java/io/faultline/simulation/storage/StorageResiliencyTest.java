@@ -59,7 +59,7 @@ class StorageResiliencyTest {
                 "Invoke-Fault -StoragePath HV02",
                 "Remove-ClusterGroup SQL01 -RemoveResources -Force",
                 "Get-VM",
-                "Remove-Cluster -Force",
+                "Stop-Cluster -Force",
                 "settle");
         assertThat(end.run().refusals()).isEmpty();
         assertThat(end.vm("SQL01").state()).isEqualTo(VmState.OFF);

@@ -36,8 +36,8 @@ class ReleasedLabsTest {
     @ParameterizedTest
     @CsvSource({
         "51d5e79, 14, W020 W021",
-        "2caa9699, 26, ''",
-        "d2f01924, 28, ''",
+        "2caa9699, 26, W020",
+        "d2f01924, 28, W020",
         "0b365305, 30, ''",
         "06b16967, 32, ''",
         "d440a997, 36, ''"

@@ -70,7 +70,7 @@ class PromptTest {
     @Test
     void theQueueIsBoundedAndCtrlCClearsIt() {
         open(TestBench.TASK);
-        enter("Stop-VM SQL01");
+        enter("Stop-VM SQL01 -ComputerName HV01");
         for (int i = 0; i <= CommandQueue.CAPACITY; i++) {
             var _ = attempt().enter("Start-VM SQL01");
         }
@@ -86,8 +86,8 @@ class PromptTest {
     @Test
     void ctrlCRunsFinallyButNotCatch() {
         open(TestBench.TASK);
-        enter("try { Suspend-ClusterNode HV01 | Out-Null; sleep 500 } catch { 'caught' } "
-                + "finally { Resume-ClusterNode HV01 | Out-Null; 'cleanup' }; 'after'");
+        enter("try { Suspend-ClusterNode HV01 -Cluster CLU1 | Out-Null; sleep 500 } catch { 'caught' } "
+                + "finally { Resume-ClusterNode HV01 -Cluster CLU1 | Out-Null; 'cleanup' }; 'after'");
 
         var _ = attempt().interrupt();
         pass();
@@ -123,7 +123,7 @@ class PromptTest {
     @Test
     void aConfirmationTakesOnlyItsAnswerAndAnEmptyOneMeansYes() {
         open(TestBench.TASK);
-        enter("Stop-VM SQL01 -TurnOff -Confirm", "Stop-VM WEB01 -TurnOff -Confirm");
+        enter("Stop-VM SQL01 -ComputerName HV01 -TurnOff -Confirm", "Stop-VM WEB01 -TurnOff -Confirm");
         assertThat(notice(Notice.Kind.CONFIRMING)).get().asString().contains("on target \"SQL01\"");
         assertThat(texts()).singleElement().asString().contains("on target \"SQL01\"", "[Y] Yes");
 

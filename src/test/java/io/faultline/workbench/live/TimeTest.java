@@ -97,7 +97,7 @@ class TimeTest {
         bench.attempt(id).step();
         bench.pass(Duration.ofSeconds(1));
         assertThat(screen.last().pace().running()).isFalse();
-        assertThat(screen.last().now().seconds()).isBetween(9.0, 11.0);
+        assertThat(screen.last().now().seconds()).isBetween(19.0, 21.0);
         assertThat(screen.views.stream().mapToInt(v -> v.newEvents().size()).sum())
                 .isPositive();
     }
@@ -143,7 +143,7 @@ class TimeTest {
         bench.attempt(id).submit("Start-Sleep 3; Start-Sleep 600");
 
         assertThat(step()).isEqualTo(3);
-        assertThat(step()).isBetween(9.0, 11.0);
+        assertThat(step()).isBetween(19.0, 21.0);
     }
 
     /// Steps once and returns the simulated time in seconds.

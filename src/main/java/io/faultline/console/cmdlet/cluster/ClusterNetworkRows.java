@@ -35,7 +35,7 @@ final class ClusterNetworkRows {
     }
 
     static List<Row> networks(FabricState state, Cluster cluster) {
-        return state.networks().stream()
+        return state.networks(cluster.id()).stream()
                 .map((Network n) -> Row.of(Kind.NETWORK)
                         .with("Name", n.clusterName())
                         .with("Address", n.subnet().replaceFirst("/.*", ""))
@@ -80,7 +80,7 @@ final class ClusterNetworkRows {
                     rows.add(Row.of(Kind.NETWORK_INTERFACE)
                             .with("Name", node.name() + " - " + network.name())
                             .with("Node", node.name())
-                            .with("Network", call.state().network(network).clusterName())
+                            .with("Network", call.state().network(network, node).clusterName())
                             .with(
                                     "State",
                                     NetworkHealth.of(

@@ -139,7 +139,7 @@ public final class ClusterQueries {
 
     private static List<Row> networks(Call call, Cluster cluster) {
         List<String> names = call.texts("Name");
-        for (Network network : call.state().networks()) {
+        for (Network network : call.state().networks(cluster.id())) {
             boolean listed =
                     names.isEmpty() || names.stream().anyMatch(name -> Clusters.matches(name, network.clusterName()));
             if (listed && network.isMigrationOnly()) {

@@ -46,7 +46,9 @@ final class ClusterRows {
         Row row = Row.of(Kind.CLUSTER).with("Name", cluster.id().name());
         for (ClusterProperty property : ClusterProperty.values()) {
             if (property.existsOn(cluster.version())) {
-                row.with(property.toString(), cluster.settings().get(property));
+                row.with(
+                        property.toString(),
+                        ClusterStates.setting(property, cluster.settings().get(property)));
             }
         }
         if (cluster.version().hasSites()) {
@@ -77,7 +79,7 @@ final class ClusterRows {
         WindowsVersion windows = state.host(id).windows();
         Row row = Row.of(Kind.NODE)
                 .with("Name", id.name())
-                .with("State", node.state())
+                .with("State", ClusterStates.ofNode(node.state()))
                 .with("Id", Integer.toString(node.number()))
                 .with("NodeWeight", node.weight())
                 .with("DynamicWeight", node.vote())
@@ -153,7 +155,7 @@ final class ClusterRows {
                 vm.role().toString(),
                 vm.spec().policy(),
                 MACHINE);
-        return CommonProperties.ofRole(row, state, cluster, vm);
+        return CommonProperties.ofRole(row.with("State", ClusterStates.ofGroup(vm.role())), state, cluster, vm);
     }
 
     static List<Row> groups(Call call, Cluster cluster) {
@@ -201,7 +203,7 @@ final class ClusterRows {
                 .with("IsCoreGroup", type.equals("Cluster") || type.equals("AvailableStorage"));
         CommonProperties.identify(row, cluster)
                 .with("PersistentState", state.equals("Offline") ? 0 : 1)
-                .with("StatusInformation", 0);
+                .with("StatusInformation", 0L);
         return policy(row, policy, cluster.version(), RoleProperty.Of.GROUP);
     }
 
@@ -231,7 +233,7 @@ final class ClusterRows {
                 .orElse(resource.group());
         Row row = Row.of(Kind.RESOURCE)
                 .with("Name", resource.name())
-                .with("State", resource.state())
+                .with("State", ClusterStates.ofResource(resource.state()))
                 .with(
                         "OwnerGroup",
                         new Reference(Kind.GROUP, group, cluster.id().name()))
@@ -257,7 +259,7 @@ final class ClusterRows {
         return Row.of(Kind.VOLUME)
                 .known(volume.id().name())
                 .with("Name", CsvNames.resourceName(volume))
-                .with("State", resource.state())
+                .with("State", ClusterStates.ofResource(resource.state()))
                 .with("Node", node == null ? null : node.name())
                 .with("OwnerNode", node == null ? null : node.name())
                 .with("Size", volume.sizeBytes())

@@ -126,7 +126,8 @@ final class CommonProperties {
         } else if (vm.isRunning() && vm.heartbeatOk() && cluster.version().isAtLeast(WindowsVersion.WS2016)) {
             status |= OS_HEARTBEAT | APPLICATION_READY;
         }
-        return row.with("PersistentState", vm.wanted() ? 1 : 0).with("StatusInformation", status);
+        return row.with("PersistentState", vm.wanted() ? 1 : 0)
+                .with("StatusInformation", ClusterStates.groupStatus(status));
     }
 
     static Row ofResource(Row row, Cluster cluster, ClusterResource resource) {

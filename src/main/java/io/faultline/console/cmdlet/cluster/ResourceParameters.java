@@ -110,7 +110,7 @@ final class ResourceParameters {
                 .findFirst()
                 .or(() -> AddedResources.clientNetwork(state))
                 .ifPresent(network -> {
-                    all.put("Network", network.clusterName());
+                    all.put("Network", network.in(cluster.id()).clusterName());
                     all.put("Address", Addresses.of(state, new Computer.ClusterName(cluster.id())));
                     all.put("SubnetMask", ClusterNetworkRows.mask(network.subnet()));
                 });
@@ -126,7 +126,9 @@ final class ResourceParameters {
         Optional<Network> network = AddedResources.network(state, settings);
         String mask = settings.get(PrivateProperty.SUBNET_MASK);
         String lease = resource.isOnline() ? Addresses.leased(state, cluster, settings) : "";
-        all.put("Network", network.map(Network::clusterName).orElse(""));
+        all.put(
+                "Network",
+                network.map(one -> one.in(cluster.id()).clusterName()).orElse(""));
         all.put("Address", settings.usesDhcp() ? lease : settings.get(PrivateProperty.ADDRESS));
         all.put(
                 "SubnetMask",

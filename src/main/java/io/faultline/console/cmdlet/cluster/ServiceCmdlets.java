@@ -83,7 +83,7 @@ public final class ServiceCmdlets {
                 service(
                         "Stop-Service",
                         "Stops the Cluster service on a host. Its roles are moved to other nodes first.",
-                        OperatorCommand.StopNode::new),
+                        node -> new OperatorCommand.StopNode(node, true)),
                 Cmdlet.of(
                         "Set-Service",
                         Module.MANAGEMENT,

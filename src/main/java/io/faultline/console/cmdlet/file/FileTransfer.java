@@ -45,6 +45,9 @@ public record FileTransfer(List<FileTree.Item> items, Location target, boolean m
         for (FileTree.Item item : items) {
             switch (item.type()) {
                 case STORED -> commands.add(command(call, item));
+                case CONFIGURATION ->
+                    throw call.notSupported(
+                            "Copying or moving an export", "Export the virtual machine to that folder instead.");
                 case DIFFERENCING ->
                     throw call.notSupported(
                             "Copying or moving the disk of a checkpoint", "Run Export-VM or Move-VMStorage.");

@@ -5,6 +5,7 @@ import io.faultline.connectivity.MountTable;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.ScriptFiles;
+import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.VmFolders;
@@ -15,8 +16,10 @@ import io.faultline.fabric.vm.HardDrive;
 import io.faultline.fabric.vm.VhdFile;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmDrives;
+import io.faultline.fabric.vm.VmExport;
 import io.faultline.precondition.FilePreconditions;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,6 +44,8 @@ public final class FileTree {
         TEXT,
         /// A virtual hard disk or ISO file, which takes space on its volume.
         STORED,
+        /// The configuration of an exported VM, which exists as long as its disks do.
+        CONFIGURATION,
         /// The differencing disk of a checkpoint.
         DIFFERENCING
     }
@@ -191,6 +196,15 @@ public final class FileTree {
             FilePreconditions.findImage(state, vm)
                     .map(FilePreconditions::image)
                     .ifPresent(image -> addStored(root, image));
+        }
+        for (VmExport export : state.maintenance().importable()) {
+            if (export.volume().equals(volume)) {
+                add(
+                        root.path() + "\\" + export.directory().path() + "\\Virtual Machines\\"
+                                + VmNames.guid(export.vm()).toUpperCase(Locale.ROOT) + ".vmcx",
+                        Type.CONFIGURATION,
+                        0);
+            }
         }
         state.maintenance().vhds().detached().forEach(file -> addStored(root, file));
     }

@@ -14,6 +14,7 @@ import io.faultline.console.cmdlet.Truth;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
+import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.HardwareCommand;
@@ -23,13 +24,17 @@ import io.faultline.fabric.host.Uplinks;
 import io.faultline.fabric.network.PhysicalAdapter;
 import io.faultline.fabric.network.VirtualSwitch;
 import io.faultline.fabric.state.FabricState;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /// The network adapters of hosts. One with an IP address has the name of its network (ledger `network.adapter`).
 public final class AdapterCmdlets {
+    private static final String DESCRIPTION = "InterfaceDescription";
+
     private AdapterCmdlets() {}
 
     public static List<Cmdlet> all() {
@@ -41,6 +46,7 @@ public final class AdapterCmdlets {
                         "Get-NetAdapter -CimSession HV01,HV02",
                         (Body.Query) AdapterCmdlets::adapters,
                         name(),
+                        description(),
                         Parameter.flag("Physical", "Leaves out the virtual adapters of the host."),
                         CimSession.parameter()),
                 change("Enable-NetAdapter", "Enables a network adapter.", true),
@@ -54,7 +60,8 @@ public final class AdapterCmdlets {
                 synopsis,
                 name + " -Name Management -CimSession HV02",
                 (Body.Action) call -> set(call, enabled),
-                name().required().piped(Kind.NET_ADAPTER),
+                name().piped(Kind.NET_ADAPTER),
+                description(),
                 Truth.parameter("Confirm", "Prompts for confirmation before running the cmdlet."),
                 CimSession.parameter());
     }
@@ -68,7 +75,32 @@ public final class AdapterCmdlets {
                 .list();
     }
 
+    private static Parameter description() {
+        return Parameter.of(
+                        DESCRIPTION,
+                        Names.OTHER,
+                        "Specifies the network adapters by their description. Wildcards are permitted.")
+                .list();
+    }
+
+    private static boolean isDescribed(Call call, Row adapter) {
+        return call.texts(DESCRIPTION).stream()
+                .anyMatch(pattern -> Clusters.matches(pattern, String.valueOf(adapter.get(DESCRIPTION))));
+    }
+
     private static List<Command> set(Call call, boolean enabled) {
+        if (call.has(DESCRIPTION)) {
+            return adapters(call).rows().stream()
+                    .map(row -> command(
+                            call,
+                            call.state().host(CimSession.host(call, String.valueOf(row.get("SystemName")))),
+                            row.name(),
+                            enabled))
+                    .toList();
+        }
+        if (!call.has("Name")) {
+            throw call.oneSet();
+        }
         List<Command> commands = new ArrayList<>();
         for (HostId host : CimSession.hosts(call)) {
             call.texts("Name")
@@ -120,6 +152,19 @@ public final class AdapterCmdlets {
                 sharedSwitches(host).forEach(each -> rows.add(virtualRow(call.state(), host, each)));
             }
         }
+        if (call.has(DESCRIPTION) && call.has("Name")) {
+            throw call.oneSet();
+        }
+        rows.removeIf(row -> call.has(DESCRIPTION) && !isDescribed(call, row));
+        if (rows.isEmpty() && !call.texts(DESCRIPTION).stream().allMatch(Wildcard::isPattern)) {
+            throw call.fails(
+                    ShellError.Kind.CLUSTER,
+                    "CmdletizationQuery_NotFound_InterfaceDescription",
+                    "ObjectNotFound",
+                    "No MSFT_NetAdapter objects found with property 'InterfaceDescription' equal to '"
+                            + call.text(DESCRIPTION).orElseThrow() + "'.",
+                    "");
+        }
         return Clusters.named(call, rows, "CmdletizationQuery_NotFound_Name", "No MSFT_NetAdapter objects were found.");
     }
 
@@ -154,6 +199,14 @@ public final class AdapterCmdlets {
                 .with("LinkSpeed", status.equals("Up") ? speed(bytesPerSecond * 8) : "0 bps")
                 .with("PSComputerName", host.id().name())
                 .with("SystemName", host.id().name())
+                .with(
+                        "MacAddress",
+                        "02-00-"
+                                + HexFormat.ofDelimiter("-")
+                                        .withUpperCase()
+                                        .formatHex(ByteBuffer.allocate(4)
+                                                .putInt(host.id().index() * 256 + index(host, name))
+                                                .array()))
                 .with("InterfaceIndex", index(host, name))
                 .with("Speed", Math.round(bytesPerSecond * 8))
                 .with("AdminStatus", status.equals("Disabled") ? "Down" : "Up")

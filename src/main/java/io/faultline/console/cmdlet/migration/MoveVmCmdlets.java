@@ -1,6 +1,7 @@
 package io.faultline.console.cmdlet.migration;
 
 import io.faultline.connectivity.Connectivity;
+import io.faultline.connectivity.MountTable;
 import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
@@ -11,21 +12,26 @@ import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
 import io.faultline.console.cmdlet.VmNames;
+import io.faultline.console.cmdlet.file.FolderPaths;
 import io.faultline.console.cmdlet.file.PathAccess;
-import io.faultline.console.cmdlet.file.Places;
+import io.faultline.console.cmdlet.file.VhdPaths;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Reference;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.RulesLevel;
+import io.faultline.fabric.VhdPath;
 import io.faultline.fabric.VmId;
-import io.faultline.fabric.VolumeId;
+import io.faultline.fabric.VolumeFolder;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.migration.MigrationType;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.fabric.vm.VmExport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// `Move-VM`: to another host, with its disks or without.
 public final class MoveVmCmdlets {
@@ -167,9 +173,9 @@ public final class MoveVmCmdlets {
         for (String name : call.texts("Name")) {
             for (VmId vm : Lookup.vms(call, name)) {
                 HostId host = call.state().vm(vm).owner();
-                VolumeId volume = Places.of(call, path, host);
-                PathAccess.requirePermission(call, host, volume);
-                commands.add(new OperatorCommand.ExportVm(vm, volume));
+                VolumeFolder folder = FolderPaths.parseOrRoot(call, path, host);
+                PathAccess.requirePermission(call, host, folder.volume());
+                commands.add(new OperatorCommand.ExportVm(vm, folder.volume(), folder.path()));
             }
         }
         return commands;
@@ -179,6 +185,21 @@ public final class MoveVmCmdlets {
         String path = call.text("Path").orElseThrow();
         HostId host = Lookup.host(call, call.text("ComputerName").orElseGet(() -> Lookup.here(call)));
         PathAccess.requireRoot(call, host, path);
+        Optional<VhdPath> file = VhdPaths.parse(call, path, host);
+        for (VmExport export : call.state().maintenance().importable()) {
+            if (file.isPresent()
+                    && MountTable.contains(
+                            export.directory().toString(), file.get().toString())) {
+                return List.of(new OperatorCommand.ImportVm(export.vm(), host, export.directory()));
+            }
+        }
+        if (!call.isBefore(RulesLevel.V7)
+                && path.contains("\\")
+                && !call.state().maintenance().importable().isEmpty()) {
+            throw call.notSupported(
+                    "'" + path + "' is not in a finished export. Importing other files",
+                    "Specify the path to which Export-VM wrote, on storage that " + host + " can access.");
+        }
         VmId vm = Names.VM.in(call.state()).contains(path)
                 ? Lookup.vms(call, path).getFirst()
                 : Arrays.stream(path.split("[\\\\/]"))
@@ -186,7 +207,7 @@ public final class MoveVmCmdlets {
                         .findFirst()
                         .map(part -> Lookup.vms(call, part).getFirst())
                         .orElseGet(() -> byBareName(call, path));
-        if (path.contains("\\")) {
+        if (path.contains("\\") && call.isBefore(RulesLevel.V7)) {
             call.warn("This simulator imports the latest export of " + vm.title() + " and does not check its folder.");
         }
         return List.of(new OperatorCommand.ImportVm(vm, host));

@@ -140,15 +140,6 @@ public final class ScriptCmdlets {
                         Parameter.flag("Force", "Overwrites a read-only file."),
                         Parameter.expression(
                                 "Width", "Specifies the line width. This parameter has no effect in this simulator.")),
-                Cmdlet.of(
-                        "Out-GridView",
-                        Module.UTILITY,
-                        "Displays objects. This simulator shows them in the console instead of a window.",
-                        "Get-VM | Out-GridView",
-                        (Body.Filter) (call, input) -> input,
-                        Parameter.expression(
-                                "Title",
-                                "Specifies the window title. This parameter has no effect in this simulator.")),
                 Cmdlet.of("Out-Host", Module.CORE, "Sends output to the console.", "Get-VM | Out-Host", (Body.Filter)
                         (call, input) -> input),
                 Cmdlet.of(

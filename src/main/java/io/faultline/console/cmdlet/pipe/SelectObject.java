@@ -181,7 +181,7 @@ final class SelectObject implements Body.Filter {
                 if (one instanceof Row object) {
                     beside.forEach(chosen -> object.with(chosen.label(), chosen.value(row)));
                     values.add(object);
-                } else if (beside.isEmpty()) {
+                } else if (beside.stream().allMatch(chosen -> chosen.label().equalsIgnoreCase(property))) {
                     values.add(
                             one instanceof Map<?, ?>
                                     ? Objects.row(one)

@@ -8,8 +8,10 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.command.ReplicationCommand;
+import io.faultline.fabric.host.CustomFirewallRule;
 import io.faultline.fabric.replica.ReplicaServer;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,9 +24,6 @@ enum FirewallRule {
     REMOTE_DESKTOP("RemoteDesktop-UserMode-In-TCP", "Remote Desktop - User Mode (TCP-In)", "Remote Desktop");
 
     static final List<FirewallRule> HYPER_V = List.of(REPLICA_HTTP, REPLICA_HTTPS, LIVE_MIGRATION);
-
-    private static final int MIGRATION_PORT = 6600;
-    private static final int REMOTE_DESKTOP_PORT = 3389;
 
     private final String id;
     private final String displayName;
@@ -65,8 +64,8 @@ enum FirewallRule {
         return switch (this) {
             case REPLICA_HTTP -> server.httpPort();
             case REPLICA_HTTPS -> server.httpsPort();
-            case LIVE_MIGRATION -> MIGRATION_PORT;
-            case REMOTE_DESKTOP -> REMOTE_DESKTOP_PORT;
+            case LIVE_MIGRATION -> HostFirewall.MIGRATION_PORT;
+            case REMOTE_DESKTOP -> HostFirewall.REMOTE_DESKTOP_PORT;
         };
     }
 
@@ -83,6 +82,21 @@ enum FirewallRule {
     }
 
     private Row row(HostId host, boolean enabled, int port) {
+        return row(host, id, displayName, group, enabled, port);
+    }
+
+    static Row row(CustomFirewallRule rule) {
+        return row(
+                        rule.host(),
+                        rule.name(),
+                        rule.displayName(),
+                        "",
+                        rule.enabled(),
+                        rule.ports().getFirst())
+                .known(rule.name());
+    }
+
+    private static Row row(HostId host, String id, String displayName, String group, boolean enabled, int port) {
         return Row.of(Kind.FIREWALL_RULE)
                 .with("Name", id)
                 .with("DisplayName", displayName)
@@ -90,6 +104,14 @@ enum FirewallRule {
                 .with("Enabled", Boolean.toString(enabled))
                 .with("Direction", "Inbound")
                 .with("Action", "Allow")
+                .with("Profile", "Any")
+                .with("EdgeTraversalPolicy", "Block")
+                .with("LooseSourceMapping", false)
+                .with("LocalOnlyMapping", false)
+                .with("PrimaryStatus", "OK")
+                .with("EnforcementStatus", "NotApplicable")
+                .with("PolicyStoreSource", "PersistentStore")
+                .with("PolicyStoreSourceType", "Local")
                 .with("LocalPort", port)
                 .with("PSComputerName", host.name())
                 .known(displayName);

@@ -4,6 +4,7 @@ import io.faultline.console.ShellError.Kind;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.CimSession;
+import io.faultline.console.cmdlet.Clusters;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Mistakes;
 import io.faultline.console.cmdlet.Module;
@@ -13,6 +14,9 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.command.Command;
+import io.faultline.fabric.command.DirectoryCommand;
+import io.faultline.fabric.host.CustomFirewallRule;
+import io.faultline.fabric.state.HostFirewall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,6 +77,10 @@ public final class ListenerCmdlets {
             asked(call).forEach(rule -> FirewallScope.verify(call, host, rule));
         }
         if (FirewallScope.PARAMETERS.stream().map(Parameter::name).anyMatch(call::has)) {
+            if (!custom(call, false).isEmpty()) {
+                throw call.notSupported(
+                        "Changing the conditions of a custom rule", "Disable it, and create another one.");
+            }
             call.warn("This simulator checks the conditions of a rule, but stores only whether it is enabled.");
         }
         return call.text("Enabled")
@@ -82,6 +90,7 @@ public final class ListenerCmdlets {
 
     private static List<Command> commands(Call call, boolean open) {
         List<Command> commands = new ArrayList<>();
+        custom(call, false).forEach(rule -> commands.add(new DirectoryCommand.SetFirewallRule(rule.withEnabled(open))));
         for (FirewallRule rule : asked(call)) {
             if (rule == FirewallRule.LIVE_MIGRATION && !open) {
                 call.warn("In this simulator, disabling this rule also blocks outgoing live migrations.");
@@ -128,7 +137,7 @@ public final class ListenerCmdlets {
         List<FirewallRule> found = FirewallRule.knownTo(call).stream()
                 .filter(rule -> texts.stream().anyMatch(rule::matches))
                 .toList();
-        if (found.isEmpty()) {
+        if (found.isEmpty() && custom(call, false).isEmpty()) {
             String text = texts.isEmpty() ? "" : texts.getFirst();
             throw call.fails(
                     Kind.STATE,
@@ -152,6 +161,18 @@ public final class ListenerCmdlets {
         for (HostId host : CimSession.hosts(call)) {
             (all ? FirewallRule.knownTo(call) : asked(call)).forEach(rule -> rows.add(rule.row(call.state(), host)));
         }
+        custom(call, all).forEach(rule -> rows.add(FirewallRule.row(rule)));
         return Listing.of(FirewallFilters.apply(call, rows));
+    }
+
+    private static List<CustomFirewallRule> custom(Call call, boolean all) {
+        return CimSession.hosts(call).stream()
+                .flatMap(host -> new HostFirewall(call.state(), host).customRules().stream())
+                .filter(rule -> all
+                        || Stream.of("Name", DISPLAY)
+                                .flatMap(parameter -> call.texts(parameter).stream())
+                                .anyMatch(text -> Clusters.matches(text, rule.name())
+                                        || Clusters.matches(text, rule.displayName())))
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.console.cmdlet.replica;
 
+import io.faultline.console.ShellError;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
 import io.faultline.console.cmdlet.CimSession;
@@ -7,12 +8,17 @@ import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.StorageIds;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.command.Command;
+import io.faultline.fabric.command.DirectoryCommand;
+import io.faultline.fabric.host.CustomFirewallRule;
+import io.faultline.fabric.state.HostFirewall;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/// Opens a port with `New-NetFirewallRule`. Custom rules are not stored, so it enables the port's built-in rule.
+/// Opens a port with `New-NetFirewallRule`.
 final class NewFirewallRule {
     private NewFirewallRule() {}
 
@@ -20,33 +26,29 @@ final class NewFirewallRule {
         return Cmdlet.of(
                         "New-NetFirewallRule",
                         Module.NET_SECURITY,
-                        "Opens the port of live migration or of a Hyper-V Replica listener. This simulator enables the built-in rule for that port.",
+                        "Opens the port of live migration or of a Hyper-V Replica listener.",
                         "New-NetFirewallRule -DisplayName 'Live migration' -Protocol TCP -LocalPort 6600 -CimSession HV02",
                         (Body.Action) NewFirewallRule::open,
-                        Parameter.of("DisplayName", Names.OTHER, "Specifies the display name, which is not stored.")
+                        Parameter.of("DisplayName", Names.OTHER, "Specifies the display name.")
                                 .required(),
-                        Parameter.of(
-                                "Name",
-                                Names.OTHER,
-                                "Specifies the name. This parameter has no effect in this simulator."),
+                        Parameter.of("Name", Names.OTHER, "Specifies the unique name. The default is a GUID."),
                         Parameter.of(
                                 "Group",
                                 Names.OTHER,
                                 "Specifies the rule group. This parameter has no effect in this simulator."),
-                        Parameter.of(
-                                "Enabled", Names.OTHER, "Specifies whether the rule is enabled, which must be True."),
+                        Parameter.of("Enabled", Names.OTHER, "Specifies whether the rule is enabled: True or False."),
                         CimSession.parameter())
                 .withParameters(FirewallScope.PARAMETERS);
     }
 
     static List<Command> open(Call call) {
-        FirewallScope.require(call, "Enabled", "True");
+        FirewallScope.require(call, "Enabled", "True", "False");
         if (!call.has("LocalPort") || !call.has("Protocol")) {
             throw call.notSupported("A rule without a protocol and a local port", "Specify both.");
         }
         List<Command> commands = new ArrayList<>();
         for (HostId host : CimSession.hosts(call)) {
-            List<FirewallRule> rules = FirewallRule.knownTo(call).stream()
+            List<FirewallRule> rules = Stream.of(FirewallRule.values())
                     .filter(rule -> FirewallScope.includesPort(call, rule.port(call.state(), host)))
                     .toList();
             if (rules.isEmpty()) {
@@ -55,12 +57,23 @@ final class NewFirewallRule {
                         "The firewall filters only live migration and Hyper-V Replica.");
             }
             rules.forEach(rule -> FirewallScope.verify(call, host, rule));
-            for (FirewallRule rule : rules) {
-                call.warn("This simulator enables the rule '" + rule.displayName() + "' instead of creating '"
-                        + call.text("DisplayName").orElse("")
-                        + "'. To close the port again, disable the built-in rule.");
-                commands.add(rule.set(host, true));
+            List<CustomFirewallRule> existing = new HostFirewall(call.state(), host).customRules();
+            String name = call.newName("Name").orElse(StorageIds.guid("FW", host + " " + existing.size()));
+            // A journal changes a rule by creating it again.
+            if (existing.stream().anyMatch(rule -> rule.name().equalsIgnoreCase(name)) && !call.legacy()) {
+                throw call.fails(
+                        ShellError.Kind.CLUSTER,
+                        "0x800700B7",
+                        "NameTaken",
+                        "Cannot create a file when that file already exists.",
+                        "Use another -Name.");
             }
+            commands.add(new DirectoryCommand.SetFirewallRule(new CustomFirewallRule(
+                    host,
+                    name,
+                    call.text("DisplayName").orElse(name),
+                    rules.stream().map(rule -> rule.port(call.state(), host)).toList(),
+                    Boolean.parseBoolean(call.text("Enabled").orElse("True")))));
         }
         return commands;
     }

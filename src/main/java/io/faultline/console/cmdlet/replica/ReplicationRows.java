@@ -59,7 +59,7 @@ final class ReplicationRows {
                 .with("LastReplicationTime", lastReplication)
                 .with("LastAppliedLogTime", lastReplication)
                 .with("PrimaryServerName", qualified(call, server(call.state(), r.primary()), r.primary()))
-                .with("ReplicaServerName", qualified(call, server(call.state(), r.replica()), r.replica()))
+                .with("ReplicaServerName", qualified(call, replicaServer(call.state(), vm, r), r.replica()))
                 .with("ComputerName", vm.owner().name())
                 .with("State", r.stateAt(vm.id()))
                 .with("Health", check.health())
@@ -70,7 +70,10 @@ final class ReplicationRows {
                 .with("Id", VmNames.guid(vm.id()))
                 .with(
                         "CurrentReplicaServerName",
-                        qualified(call, call.state().vm(r.replica()).owner().name(), r.replica()))
+                        qualified(
+                                call,
+                                (r.isPrimary(vm.id()) && r.receiver() != null ? r.receiver() : vm.owner()).name(),
+                                r.replica()))
                 .with("TestVirtualMachine", test == null ? null : test.title())
                 .known(VmNames.handle(vm));
     }
@@ -94,6 +97,14 @@ final class ReplicationRows {
         return ReplicaReceiver.bare(name).equalsIgnoreCase(server)
                 || name.equalsIgnoreCase(
                         state.directory().fqdn(server, state.vm(vm).owner()));
+    }
+
+    /// A primary shows the server that it is configured for, wherever the replica is now.
+    private static String replicaServer(FabricState state, Vm side, Replication r) {
+        String configured = r.settings().server();
+        return r.isPrimary(side.id()) && !isServerOf(state, configured, r.replica())
+                ? configured.split("\\.", 2)[0]
+                : server(state, r.replica());
     }
 
     /// A cluster is called by its broker.
@@ -127,7 +138,7 @@ final class ReplicationRows {
     private static Row snapshot(Call call, Vm vm, Replication r) {
         ReplicationSettings settings = r.settings();
         String primary = server(call.state(), r.primary());
-        String replica = server(call.state(), r.replica());
+        String replica = replicaServer(call.state(), vm, r);
         boolean https = settings.authentication() == ReplicationAuthentication.CERTIFICATE;
         return begin(Kind.REPLICATION, call, vm, r)
                 .with("PrimaryServer", qualified(call, primary, r.primary()))

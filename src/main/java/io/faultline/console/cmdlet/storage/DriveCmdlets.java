@@ -62,7 +62,7 @@ public final class DriveCmdlets {
                         "Add-PhysicalDisk",
                         Module.STORAGE,
                         "Adds physical disks to a storage pool. New disks in a node are added automatically.",
-                        "Add-PhysicalDisk -StoragePoolFriendlyName S2D* -PhysicalDisks (Get-PhysicalDisk HV01-1)",
+                        "Add-PhysicalDisk -StoragePoolFriendlyName S2D* -PhysicalDisks (Get-PhysicalDisk -SerialNumber FL00000001)",
                         (Body.Action) DriveCmdlets::added,
                         PoolVolumeCmdlets.pool("StoragePoolFriendlyName").at(0).called("StoragePool"),
                         drives("PhysicalDisks")),
@@ -70,7 +70,7 @@ public final class DriveCmdlets {
                         "Remove-PhysicalDisk",
                         Module.STORAGE,
                         "Removes a physical disk from a storage pool.",
-                        "Remove-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk HV01-1) -StoragePoolFriendlyName S2D*",
+                        "Remove-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk -SerialNumber FL00000001) -StoragePoolFriendlyName S2D*",
                         (Body.Action) DriveCmdlets::removed,
                         drives("PhysicalDisks").at(0),
                         Parameter.of(
@@ -196,7 +196,10 @@ public final class DriveCmdlets {
 
     private static List<Command> each(Call call, String parameter, Function<DriveId, Command> command) {
         return call.texts(parameter).stream()
-                .flatMap(name -> Pools.drives(call, name).stream())
+                .flatMap(name -> (call.cmdlet().module() == Module.FAULTLINE
+                                ? Pools.drivesByNameOrSerial(call, name)
+                                : Pools.drives(call, name))
+                        .stream())
                 .map(command)
                 .toList();
     }

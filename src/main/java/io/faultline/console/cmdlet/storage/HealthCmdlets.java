@@ -171,7 +171,7 @@ public final class HealthCmdlets {
                 .map(pool -> Related.isAsked(call, pool))
                 .orElseGet(() -> storage.fitted().stream()
                         .filter(drive -> cluster.nodes().contains(drive.host()))
-                        .anyMatch(drive -> Related.isAsked(call, drive) && PoolQueries.isIn(call, drive.host())));
+                        .anyMatch(drive -> Related.isAsked(call, drive) && PoolQueries.isIn(call, drive)));
     }
 
     private static Row subsystem(Call call, Cluster cluster) {

@@ -15,11 +15,14 @@ import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.command.SanCommand;
 import io.faultline.fabric.command.StorageCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /// How a host signs in to shared storage: every SAN answers as one iSCSI target (ledger `storage.iscsi`).
 public final class IscsiCmdlets {
@@ -70,6 +73,17 @@ public final class IscsiCmdlets {
                         (Body.Query) IscsiCmdlets::sessions,
                         CimSession.parameter()),
                 Cmdlet.of(
+                        "Register-IscsiSession",
+                        Module.ISCSI,
+                        "Makes an iSCSI session persistent, so that it is restored after a restart.",
+                        "Get-IscsiSession -CimSession HV01 | Register-IscsiSession",
+                        (Body.Action) IscsiCmdlets::register,
+                        Parameter.of("SessionIdentifier", Names.OTHER, "Specifies the session.")
+                                .required()
+                                .list()
+                                .piped(Kind.ISCSI_SESSION),
+                        CimSession.parameter()),
+                Cmdlet.of(
                         "Connect-IscsiTarget",
                         Module.ISCSI,
                         "Connects a host to an iSCSI target, which makes the disks of the target visible to the host.",
@@ -78,7 +92,7 @@ public final class IscsiCmdlets {
                         target("Specifies the iSCSI target.").required().piped(Kind.ISCSI_TARGET),
                         Truth.parameter(
                                 "IsPersistent",
-                                "Specifies whether the connection is restored after a restart. Connections are always persistent. This parameter has no effect in this simulator."),
+                                "Specifies whether the connection is restored after a restart. The default is $false, or $true before rules: 7."),
                         Truth.parameter(
                                 "IsMultipathEnabled",
                                 "Specifies whether Multipath I/O (MPIO) is used. This parameter has no effect in this simulator."),
@@ -152,19 +166,65 @@ public final class IscsiCmdlets {
                     rows.add(Row.of(Kind.ISCSI_SESSION)
                             .with("TargetNodeAddress", SanAccess.address(call.state(), storage))
                             .with("IsConnected", SanAccess.reachesTarget(call.state(), host, storage))
-                            .with("IsPersistent", true)
-                            .with("PSComputerName", host.name()));
+                            .with(
+                                    "IsPersistent",
+                                    !SanAccess.initiator(call.state(), host)
+                                            .temporary()
+                                            .contains(storage))
+                            .with("AuthenticationType", "NONE")
+                            .with("InitiatorInstanceName", "ROOT\\ISCSIPRT\\0000_0")
+                            .with(
+                                    "InitiatorNodeAddress",
+                                    "iqn.1991-05.com.microsoft:"
+                                            + call.state()
+                                                    .directory()
+                                                    .fqdn(host)
+                                                    .toLowerCase(Locale.ROOT))
+                            .with("InitiatorPortalAddress", "0.0.0.0")
+                            .with("InitiatorSideIdentifier", "400001370000")
+                            .with("IsDataDigest", false)
+                            .with("IsDiscovered", true)
+                            .with("IsHeaderDigest", false)
+                            .with("NumberOfConnections", 1)
+                            .with("SessionIdentifier", SanAccess.sessionId(host, storage))
+                            .with("TargetSideIdentifier", "0100")
+                            .with("PSComputerName", host.name())
+                            .known(SanAccess.sessionId(host, storage)));
                 }
             }
         }
         return Listing.of(rows);
     }
 
+    private static List<Command> register(Call call) {
+        List<Command> commands = new ArrayList<>();
+        for (HostId host : CimSession.hosts(call)) {
+            for (String id : call.texts("SessionIdentifier")) {
+                String storage = SanAccess.storages(call.state()).stream()
+                        .filter(one -> SanAccess.sessionId(host, one).equalsIgnoreCase(id)
+                                && SanAccess.hasSession(call.state(), host, one))
+                        .findFirst()
+                        .orElseThrow(() -> call.fails(
+                                ShellError.Kind.CLUSTER,
+                                "CmdletizationQuery_NotFound",
+                                "NotFound",
+                                "No MSFT_iSCSISession objects found with property 'SessionIdentifier' equal to '" + id
+                                        + "'.",
+                                "Run Get-IscsiSession."));
+                commands.add(new SanCommand.RegisterSession(host, storage));
+            }
+        }
+        return commands;
+    }
+
     private static List<Command> connect(Call call) {
+        boolean persistent = Optional.ofNullable(Truth.of(call, "IsPersistent"))
+                .orElse(call.state().rules().isBefore(RulesLevel.V7));
         List<Command> commands = new ArrayList<>();
         for (HostId host : CimSession.hosts(call)) {
             call.texts("NodeAddress")
-                    .forEach(name -> commands.add(new StorageCommand.ConnectTarget(host, storage(call, name))));
+                    .forEach(name ->
+                            commands.add(new StorageCommand.ConnectTarget(host, storage(call, name), persistent)));
         }
         return commands;
     }

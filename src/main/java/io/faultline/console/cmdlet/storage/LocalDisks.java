@@ -117,7 +117,8 @@ final class LocalDisks {
         return StorageDetails.hardware(
                 Row.of(Kind.DISK)
                         .with("Number", PoolRows.number(call.state(), drive))
-                        .with("FriendlyName", drive.id().name())
+                        .known(drive.id().name())
+                        .with("FriendlyName", PoolRows.friendlyName(drive))
                         .with("HealthStatus", "Healthy")
                         .with("OperationalStatus", setup.offline() ? "Offline" : "Online")
                         .with("Size", drive.model().sizeBytes())

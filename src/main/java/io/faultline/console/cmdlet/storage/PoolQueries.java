@@ -16,9 +16,11 @@ import io.faultline.console.rows.Listing;
 import io.faultline.console.rows.Row;
 import io.faultline.fabric.DriveId;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.PoolId;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Drive;
+import io.faultline.fabric.storage.DriveCondition;
 import io.faultline.fabric.storage.DriveUsage;
 import io.faultline.fabric.storage.LocalStorage;
 import io.faultline.fabric.storage.StoragePool;
@@ -188,7 +190,7 @@ public final class PoolQueries {
                 .filter(pool -> Related.isAsked(call, pool))
                 .forEach(pool -> rows.add(PoolRows.pool(call.state(), pool)));
         List<Drive> drives = call.state().storage().fitted().stream()
-                .filter(drive -> Related.isAsked(call, drive) && isIn(call, drive.host()))
+                .filter(drive -> Related.isAsked(call, drive) && isIn(call, drive))
                 .toList();
         if (!drives.isEmpty() && !call.has("VirtualDisk")) {
             rows.add(PoolRows.primordial(drives));
@@ -222,14 +224,14 @@ public final class PoolQueries {
         return named(
                 call,
                 listedDrives(call.state().storage())
-                        .filter(drive -> selected.test(drive) && isIn(call, drive.host()))
+                        .filter(drive -> selected.test(drive) && isIn(call, drive))
                         .filter(drive ->
                                 Related.among(call, USAGE, drive.usage().parameter()))
                         .map(drive -> PoolRows.drive(call.state(), drive))
                         .filter(row -> Related.has(
                                 call, row, HEALTH, "SerialNumber", "ObjectId", "Model", "Manufacturer", "DeviceId"))
                         .filter(row -> Related.has(call, row, "Description"))
-                        .filter(row -> Related.among(call, "InputObject", row.name()))
+                        .filter(row -> Related.among(call, "InputObject", row.handle()))
                         .filter(row -> free == null || free.equals(row.get("CanPool")))
                         .toList(),
                 "PhysicalDisk");
@@ -273,19 +275,25 @@ public final class PoolQueries {
         return drive -> holders.contains(drive.id());
     }
 
-    /// A node reaches the drives of all nodes of its cluster.
-    static boolean isIn(Call call, HostId host) {
-        boolean itself = !call.has(NODE) || call.texts(NODE).stream().anyMatch(name -> reaches(call, name, host));
-        return itself
-                && HealthCmdlets.isInFaultDomain(call, host)
-                && Related.among(call, "StorageEnclosure", host.name());
+    /// A node lists the drives of all nodes of its cluster, and those that its pool has lost.
+    static boolean isIn(Call call, Drive drive) {
+        return (!call.has(NODE)
+                        || call.texts(NODE).stream().anyMatch(name -> lists(call, Lookup.host(call, name), drive)))
+                && HealthCmdlets.isInFaultDomain(call, drive.host())
+                && Related.among(call, "StorageEnclosure", drive.host().name());
     }
 
-    private static boolean reaches(Call call, String name, HostId host) {
-        HostId from = Lookup.host(call, name);
-        return from.equals(host)
-                || !call.has("PhysicallyConnected")
-                        && call.state().isNode(from)
-                        && call.state().clusterOf(from).nodes().contains(host);
+    private static boolean lists(Call call, HostId node, Drive drive) {
+        FabricState state = call.state();
+        if (call.has("PhysicallyConnected") || !state.isNode(node)) {
+            return isConnected(drive, node);
+        }
+        return drive.pool() instanceof PoolId pool
+                ? state.storage().pool(pool).cluster().equals(state.node(node).cluster())
+                : state.clusterOf(node).nodes().contains(drive.host());
+    }
+
+    static boolean isConnected(Drive drive, HostId node) {
+        return node.equals(drive.host()) && !drive.replaced() && drive.condition() != DriveCondition.PULLED;
     }
 }

@@ -3,6 +3,8 @@ package io.faultline.console.cmdlet.storage;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.rows.Kind;
 import io.faultline.console.rows.Row;
+import io.faultline.console.rows.ScriptContext;
+import io.faultline.fabric.state.DriveLabels;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Attachment;
 import io.faultline.fabric.storage.Drive;
@@ -14,7 +16,6 @@ import io.faultline.pool.HealthStatus;
 import io.faultline.pool.PoolSpace;
 import io.faultline.pool.PoolStatus;
 import java.util.List;
-import java.util.Locale;
 
 /// Pools, virtual disks, drives and jobs as the Storage module shows them (`12_s2d_depth/Get-StoragePool` and the rows
 /// after it).
@@ -81,7 +82,7 @@ final class PoolRows {
                         .with(
                                 "ResiliencySettingName",
                                 tiered ? null : disk.resiliency().setting())
-                        .with("OperationalStatus", status == DiskStatus.IN_SERVICE ? "InService" : status)
+                        .with("OperationalStatus", operationalStatus(state, disk, status))
                         .with("HealthStatus", status.health())
                         .with("Size", state.volume(disk.volume()).diskBytes())
                         .with("FootprintOnPool", PoolSpace.footprint(state, disk))
@@ -109,7 +110,8 @@ final class PoolRows {
         return StorageDetails.physicalDisk(
                 Row.of(Kind.PHYSICAL_DISK)
                         .with("Number", number)
-                        .with("FriendlyName", drive.id().name())
+                        .known(drive.id().name())
+                        .with("FriendlyName", friendlyName(drive))
                         .with("SerialNumber", serial(drive))
                         .with("MediaType", drive.model().media())
                         .with("CanPool", free)
@@ -119,7 +121,11 @@ final class PoolRows {
                         .with("Size", drive.model().sizeBytes())
                         .with("BusType", drive.model().bus())
                         .with("CannotPoolReason", free ? "" : cannotPoolReason(drive))
-                        .with("PhysicalLocation", drive.host().name())
+                        .with(
+                                "PhysicalLocation",
+                                ScriptContext.printsAsRecorded()
+                                        ? "Slot " + number % 1000
+                                        : drive.host().name())
                         .with("DeviceId", String.valueOf(number))
                         .with(
                                 "AllocatedSize",
@@ -149,15 +155,26 @@ final class PoolRows {
 
     /// Drives of the first node count from 1001 on, those of the second from 2001.
     static int number(FabricState state, Drive drive) {
-        int before = 0;
-        for (Drive other : state.storage().drives()) {
-            boolean earlier = other.id().index() < drive.id().index();
-            before += earlier && other.host().equals(drive.host()) ? 1 : 0;
-        }
-        return 1000 * (drive.host().index() + 1) + before + 1;
+        return 1000 * (drive.host().index() + 1) + DriveLabels.slot(state, drive);
+    }
+
+    static String friendlyName(Drive drive) {
+        return ScriptContext.printsAsRecorded()
+                ? DriveLabels.friendlyName(drive)
+                : drive.id().name();
+    }
+
+    /// A degraded disk is also incomplete while one of its drives is missing.
+    private static Object operationalStatus(FabricState state, VirtualDisk disk, DiskStatus status) {
+        boolean both = status == DiskStatus.DEGRADED
+                && ScriptContext.printsAsRecorded()
+                && state.storage().drives().stream()
+                        .anyMatch(drive -> drive.lost() != null
+                                && disk.layout().piecesOn(drive.id().index()) > 0);
+        return both ? List.of("Degraded", "Incomplete") : status == DiskStatus.IN_SERVICE ? "InService" : status;
     }
 
     static String serial(Drive drive) {
-        return String.format(Locale.ROOT, "FL%08d", drive.id().index() + 1);
+        return DriveLabels.serial(drive.id());
     }
 }

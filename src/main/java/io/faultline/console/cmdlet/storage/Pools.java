@@ -12,10 +12,13 @@ import io.faultline.console.cmdlet.LookupScope;
 import io.faultline.console.cmdlet.LookupScope.Owner;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.StorageIds;
+import io.faultline.console.rows.TypedNames;
 import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.DriveId;
 import io.faultline.fabric.PoolId;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.VirtualDiskId;
+import io.faultline.fabric.state.DriveLabels;
 import io.faultline.fabric.storage.Drive;
 import io.faultline.fabric.storage.LocalStorage;
 import io.faultline.fabric.storage.StoragePool;
@@ -113,14 +116,34 @@ final class Pools {
                 Names.VIRTUAL_DISK);
     }
 
+    /// Returns drives by name or ID. From `rules: 7`, a typed name is a model, and addresses every drive of that model.
     static List<DriveId> drives(Call call, String name) {
-        return found(
-                call,
-                name,
-                call.state().storage().drives(),
-                Drive::id,
-                drive -> Owner.of(call.state(), drive.host()),
-                Names.DRIVE);
+        List<Drive> all = call.state().storage().drives();
+        Function<Drive, Owner> ownerOf = drive -> drive.pool() instanceof PoolId pool
+                ? Owner.of(call.state().storage().pool(pool).cluster())
+                : Owner.of(call.state(), drive.host());
+        if (call.isBefore(RulesLevel.V7)
+                || !(call.bound().get("FriendlyName") instanceof TypedNames typed && typed.contains(name))) {
+            return found(call, name, all, Drive::id, ownerOf, Names.DRIVE);
+        }
+        Budget.work((long) Budget.STEP * all.size());
+        List<Drive> matches = all.stream()
+                .filter(drive -> (!drive.replaced() && Clusters.matches(name, DriveLabels.friendlyName(drive)))
+                        || StorageIds.uniqueId("PD", drive.id()).equalsIgnoreCase(name))
+                .toList();
+        return LookupScope.of(call)
+                .select(
+                        matches,
+                        ownerOf,
+                        () -> call.fails(
+                                ShellError.Kind.CLUSTER,
+                                "CmdletizationQuery_NotFound_FriendlyName",
+                                "NotFound",
+                                missing(Names.DRIVE, name),
+                                "Pipe the drive from Get-PhysicalDisk -SerialNumber."))
+                .stream()
+                .map(Drive::id)
+                .toList();
     }
 
     static List<DriveId> drivesByNameOrSerial(Call call, String text) {

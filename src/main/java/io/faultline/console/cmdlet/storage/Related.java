@@ -94,7 +94,7 @@ final class Related {
                 : call.state().isNode(drive.host())
                         ? call.state().node(drive.host()).cluster()
                         : null;
-        return CimSession.sees(call, drive.host())
+        return (CimSession.sees(call, drive.host()) || (cluster != null && CimSession.sees(call, cluster)))
                 && among(call, POOL, pool == null ? "Primordial" : pool.name())
                 && among(call, SUBSYSTEM, cluster == null ? "" : subsystem(cluster))
                 && any(call, DRIVE, drives(call), drive::equals)

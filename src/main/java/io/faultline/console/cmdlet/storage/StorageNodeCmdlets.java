@@ -77,7 +77,7 @@ public final class StorageNodeCmdlets {
                         "Get-PhysicalDiskStorageNodeView",
                         Module.STORAGE,
                         "Gets each physical disk as each running node of its cluster sees it.",
-                        "Get-PhysicalDisk HV01-1 | Get-PhysicalDiskStorageNodeView",
+                        "Get-PhysicalDisk -SerialNumber FL00000001 | Get-PhysicalDiskStorageNodeView",
                         (Body.Query) StorageNodeCmdlets::views,
                         Related.node().at(0),
                         Related.drive().at(1)),
@@ -141,7 +141,7 @@ public final class StorageNodeCmdlets {
 
     private static Listing enclosures(Call call) {
         List<Row> rows = call.state().storage().fitted().stream()
-                .filter(drive -> Related.isAsked(call, drive) && PoolQueries.isIn(call, drive.host()))
+                .filter(drive -> Related.isAsked(call, drive) && PoolQueries.isIn(call, drive))
                 .map(Drive::host)
                 .distinct()
                 .map(host -> enclosure(call.state(), host))
@@ -190,7 +190,7 @@ public final class StorageNodeCmdlets {
                                 .with("DiskNumber", disk.get("Number"))
                                 .with("HealthStatus", disk.get("HealthStatus"))
                                 .with("OperationalStatus", disk.get("OperationalStatus"))
-                                .with("IsPhysicallyConnected", node.equals(drive.host()))));
+                                .with("IsPhysicallyConnected", PoolQueries.isConnected(drive, node))));
             }
         }
         return Listing.of(rows);

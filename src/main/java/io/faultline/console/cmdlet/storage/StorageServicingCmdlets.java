@@ -79,7 +79,7 @@ public final class StorageServicingCmdlets {
                 name,
                 Module.STORAGE,
                 "Turns the identification LED of a drive " + state + ". Simulated drives have none, so it only warns.",
-                "Get-PhysicalDisk HV01-1 | " + name,
+                "Get-PhysicalDisk -SerialNumber FL00000001 | " + name,
                 (Body.Action) call -> {
                     call.texts("FriendlyName").stream()
                             .flatMap(pattern -> Pools.drives(call, pattern).stream())
@@ -123,6 +123,14 @@ public final class StorageServicingCmdlets {
 
     private static List<Command> removePool(Call call) {
         StoragePool pool = call.state().storage().pool(Pools.namedOrOnly(call, "FriendlyName"));
+        if (call.state().storage().disks().stream().anyMatch(disk -> disk.pool().equals(pool.id()))) {
+            throw call.fails(
+                    ShellError.Kind.STATE,
+                    "VolumesThere",
+                    "VolumesThere",
+                    "The storage pool cannot be deleted, because it contains virtual disks.",
+                    "Run Remove-VirtualDisk first.");
+        }
         call.warn("In this simulator, removing the pool also disables Storage Spaces Direct.");
         return List.of(new PoolCommand.DisableSpacesDirect(pool.cluster()));
     }

@@ -5,11 +5,13 @@ import io.faultline.console.ShellFailure;
 import io.faultline.console.budget.Budget;
 import io.faultline.console.cmdlet.Body;
 import io.faultline.console.cmdlet.Call;
+import io.faultline.console.cmdlet.CimSession;
 import io.faultline.console.cmdlet.Cmdlet;
 import io.faultline.console.cmdlet.Lookup;
 import io.faultline.console.cmdlet.Module;
 import io.faultline.console.cmdlet.Names;
 import io.faultline.console.cmdlet.Parameter;
+import io.faultline.console.cmdlet.ScriptFiles;
 import io.faultline.console.cmdlet.SharedVmIds;
 import io.faultline.console.cmdlet.VmNames;
 import io.faultline.console.cmdlet.file.PathAccess;
@@ -21,6 +23,7 @@ import io.faultline.console.rows.Objects;
 import io.faultline.console.rows.Row;
 import io.faultline.console.rows.Wildcard;
 import io.faultline.fabric.HostId;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.fabric.VhdPath;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.VolumeId;
@@ -31,6 +34,7 @@ import io.faultline.fabric.vm.DataDisk;
 import io.faultline.fabric.vm.DiskType;
 import io.faultline.fabric.vm.HardDrive;
 import io.faultline.fabric.vm.VhdFile;
+import io.faultline.fabric.vm.VhdInventory;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmDrives;
 import io.faultline.precondition.VhdPreconditions;
@@ -223,6 +227,7 @@ public final class DiskFiles {
         List<ShellError> errors = new ArrayList<>();
         for (Located file : found) {
             if (isAccessible(call, file.volume())) {
+                requireNotOpenElsewhere(call, file);
                 rows.add(file.row());
             } else {
                 errors.add(call.fails(
@@ -396,5 +401,36 @@ public final class DiskFiles {
     private static String vm(String path) {
         String file = DataDisk.name(path);
         return file.substring(0, file.length() - END.length());
+    }
+
+    /// On shared storage, only the host that uses a disk can read it.
+    private static void requireNotOpenElsewhere(Call call, Located file) {
+        FabricState state = call.state();
+        List<HostId> readers = call.has("ComputerName")
+                ? CimSession.hosts(call, "ComputerName")
+                : Stream.ofNullable(state.directory().session().here()).toList();
+        // A piped drive is read on the host from which it came.
+        if (call.isBefore(RulesLevel.V7)
+                || readers.isEmpty()
+                || call.texts("Path").stream()
+                        .noneMatch(text -> ScriptFiles.isAbsolute(text)
+                                && findPiped(call, text).isEmpty())) {
+            return;
+        }
+        String name = String.valueOf(file.row().get("Path"))
+                .substring(VhdPaths.root(state, file.volume()).length() + 1);
+        var path = new VhdPath(file.volume(), name);
+
+        Stream.concat(
+                        VhdPreconditions.users(state, path).stream()
+                                .filter(Vm::holdsMemory)
+                                .map(Vm::owner),
+                        state.maintenance().vhds().findMount(path).stream().map(VhdInventory.Mount::host))
+                .filter(user -> !readers.contains(user))
+                .findFirst()
+                .ifPresent(user -> call.refuseOrWarn(call.fails(
+                        ShellError.Kind.CLUSTER,
+                        VhdPreconditions.inUse(path, "open on " + user),
+                        "Use -ComputerName " + user + ".")));
     }
 }

@@ -134,7 +134,9 @@ public final class FileCmdlets {
                 .flatMap(one -> one.location().file().stream())
                 .toList();
         boolean fixed = contents.stream()
-                .anyMatch(one -> one.type() == FileTree.Type.SYSTEM_FOLDER || one.type() == FileTree.Type.DIFFERENCING);
+                .anyMatch(one -> one.type() == FileTree.Type.SYSTEM_FOLDER
+                        || one.type() == FileTree.Type.DIFFERENCING
+                        || one.type() == FileTree.Type.CONFIGURATION);
         if (stored.isEmpty() ? fixed : item.isFolder() && !call.has("Recurse")) {
             throw call.notSupported(
                     "The path '" + item.location().shown() + "'",

@@ -15,24 +15,24 @@ public record ProcessorActions(List<Step> steps, String hint) {
     public record Step(String text, String powerShell) {}
 
     private static final String ENABLE = """
-            # Run on the host of each VM. A restart from within the guest is not enough.
-            $vm = 'VM01'
-            Stop-VM -Name $vm
-            Set-VMProcessor -VMName $vm -CompatibilityForMigrationEnabled $%s
-            Start-VM -Name $vm""";
+            # A restart from within the guest is not enough.
+            $vm = Get-VM -Name 'VM01' -ComputerName 'HV01'
+            Stop-VM -VM $vm
+            Set-VMProcessor -VM $vm -CompatibilityForMigrationEnabled $%s
+            Start-VM -VM $vm""";
 
     private static final String LIST_MODES = """
-            # Run on each host. Lists the setting of every VM.
-            Get-VM | Get-VMProcessor | Select-Object VMName, CompatibilityForMigrationEnabled""";
+            # Lists the setting of every VM.
+            Get-VM -ComputerName 'HV01', 'HV02' | Get-VMProcessor | Select-Object VMName, CompatibilityForMigrationEnabled""";
 
     private static final String COMPARE = """
-            # Run on the host of the VM. Lists what would prevent the move.
-            (Compare-VM -Name 'VM01' -DestinationHost 'HV02').Incompatibilities""";
+            # Lists what would prevent the move.
+            (Compare-VM -Name 'VM01' -ComputerName 'HV01' -DestinationHost 'HV02').Incompatibilities""";
 
     private static final String MOVE_WHILE_OFF = """
-            # Run on the host of the VM. For a clustered VM, remove its cluster role first.
-            Stop-VM -Name 'VM01'
-            Move-VM -Name 'VM01' -DestinationHost 'HV02' -IncludeStorage -DestinationStoragePath 'D:\\VMs\\VM01'
+            # Remove its cluster role first, if any. A remote move needs Kerberos constrained delegation.
+            Stop-VM -Name 'VM01' -ComputerName 'HV01'
+            Move-VM -Name 'VM01' -ComputerName 'HV01' -DestinationHost 'HV02' -IncludeStorage -DestinationStoragePath 'D:\\VMs\\VM01'
             Start-VM -Name 'VM01' -ComputerName 'HV02'""";
 
     static ProcessorActions of(ProcessorCase entered, ProcessorMatrix matrix, List<ModeCost> costs) {

@@ -39,7 +39,8 @@ final class ProcessorSandbox {
     /// Returns the command that live-migrates the VM of one host to another; hosts are counted from 0.
     static String moveCommand(boolean clustered, int from, int to) {
         return clustered
-                ? "Move-ClusterVirtualMachineRole -Name %s -Node %s -MigrationType Live".formatted(vm(from), host(to))
+                ? "Move-ClusterVirtualMachineRole -Name %s -Node %s -MigrationType Live -Cluster CLU1"
+                        .formatted(vm(from), host(to))
                 : "Move-VM -Name %s -ComputerName %s -DestinationHost %s".formatted(vm(from), host(from), host(to));
     }
 
@@ -54,6 +55,7 @@ final class ProcessorSandbox {
     private String blueprint(String title) {
         return """
                 title: %s
+                rules: 7
                 windows: %s
                 networks:
                   - { name: LAN, subnet: 10.0.1.0/24, role: both, speed: 10Gbit/s }

@@ -16,8 +16,9 @@ import java.util.function.Function;
 /// @param judge judges the same failure for other values
 record DowntimeAssessment(RecoveryCase entered, JudgedFailure failure, Function<RecoveryCase, JudgedFailure> judge) {
 
-    private static final String FAIL_OVER_ALL = "Get-VMReplication -ReplicationMode Replica | ForEach-Object "
-            + "{ Start-VMFailover -VMName $_.VMName -Confirm:$false; Start-VM -Name $_.VMName }";
+    private static final String FAIL_OVER_ALL =
+            "Get-VMReplication -ReplicationMode Replica -ComputerName 'HV02' | ForEach-Object "
+                    + "{ Start-VMFailover -VMName $_.VMName -ComputerName $_.ComputerName -Confirm:$false; Start-VM -Name $_.VMName -ComputerName $_.ComputerName }";
 
     FailureRto rto(Optional<Duration> target) {
         RecoveryEstimate estimate = failure.estimate();
@@ -40,7 +41,7 @@ record DowntimeAssessment(RecoveryCase entered, JudgedFailure failure, Function<
                         entered.with(ScenarioField.RESILIENCY_PERIOD, Duration.ZERO),
                         "Set ResiliencyDefaultPeriod to 0",
                         "A short network outage then restarts the VMs too.",
-                        "(Get-Cluster).ResiliencyDefaultPeriod = 0"));
+                        "(Get-Cluster -Name 'CLU1').ResiliencyDefaultPeriod = 0"));
             case FAILOVER_DECISION ->
                 shorter(part, ProductLimit.FASTEST_FAILOVER_DECISION)
                         .map(time -> after(

@@ -55,6 +55,9 @@ final class DirectoryWords {
             case AccessEvent.ClusterAccountSet(var _, var account) ->
                 "The computer account " + account.name() + " "
                         + (account.status() == ClusterAccount.Status.PRESTAGED ? "is prestaged" : account.condition());
+            case AccessEvent.FirewallRuleSet(var rule) ->
+                "The firewall rule '" + rule.displayName() + "' of " + rule.host() + " is "
+                        + (rule.enabled() ? "enabled" : "disabled");
             case AccessEvent.ClusterShareAccessSet(var cluster, String path, boolean granted) ->
                 cluster + (granted ? " was granted access to " : " lost its permission on ") + path;
             case AccessEvent.WitnessAccessLost(var cluster, boolean denied) ->

@@ -63,12 +63,12 @@ final class MigrationWords {
                         + from;
             case MigrationEvent.ColdMigrationFailed(int id, var vm, var from, var to, String reason) ->
                 "The move of " + vm + " to " + to + " failed; the VM remains on " + from;
-            case MigrationEvent.VmExportStarted(var vm, var volume, double bytes, long flow) ->
+            case MigrationEvent.VmExportStarted(var vm, var volume, double bytes, long flow, var _) ->
                 vm + " is being exported to " + volume;
             case MigrationEvent.VmExported(var vm, var volume) -> vm + " was exported to " + volume;
             case MigrationEvent.VmExportFailed(var vm, var volume, String reason) ->
                 "The export of " + vm + " to " + volume + " failed";
-            case MigrationEvent.VmImported(var vm, var from, var to, var volume) ->
+            case MigrationEvent.VmImported(var vm, var from, var to, var volume, var _) ->
                 vm + " was imported on " + to + " in its exported state and removed from " + from;
             case MigrationEvent.QuickMigrationStarted(
                     int id,

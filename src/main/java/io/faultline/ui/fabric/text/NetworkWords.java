@@ -11,9 +11,9 @@ final class NetworkWords {
         return switch (event) {
             case NetworkEvent.SwitchEvent e -> SwitchDescriptions.describe(e, names);
             case NetworkEvent.NetworkLost(var network) -> "The switch of " + names.network(network) + " failed";
-            case NetworkEvent.ClusterNetworkRoleSet(var network, int role) ->
+            case NetworkEvent.ClusterNetworkRoleSet(var network, int role, var _) ->
                 "The cluster network " + names.network(network) + " now has Role " + role;
-            case NetworkEvent.ClusterNetworkRenamed(var network, String name) ->
+            case NetworkEvent.ClusterNetworkRenamed(var network, String name, var _) ->
                 "The cluster network of the " + network + " adapters was renamed to " + name;
             case NetworkEvent.NetworkReturned(var network) -> names.network(network) + " is up again";
             case NetworkEvent.PortLost(var host, var network, boolean sends, boolean hears) ->

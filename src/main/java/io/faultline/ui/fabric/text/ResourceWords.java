@@ -59,6 +59,11 @@ final class ResourceWords {
                 "The iSCSI initiator service of " + e.host() + " is " + (e.serviceRunning() ? "running" : "stopped")
                         + ", with startup type " + (e.automaticStart() ? "Automatic" : "Manual");
             case SanEvent.TargetPortalAdded e -> e.host() + " added the iSCSI target portal " + e.portal();
+            case SanEvent.IscsiPersistenceSet e ->
+                "The iSCSI session of " + e.host() + " with " + e.storage() + " is " + (e.persistent() ? "" : "not ")
+                        + "persistent";
+            case SanEvent.IscsiSessionEnded e ->
+                e.host() + " did not reconnect to " + e.storage() + ": its iSCSI session was not persistent";
             case SanEvent.LunPrepared e ->
                 e.host() + " " + step(e).replace("#", e.volume().name());
         };

@@ -1,6 +1,7 @@
 package io.faultline.ui.lab.actions;
 
 import io.faultline.fabric.DriveId;
+import io.faultline.fabric.HostId;
 import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.command.PoolCommand;
 import io.faultline.fabric.host.Host;
@@ -22,10 +23,18 @@ public final class DriveActions {
     private DriveActions() {}
 
     static List<ActionGroup> of(FabricState state, Drive drive) {
-        return List.of(
-                ActionGroup.inline(usage(state, drive)),
-                ActionGroup.inline(maintenance(drive)),
-                new ActionGroup(ActionGroup.FAULTS, incidents(state, drive)));
+        var faults = new ActionGroup(ActionGroup.FAULTS, incidents(state, drive));
+        return isManageable(state, drive.host())
+                ? List.of(ActionGroup.inline(usage(state, drive)), ActionGroup.inline(maintenance(drive)), faults)
+                : List.of(faults);
+    }
+
+    /// Storage cmdlets connect to the host or to its cluster.
+    private static boolean isManageable(FabricState state, HostId host) {
+        return state.host(host).isRunning()
+                || (state.isNode(host)
+                        && state.members(state.clusterOf(host)).stream()
+                                .anyMatch(node -> state.host(node).isRunning()));
     }
 
     private static List<Action> usage(FabricState state, Drive drive) {
@@ -65,7 +74,7 @@ public final class DriveActions {
                 .filter(drive -> drive.host().equals(host.id()) && drive.pool() != null)
                 .toList();
         boolean on = drives.stream().anyMatch(drive -> drive.contact().maintenance());
-        return drives.isEmpty()
+        return drives.isEmpty() || !isManageable(state, host.id())
                 ? List.of()
                 : List.of(new Plain(
                         on ? "Stop Storage Maintenance Mode" : "Start Storage Maintenance Mode",

@@ -152,8 +152,8 @@ final class ProvisioningActions {
             obstacle = "remove its replication first";
         } else if (vm.state() != VmState.OFF) {
             obstacle = "the VM must be off";
-        } else if (state.maintenance().export(vm.id()).isPresent()) {
-            obstacle = "its export has not been imported";
+        } else if (state.maintenance().isExporting(vm.id())) {
+            obstacle = "it is being exported";
         }
         return new Action.Risky(
                 "Delete…",

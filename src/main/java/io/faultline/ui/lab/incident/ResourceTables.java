@@ -85,7 +85,7 @@ final class ResourceTables {
                                                 .anyMatch(node -> state.host(node)
                                                         .nicOn(network.id())
                                                         .isPresent()))
-                                        .map(network -> network(state, cluster, network)))))
+                                        .map(network -> network(state, cluster, network.in(cluster.id()))))))
                 .toList();
     }
 

@@ -12,7 +12,7 @@ public final class MigrationReport {
     private static final long GUEST_CLUSTER = 10_000;
 
     private static final String MISSED =
-            " By default, a guest cluster removes an unresponsive node after 10 s (5 s before Windows Server 2016).";
+            " By default, a guest cluster removes an unresponsive node after 20 s (10 s on Windows Server 2016, and 5 s before).";
 
     private MigrationReport() {}
 

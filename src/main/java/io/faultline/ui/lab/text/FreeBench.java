@@ -33,7 +33,9 @@ final class FreeBench extends Article {
         } else if (task.equals(INTRODUCTION)) {
             add(new Paragraph(
                     "Two hosts and one VM, with failover timeouts far below the defaults. Nothing is graded."));
-            offer("Live migrate the VM.", "Move-ClusterVirtualMachineRole -Name WEB01 -MigrationType Live");
+            offer(
+                    "Live migrate the VM.",
+                    "Move-ClusterVirtualMachineRole -Name WEB01 -MigrationType Live -Cluster CLU1");
             offer("Cut power to a host.", "Invoke-Fault -PowerLoss HV02");
             offer("Restore its power.", "Repair-Fault -PowerLoss HV02");
         } else if (task.equals(WITHOUT_SAN)) {
@@ -42,8 +44,10 @@ final class FreeBench extends Article {
             offer(
                     "Fail a drive and check the remaining fault tolerance.",
                     "Invoke-Fault -Drive HV02-4 -Condition Dead");
-            offer("The failed drive is retired automatically.", "Get-PhysicalDisk -FriendlyName HV02-4");
-            offer("Check the progress of the repair.", "Get-StorageJob");
+            offer(
+                    "The failed drive is retired automatically.",
+                    "Get-PhysicalDisk -CimSession CLU1 | Where-Object HealthStatus -ne Healthy");
+            offer("Check the progress of the repair.", "Get-StorageJob -CimSession CLU1");
         } else if (task.equals(TWO_SITES)) {
             add(new Paragraph(
                     "One cluster in Lyon and one in Turin, connected by a 100 Mbit/s WAN link. Nothing is graded."));
@@ -66,7 +70,7 @@ final class FreeBench extends Article {
                             "A four-node failover cluster with shared storage. Nothing is graded, so you can inject any fault."));
             offer(
                     "Live migrate a VM and watch each memory copy pass get smaller.",
-                    "Move-ClusterVirtualMachineRole -Name SQL01 -MigrationType Live");
+                    "Move-ClusterVirtualMachineRole -Name SQL01 -MigrationType Live -Cluster CLU1");
             offer(
                     "Cut power to a node. The cluster detects the failure from missed heartbeats.",
                     "Invoke-Fault -PowerLoss HV02");

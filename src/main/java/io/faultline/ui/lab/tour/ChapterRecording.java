@@ -1,6 +1,7 @@
 package io.faultline.ui.lab.tour;
 
 import io.faultline.blueprint.Blueprint;
+import io.faultline.fabric.RulesLevel;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.ScriptedRun;
 import java.io.IOException;
@@ -47,7 +48,8 @@ final class ChapterRecording {
         String file = "tour/" + chapter.blueprint() + ".yaml";
         try {
             var resource = new ClassPathResource(file, ChapterRecording.class.getClassLoader());
-            return Blueprint.read(file, resource.getContentAsString(StandardCharsets.UTF_8));
+            return Blueprint.read(
+                    file, resource.getContentAsString(StandardCharsets.UTF_8), List.of(), RulesLevel.CURRENT);
         } catch (IOException failure) {
             throw new UncheckedIOException("Cannot read " + file, failure);
         }

@@ -13,7 +13,8 @@ import java.util.List;
 /// The commands and the text of the five chapters.
 final class Chapters {
 
-    private static final String MIGRATE = "Move-ClusterVirtualMachineRole WEB01 -Node HV02 -MigrationType Live";
+    private static final String MIGRATE =
+            "Move-ClusterVirtualMachineRole WEB01 -Node HV02 -MigrationType Live -Cluster CLU1";
 
     static final List<Chapter> ALL = List.of(maintenance(), hostFailure(), siteFailure(), noSan(), storageMove());
 

@@ -15,11 +15,11 @@ import io.faultline.fabric.command.PoolCommand;
 import io.faultline.fabric.command.RecoveryCommand;
 import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.fabric.command.TaskCommand;
+import io.faultline.fabric.state.DriveLabels;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.task.ScheduledTask;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.SimTime;
-import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,6 +34,10 @@ public final class DisplayedCommands {
 
     /// Returns one console line that gives the command in this state.
     public static String print(FabricState state, SimTime now, Command command) {
+        return CommandTarget.addTo(withoutTarget(state, now, command), state, command);
+    }
+
+    private static String withoutTarget(FabricState state, SimTime now, Command command) {
         return switch (command) {
             case RecoveryCommand recovery ->
                 String.join("; ", new SiteRecoveryScript(state).add(recovery).lines());
@@ -46,12 +50,19 @@ public final class DisplayedCommands {
                 "Invoke-Command" + VmFields.on(host) + " -ScriptBlock { klist purge -li 0x3e7 }";
             case DirectoryCommand.PurgeTickets _ -> "klist purge -li 0x3e7";
             case PoolCommand.AddDrive(var pool, var drive) ->
-                "Add-PhysicalDisk -StoragePoolFriendlyName " + quote(pool) + " -PhysicalDisks " + physicalDisk(drive);
+                "Add-PhysicalDisk -StoragePoolFriendlyName " + quote(pool) + " -PhysicalDisks (" + physicalDisk(drive)
+                        + ")";
             case PoolCommand.RemoveDrive(var drive) ->
                 "Remove-PhysicalDisk -StoragePoolFriendlyName "
-                        + quote(Objects.toString(state.storage().drive(drive).pool(), "")) + " -PhysicalDisks "
-                        + physicalDisk(drive);
+                        + quote(Objects.toString(state.storage().drive(drive).pool(), "")) + " -PhysicalDisks ("
+                        + physicalDisk(drive) + ")";
 
+            case PoolCommand.SetDriveUsage(var drive, var usage) ->
+                physicalDisk(drive) + " | Set-PhysicalDisk -Usage " + usage.parameter();
+            case PoolCommand.ResetDrive(var drive) -> physicalDisk(drive) + " | Reset-PhysicalDisk";
+            case PoolCommand.SetDriveMaintenance c ->
+                physicalDisk(c.drive())
+                        + Shell.print(c).substring(Shell.print(c).lastIndexOf(" | "));
             case HardwareCommand.SetMigrationPort(var host, boolean open)
             when open -> "Enable-NetFirewallRule -DisplayName 'Hyper-V (MIG-TCP-In)' -CimSession " + quote(host);
             case TaskCommand.RegisterTask(var task) -> register(task);
@@ -78,7 +89,7 @@ public final class DisplayedCommands {
     }
 
     private static String physicalDisk(DriveId drive) {
-        return "(Get-PhysicalDisk -FriendlyName " + quote(drive) + ")";
+        return "Get-PhysicalDisk -SerialNumber " + DriveLabels.serial(drive);
     }
 
     private static String recoveryPoint(FabricState state, VmId vm, SimTime point) {
@@ -130,16 +141,10 @@ public final class DisplayedCommands {
     }
 
     private static Optional<VmId> findVm(Command command) {
-        for (RecordComponent component : command.getClass().getRecordComponents()) {
-            if (component.getType() == VmId.class) {
-                try {
-                    return Optional.ofNullable((VmId) component.getAccessor().invoke(command));
-                } catch (ReflectiveOperationException e) {
-                    throw new LinkageError("Cannot read " + component, e);
-                }
-            }
-        }
-        return Optional.empty();
+        return CommandTarget.components(command)
+                .filter(VmId.class::isInstance)
+                .map(VmId.class::cast)
+                .findFirst();
     }
 
     private static boolean isLocal(FabricState state, HostId host) {

@@ -9,6 +9,7 @@ import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.host.Node;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.state.HostFirewall;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmSpec;
@@ -68,7 +69,7 @@ public final class Facts {
         if (!host.software().hyperV().switches().isEmpty()) {
             facts.put("Virtual switches", SwitchDescriptions.switchesOf(state, host));
         }
-        if (!host.software().hyperV().migrationPort()) {
+        if (!new HostFirewall(state, host.id()).allowsMigration()) {
             facts.put("Firewall", "blocks live migration, TCP 6600");
         }
         facts.putAll(LogonFacts.of(state, host));

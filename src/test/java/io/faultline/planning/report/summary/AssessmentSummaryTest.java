@@ -35,7 +35,7 @@ class AssessmentSummaryTest {
 
         assertThat(summary.headline())
                 .isEqualTo("Use a cluster on shared storage: the simplest design that meets “Host failure”.");
-        assertThat(design.byNeed()).extracting(RequirementSummary::figure).containsExactly("RTO 4 min 55 s");
+        assertThat(design.byNeed()).extracting(RequirementSummary::figure).containsExactly("RTO 5 min 5 s");
         assertThat(design.quorumSummary().text()).isEqualTo("2 of 3 votes required");
         assertThat(design.cpuSummary().text()).isEqualTo("CPUs not known");
         assertThat(PurchaseSummary.of(design, false)).isEqualTo("No purchases");
@@ -130,7 +130,7 @@ class AssessmentSummaryTest {
         AssessmentSummary missed = afterSweep(designs, 11, VmOutcome.Target.MISSED);
 
         assertThat(firstResult(afterSweep(designs, 1, VmOutcome.Target.MET)).figure())
-                .isEqualTo("RTO 4 min 55 s");
+                .isEqualTo("RTO 5 min 5 s");
         assertThat(firstResult(afterSweep(designs, 7, VmOutcome.Target.MET)).figure())
                 .isEqualTo("RTO 7 min");
         assertThat(firstResult(missed).state()).isEqualTo(VerdictState.NOT_MET);

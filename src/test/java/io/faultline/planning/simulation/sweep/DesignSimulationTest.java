@@ -59,10 +59,10 @@ class DesignSimulationTest {
             pair,    HOST,     8, SECOND_SITE,  PT16M45S, PT4M55S, true,  NO_CLUSTER,   SIMULATED
             pair,    STORAGE,  8, SECOND_SITE,  PT16M45S, PT4M59S, true,  NO_CLUSTER,   SIMULATED
             pair,    WAN_LINK, 0, ,             ,         ,        false, NO_CLUSTER,   SIMULATED
-            san,     HOST,     4, PRIMARY_SITE, PT4M55S,  PT0S,    false, PRIMARY_SITE, SIMULATED
+            san,     HOST,     4, PRIMARY_SITE, PT5M5S,   PT0S,    false, PRIMARY_SITE, SIMULATED
             san,     STORAGE,  8, NOWHERE,      ,         ,        false, PRIMARY_SITE, SIMULATED
             san,     SITE,     8, NOWHERE,      ,         ,        false, LOST,         SIMULATED
-            s2d,     HOST,     4, PRIMARY_SITE, PT4M55S,  PT0S,    false, PRIMARY_SITE, SIMULATED
+            s2d,     HOST,     4, PRIMARY_SITE, PT5M5S,   PT0S,    false, PRIMARY_SITE, SIMULATED
             s2d,     STORAGE,  0, ,             ,         ,        false, PRIMARY_SITE, SIMULATED
             s2d,     WITNESS,  0, ,             ,         ,        false, PRIMARY_SITE, SIMULATED
             replica, STORAGE,  8, SECOND_SITE,  PT16M45S, PT4M59S, true,  PRIMARY_SITE, SIMULATED

@@ -70,9 +70,9 @@ class FailureSweepTest {
                 .hasSize(4)
                 .startsWith(tuple("SQL0", "Databases", Target.MISSED, "Misses the RTO of 1 min."))
                 .contains(tuple("App 3", "Other VMs", Target.MET, ""));
-        // 10 s of missed heartbeats, 240 s of resiliency period and 45 s of boot
-        assertThat(result.longestRecovery().orElseThrow()).isBetween(Duration.ofSeconds(290), Duration.ofSeconds(300));
-        assertThat(result.summary()).matches("4 VMs return within 4 min 5\\d s; 1 VM misses its target\\.");
+        // 20 s of missed heartbeats, 240 s of resiliency period and 45 s of boot
+        assertThat(result.longestRecovery().orElseThrow()).isBetween(Duration.ofSeconds(300), Duration.ofSeconds(310));
+        assertThat(result.summary()).matches("4 VMs return within 5 min \\d s; 1 VM misses its target\\.");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.faultline.planning.whatif.cpu.ProcessorQuestionTest.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
+import io.faultline.console.RealCommandCheck;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.whatif.WhatIfSandbox;
@@ -110,6 +111,7 @@ class ProcessorSimulationTest {
     }
 
     private static Scripted run(ProcessorAnswer answer, ProcessorActions.Step step, String... then) {
+        assertThat(RealCommandCheck.problems(step.powerShell(), false)).isEmpty();
         return Scripted.of(
                 blueprint(answer),
                 Stream.concat(Stream.of("mstsc /v:HV01", step.powerShell(), "settle"), Stream.of(then))

@@ -85,8 +85,8 @@ class RecoveryQuestionTest {
                 .contains("61 h");
         assertThat(answer.details())
                 .contains(
-                        "Worst-case RTO of a host failure (target 10 min): 4 min 55 s, met",
-                        "  Detection 10 s + Resiliency period 4 min + Boot 45 s",
+                        "Worst-case RTO of a host failure (target 10 min): 5 min 5 s, met",
+                        "  Detection 20 s + Resiliency period 4 min + Boot 45 s",
                         "    (Get-Cluster).ResiliencyDefaultPeriod = 0",
                         "Worst-case RTO of a site failure (target 30 min): 16 min 45 s, met",
                         "  Decision 15 min + Failover 1 min + Boot 45 s");
@@ -141,20 +141,20 @@ class RecoveryQuestionTest {
             peak=15&link=100                  | never catches up | enter its duration
             peak=15&peak-duration=30&link=100 | keeps up with a daily peak | 22 min 53 s
             peak=15&changes=200&link=100&rpo=30 | is met | if peaks last at most 45 min
-            windows=2022                      | resiliency period 4 min | 55 s if you set ResiliencyDefaultPeriod to 0
+            windows=2022                      | resiliency period 4 min | 1 min 5 s if you set ResiliencyDefaultPeriod to 0
             windows=2012 R2                   | 55 s after a host failure | detection 10 s, boot 45 s
-            host-rto=1                        | is missed | ResiliencyDefaultPeriod to 0, which meets it
-            host-rto=55s&resiliency-period=0  | is met | 55 s
+            host-rto=2                        | is missed | ResiliencyDefaultPeriod to 0, which meets it
+            host-rto=65s&resiliency-period=0  | is met | 1 min 5 s
             host-rto=0                        | is missed | guest cluster
-            host-rto=5&host-vms=20            | is met | 4 min 55 s
-            host-rto=5&host-vms=21            | is missed | 5 min 40 s
+            host-rto=305s&host-vms=20         | is met | 5 min 5 s
+            host-rto=305s&host-vms=21         | is missed | 5 min 50 s
             site-rto=1h                       | is met | manual decision 15 min
             site-rto=5                        | is missed | 3 min 45 s if you decide within 2 min, which meets it
             site-rto=1                        | is missed | only manually
             decision=30&failover=10&site-vms=50 | 42 min 15 s after a site failure | further VMs 1 min 30 s
-            host-rto=1&site-rto=5&rpo=30      | Two of three targets are missed | a host failure takes 4 min 55 s
+            host-rto=1&site-rto=5&rpo=30      | Two of three targets are missed | a host failure takes 5 min 5 s
             changes=492&host-rto=1            | at least 49 Mbit/s | misses the host RTO
-            ''                                | 4 min 55 s after a host failure | 16 min 45 s after a manual site failover
+            ''                                | 5 min 5 s after a host failure | 16 min 45 s after a manual site failover
             """)
     void theHeadlineAnswersWhatTheValuesAsk(String query, String first, String second) {
         assertThat(answer(query).headline()).contains(first, second).hasSizeLessThanOrEqualTo(200);
@@ -171,12 +171,12 @@ class RecoveryQuestionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            DTG-001 | rpo=30&changes=200&link=100 | host-rto=5
+            DTG-001 | rpo=30&changes=200&link=100 | host-rto=6
             DTG-001 | link=50                     | site-rto=30
             DRP-001 | changes=492&link=40         | changes=492
             DRP-002 | changes=492                 | changes=492&link=100
             DRP-011 | data=2&link=100             | data=2&link=100&rpo=30
-            DTG-003 | host-rto=5                  | link=50
+            DTG-003 | host-rto=6                  | link=50
             DTG-003 | decision=5                  | rpo=30
             """)
     void disablingTheDecidingRuleMakesOnlyItsAnswerUnknown(String rule, String decided, String unaffected) {

@@ -49,7 +49,7 @@ class OfferedActionsTest {
 
     /// Valid commands that the cluster refuses to protect roles, quorum or data. Learners should see this.
     private static final Pattern SAFEGUARD = Pattern.compile(
-            "^(CantEvictNode|WouldLoseQuorum|LastCopy|IsReplica|IncompatibleVersions): |^Currently unsafe to perform");
+            "^(CantEvictNode|DuplicateVmId|WouldLoseQuorum|LastCopy|IsReplica|IncompatibleVersions): |^Currently unsafe to perform");
 
     /// Items that Windows offers even if they must fail.
     private static final Set<String> MAY_FAIL = Set.of(
@@ -109,7 +109,10 @@ class OfferedActionsTest {
             check("drained", story.advance(Duration.ofMinutes(10)), Sweep.EXHAUSTIVE);
             // Some clusters refuse this, such as one that needs the node's drives.
             if (new ActionRunner(story)
-                    .run(List.of("Remove-ClusterNode " + first + " -Force"), true)
+                    .run(
+                            List.of("Remove-ClusterNode " + first + " -Force -Cluster "
+                                    + start.clusterOf(first).id()),
+                            true)
                     .isEmpty()) {
                 check("evicted", story.advance(Duration.ofMinutes(1)), Sweep.EXHAUSTIVE);
             }

@@ -190,7 +190,11 @@ class ReplicaSetupWizardsTest {
     @Test
     void anEvictedNodeStoresReplicasOnItsSystemDrive() {
         start(Story.of(Blueprints.shipped("four-nodes-san").state()));
-        assertThat(menus.run(List.of("Suspend-ClusterNode HV04 -Drain -Wait", "Remove-ClusterNode HV04 -Force"), true))
+        assertThat(menus.run(
+                        List.of(
+                                "Suspend-ClusterNode HV04 -Drain -Wait -Cluster CLU1",
+                                "Remove-ClusterNode HV04 -Force -Cluster CLU1"),
+                        true))
                 .isEmpty();
         menus.finish(broker(0));
 

@@ -92,7 +92,7 @@ class WizardDialogTest {
         assertThat(dialog.submitButton().isEnabled()).isFalse();
         dialog.panel().setValues(dialog.panel().values().enter("Setting", "Level 1"));
         dialog.submitButton().click();
-        assertThat(bench.typed).containsExactly("(Get-Cluster).ResiliencyLevel = 1");
+        assertThat(bench.typed).containsExactly("(Get-Cluster -Name CLU1).ResiliencyLevel = 1");
     }
 
     @Test

@@ -26,6 +26,6 @@ class ThingCardTest {
 
         card.show(Glances.of(story.failsPower(LargeEnvironments.hostName(2))));
 
-        assertThat(Screens.text(card)).contains("Expected online", "10:04:55, if a node can host it");
+        assertThat(Screens.text(card)).contains("Expected online", "10:05:05, if a node can host it");
     }
 }

@@ -44,7 +44,7 @@ class ListCmdletParityTest {
         type(QuorumLab.DISK_WITNESS);
         Stream.of(script.split("; ", -1)).forEach(line -> {
             type(line);
-            run.advanceTo(run.now().plus(Duration.ofSeconds(15)));
+            run.advanceTo(run.now().plus(Duration.ofSeconds(25)));
             compare();
             run.settle();
             compare();
@@ -55,7 +55,7 @@ class ListCmdletParityTest {
     void theMapConnectsTheWitnessDiskToItsOwner() {
         type(QuorumLab.DISK_WITNESS);
         type("Invoke-Fault -PowerLoss HV01");
-        run.advanceTo(run.now().plus(Duration.ofSeconds(15)));
+        run.advanceTo(run.now().plus(Duration.ofSeconds(25)));
 
         VolumeView disk = VolumeViews.of(
                 Glances.view(Story.of(run.stage().snapshot())),

@@ -90,7 +90,7 @@ class VmSearchBarTest {
         Screens.click(button("VMs down: 31"));
 
         assertThat(column(2)).hasSize(31).containsOnly(FAILED_HOST);
-        assertThat(column(3)).containsOnly("Expected at 10:04:55");
+        assertThat(column(3)).containsOnly("Expected at 10:05:05");
         story.advance(Duration.ofSeconds(294));
         show();
         assertThat(column(1)).hasSize(31).containsOnly("Starting");

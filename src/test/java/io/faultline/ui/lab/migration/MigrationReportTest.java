@@ -38,7 +38,7 @@ class MigrationReportTest {
     void aBusyVmIsForcedAndThePauseBreaksThings() {
         assertThat(report(moving(3e9).settle()))
                 .startsWith("The blackout was forced because the pass limit was reached")
-                .contains("a guest cluster removes an unresponsive node after 10 s");
+                .contains("a guest cluster removes an unresponsive node after 20 s");
     }
 
     @Test

@@ -3,8 +3,10 @@ package io.faultline.ui.lab.pane;
 import static io.faultline.testing.VmPlan.vm;
 
 import io.faultline.fabric.WindowsVersion;
+import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.task.UpdatingOptions;
+import io.faultline.fabric.vm.StopKind;
 import io.faultline.testing.Fabrics;
 import io.faultline.testing.Story;
 import java.time.Duration;
@@ -28,6 +30,10 @@ public final class Changes {
         seen.accept(story);
         story.settle().when(new OperatorCommand.RemoveRole(story.vm("SQL01"), true));
         story.when(new OperatorCommand.RemoveRole(story.vm("WEB01"), true));
+        for (String name : List.of("SQL01", "WEB01")) {
+            story.when(new OperatorCommand.StopVm(story.vm(name), StopKind.TURN_OFF));
+            story.when(new HardwareCommand.RemoveVm(story.vm(name)));
+        }
         story.when(new OperatorCommand.RemoveCluster(
                 story.state().clusters().getFirst().id()));
         seen.accept(story);

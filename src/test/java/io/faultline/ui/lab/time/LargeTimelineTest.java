@@ -23,7 +23,7 @@ class LargeTimelineTest {
     private final Story story = Story.of(Blueprint.read("prod.yaml", LargeEnvironments.blueprint(10, 120))
                     .state())
             .failsPower(FAILED_HOST)
-            .advance(Duration.ofSeconds(15));
+            .advance(Duration.ofSeconds(25));
 
     @Test
     void theFailedHostAndItsVmsComeBeforeTheVolumesThatMoved() {

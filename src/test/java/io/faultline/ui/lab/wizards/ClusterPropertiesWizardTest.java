@@ -45,7 +45,9 @@ class ClusterPropertiesWizardTest {
                         "ResiliencyLevel",
                         SettingWords.of("ResiliencyLevel").choices().getOrDefault(1, "1"));
         assertThat(lines(story, values))
-                .containsExactly("(Get-Cluster).SameSubnetThreshold = 20", "(Get-Cluster).ResiliencyLevel = 1");
+                .containsExactly(
+                        "(Get-Cluster -Name CLU1).SameSubnetThreshold = 20",
+                        "(Get-Cluster -Name CLU1).ResiliencyLevel = 1");
     }
 
     @Test
@@ -71,7 +73,7 @@ class ClusterPropertiesWizardTest {
     void aStretchedClusterHasAPreferredSite() {
         Story stretched = TwoSites.story();
         FormValues values = wizard(stretched).defaults().enter("PreferredSite", "Turin");
-        assertThat(lines(stretched, values)).containsExactly("(Get-Cluster).PreferredSite = 'Turin'");
+        assertThat(lines(stretched, values)).containsExactly("(Get-Cluster -Name CLU1).PreferredSite = 'Turin'");
         assertThat(lines(stretched, values.enter("PreferredSite", "None"))).isEmpty();
     }
 

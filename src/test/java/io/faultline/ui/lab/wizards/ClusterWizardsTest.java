@@ -106,7 +106,9 @@ class ClusterWizardsTest {
     void quorumChangesTheWitnessAndBack(String type, String parameters) {
         menus.createCluster("HV01", "HV02").finish();
         assertThat(menus.open(QUORUM).lines()).isEmpty();
-        assertThat(witness(menus, type).finish()).containsExactly("Set-ClusterQuorum " + parameters);
+        assertThat(witness(menus, type).finish())
+                .map(line -> line.replace(" -Cluster CLU1", ""))
+                .containsExactly("Set-ClusterQuorum " + parameters);
         assertThat(menus.open(QUORUM).enter("Witness type", type).lines()).isEmpty();
         assertThat(menus.open(QUORUM).enter("Witness type", "Disk witness").finish())
                 .containsExactly("Set-ClusterQuorum -DiskWitness SMALL");
@@ -130,7 +132,9 @@ class ClusterWizardsTest {
         menus.createCluster("HV01", "HV02").finish();
         menus.open(QUORUM).enter("Nodes that vote", "HV01").finish();
         assertThat(menus.open(QUORUM).enter("Nodes that vote", "HV02").finish())
-                .containsExactly("(Get-ClusterNode HV02).NodeWeight = 1", "(Get-ClusterNode HV01).NodeWeight = 0");
+                .containsExactly(
+                        "(Get-ClusterNode HV02 -Cluster CLU1).NodeWeight = 1",
+                        "(Get-ClusterNode HV01 -Cluster CLU1).NodeWeight = 0");
         menus.open(QUORUM).check("Only the disk votes").finish();
         assertThat(menus.cluster().quorum().diskOnly()).isTrue();
         witness(menus, "File share witness").finish();

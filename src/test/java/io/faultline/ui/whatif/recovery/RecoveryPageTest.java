@@ -34,7 +34,7 @@ class RecoveryPageTest extends BrowserlessFlow {
         assertThat(chart(browser)).contains("after the start of a peak of 30 min");
         assertThat(browser.texts(".rto-phases li"))
                 .containsExactly(
-                        "Detection 10 s",
+                        "Detection 20 s",
                         "Resiliency period 4 min",
                         "Boot 45 s",
                         "Decision 15 min",

@@ -32,7 +32,7 @@ class RecommendationPanelTest extends FlowFixture {
     void aMissingFigureIsEnteredFromTheUncheckedItems() {
         SimulatedBrowser browser = open(HOST_FAILURE + "have: {hosts: 3, sharedStorage: yes, vmMemory: 300GB}");
         assertThat(panel(browser))
-                .contains("Cluster on shared storage", "RTO 4 min 55 s", "How much memory", "the others must hold")
+                .contains("Cluster on shared storage", "RTO 5 min 5 s", "How much memory", "the others must hold")
                 .doesNotContain("Contradictory");
 
         browser.press(browser.texts(".summary-count button").getFirst());

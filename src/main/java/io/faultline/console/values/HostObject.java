@@ -1,4 +1,4 @@
-package io.faultline.console.cmdlet;
+package io.faultline.console.values;
 
 import io.faultline.console.syntax.Span;
 import java.util.List;

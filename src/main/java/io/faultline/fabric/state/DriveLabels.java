@@ -1,0 +1,33 @@
+package io.faultline.fabric.state;
+
+import io.faultline.fabric.DriveId;
+import io.faultline.fabric.RulesLevel;
+import io.faultline.fabric.storage.Drive;
+import java.util.Locale;
+
+/// How Windows identifies a drive. A name such as `HV01-1` exists only in the simulator.
+public final class DriveLabels {
+    private DriveLabels() {}
+
+    public static String serial(DriveId drive) {
+        return String.format(Locale.ROOT, "FL%08d", drive.index() + 1);
+    }
+
+    /// Returns the manufacturer and model, which all drives of that model share.
+    public static String friendlyName(Drive drive) {
+        return "Faultline " + drive.model().bus() + " " + drive.model().media();
+    }
+
+    /// Returns its slot in its server, from 1.
+    public static int slot(FabricState state, Drive drive) {
+        return (int) state.storage().drives().stream()
+                .filter(other -> other.host().equals(drive.host())
+                        && other.id().index() <= drive.id().index())
+                .count();
+    }
+
+    /// Returns the serial number, or the simulator's name before `rules: 7`.
+    public static String inEvents(FabricState state, DriveId drive) {
+        return state.rules().isBefore(RulesLevel.V7) ? drive.name() : serial(drive);
+    }
+}

@@ -1,0 +1,95 @@
+package io.faultline.ui.lab.wizards;
+
+import io.faultline.connectivity.Computer;
+import io.faultline.connectivity.NameDirectory;
+import io.faultline.console.Shell;
+import io.faultline.fabric.ClusterId;
+import io.faultline.fabric.DriveId;
+import io.faultline.fabric.HostId;
+import io.faultline.fabric.PoolId;
+import io.faultline.fabric.VirtualDiskId;
+import io.faultline.fabric.VmId;
+import io.faultline.fabric.VolumeId;
+import io.faultline.fabric.cluster.Cluster;
+import io.faultline.fabric.command.Command;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.storage.Drive;
+import java.util.Comparator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the cluster or host that a command addresses, and names it in the command's text.
+final class CommandTarget {
+    /// Cluster cmdlets that are based on CIM have no `-Cluster`, which journals use for them.
+    private static final Pattern CIM_CMDLET =
+            Pattern.compile("\\w+-Cluster\\w*(Set|SetDependency|AffinityRule|FaultDomain|StorageSpacesDirect) .*");
+
+    private CommandTarget() {}
+
+    static String addTo(String text, FabricState state, Command command) {
+        String line =
+                CIM_CMDLET.matcher(text).matches() ? text.replaceFirst("(.*) -Cluster ", "$1 -CimSession ") : text;
+        return components(command)
+                .flatMap(value -> Stream.ofNullable(hostOf(state, value)))
+                .findFirst()
+                .map(host -> addTo(line, state, host))
+                .orElse(line);
+    }
+
+    /// A cluster whose name is offline is addressed through the host.
+    static String addTo(String line, FabricState state, HostId host) {
+        HostId here = state.directory().session().here();
+        Cluster cluster = state.isNode(host) ? state.clusterOf(host) : null;
+        if (here != null
+                && (here.equals(host) || (cluster != null && cluster.nodes().contains(here)))) {
+            return line;
+        }
+        String name = cluster == null
+                ? host.name()
+                : NameDirectory.owner(state, new Computer.ClusterName(cluster.id()))
+                                .filter(owner -> state.host(owner).isRunning())
+                                .isPresent()
+                        ? cluster.id().name()
+                        : state.members(cluster).stream()
+                                .filter(node -> state.host(node).isRunning())
+                                .findFirst()
+                                .orElse(host)
+                                .name();
+        return Shell.withTargets(line, name, host.name());
+    }
+
+    private static @Nullable HostId hostOf(FabricState state, @Nullable Object value) {
+        return switch (value) {
+            case HostId host -> host;
+            case ClusterId cluster
+            when state.has(cluster) ->
+                state.cluster(cluster).nodes().stream()
+                        .min(Comparator.comparing(node -> !state.host(node).isRunning()))
+                        .orElseThrow();
+            case VmId vm
+            when vm.index() < state.residents().rows().all().size() ->
+                state.vm(vm).owner();
+            case VolumeId volume
+            when volume.index() < state.nextVolume() ->
+                hostOf(state, state.volume(volume).cluster());
+            case PoolId pool -> hostOf(state, state.storage().pool(pool).cluster());
+            case VirtualDiskId disk -> hostOf(state, state.storage().disk(disk).pool());
+            case DriveId id -> {
+                Drive drive = state.storage().drive(id);
+                yield drive.pool() == null ? drive.host() : hostOf(state, drive.pool());
+            }
+            case null, default -> null;
+        };
+    }
+
+    static Stream<Object> components(Command command) {
+        return Stream.of(command.getClass().getRecordComponents()).flatMap(component -> {
+            try {
+                return Stream.ofNullable(component.getAccessor().invoke(command));
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("Cannot read " + component, e);
+            }
+        });
+    }
+}

@@ -1,0 +1,198 @@
+package io.faultline.console.windows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.blueprint.Blueprints;
+import io.faultline.console.ConsoleOptions;
+import io.faultline.console.Reply;
+import io.faultline.console.Rows;
+import io.faultline.console.Shell;
+import io.faultline.console.cmdlet.Cmdlet;
+import io.faultline.console.interpreter.Catalog;
+import io.faultline.console.rows.Column;
+import io.faultline.console.rows.EnumValue;
+import io.faultline.console.rows.Kind;
+import io.faultline.console.rows.ObjectType;
+import io.faultline.console.rows.PropertyType;
+import io.faultline.eventlog.Message;
+import io.faultline.fabric.RulesLevel;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.kernel.SimTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Compares the console with names and numbers that were recorded from Windows.
+@NullMarked
+class WindowsRecordingsTest {
+    private static final String CLUSTER = """
+        defaults: { host: { drives: 4 } }
+        cluster: { name: CL, nodes: [HV01, HV02, HV03], storageSpacesDirect: { volumes: [{ name: V1, size: 1TB }] } }
+        vms: [{ name: A, on: HV03, disk: 20GB }, { name: B, on: HV01, disk: 20GB, io: 5MB/s }]
+        """;
+    private static final String HOSTS = """
+        hosts: [{ name: HV01, iscsi: no }, HV02]
+        storage: [{ name: SAN1, shared: true, volumes: [Cluster Disk 1] }]
+        """;
+
+    @Test
+    void parametersDifferOnlyByTheListedExceptions() {
+        assertThat(new ParameterComparison(RulesLevel.V7).differences())
+                .containsExactlyInAnyOrderElementsOf(Recordings.rows("exceptions.txt", " | ").stream()
+                        .map(List::getFirst)
+                        .toList());
+    }
+
+    @Test
+    void olderContentKeepsItsParameters() {
+        assertThat(new ParameterComparison(RulesLevel.V6).differences())
+                .contains("Get-ClusterFaultDomain -Cluster", "Move-VMStorage -VMName", "Get-WinEvent -ComputerName");
+    }
+
+    @Test
+    void enumerationsHaveOnlyRecordedMembers() {
+        Map<String, List<String>> recorded = new TreeMap<>();
+        Recordings.rows("enums.csv", ",")
+                .forEach(row -> recorded.put(row.getFirst(), List.of(row.get(2).split("\\|", -1))));
+        List<EnumValue> members = Stream.of(Kind.values())
+                .flatMap(kind -> kind.type().properties().values().stream())
+                .flatMap(property -> property.type() instanceof PropertyType.Enumeration type
+                        ? type.members().values().stream()
+                        : Stream.empty())
+                .filter(member -> recorded.containsKey(member.type()))
+                .distinct()
+                .toList();
+        assertThat(members)
+                .hasSizeGreaterThan(100)
+                .allSatisfy(member -> assertThat(recorded.get(member.type()))
+                        .anyMatch(
+                                real -> real.matches(member.name() + "=" + Objects.toString(member.number(), ".*")),
+                                member.name()));
+    }
+
+    @Test
+    void defaultViewsHaveTheRecordedColumns() {
+        assertThat(Recordings.rows("views.csv", ",").stream()
+                        .filter(row -> Stream.of(Kind.values())
+                                .map(Kind::type)
+                                .filter(type -> type.cmdlets().contains(row.getFirst()))
+                                .noneMatch(type -> (type.layout() == ObjectType.Layout.LIST)
+                                                == row.get(1).equals("list")
+                                        && labels(type).equals(row.get(2).replace("|PSComputerName", ""))))
+                        .map(List::getFirst))
+                .isEmpty();
+    }
+
+    /// Remote queries add `PSComputerName`.
+    private static String labels(ObjectType type) {
+        return type.columns().stream()
+                .map(Column::label)
+                .filter(label -> !label.isEmpty() && !label.equals("PSComputerName"))
+                .collect(Collectors.joining("|"));
+    }
+
+    @Test
+    void eventsHaveTheRecordedLogAndLevel() {
+        assertThat(Recordings.rows("events.csv", ",").stream()
+                        .filter(row -> Stream.of(Message.values())
+                                .noneMatch(message -> message.provider().equals(row.get(0))
+                                        && message.id() == Integer.parseInt(row.get(1))
+                                        && (row.get(2).isEmpty()
+                                                || row.get(2)
+                                                        .contains(message.log().toString()))
+                                        && (row.get(3).isEmpty()
+                                                || row.get(3)
+                                                        .contains(
+                                                                message.level().toString())))))
+                .isEmpty();
+    }
+
+    @Test
+    void aNewClusterHasTheRecordedDefaults() {
+        assertThat(Recordings.rows("observed.csv", ","))
+                .filteredOn(row -> row.getFirst().equals("New-Cluster"))
+                .hasSize(5)
+                .allSatisfy(row -> assertThat(ScriptResult.of(
+                                        7,
+                                        HOSTS,
+                                        "$null = New-Cluster CL -Node HV01, HV02 -NoStorage",
+                                        "(Get-Cluster CL)." + row.get(1))
+                                .text())
+                        .isEqualTo(row.get(2)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2016, 7, 10", "2019, 7, 20", "2025, 7, 20", "2025, 6, 10"})
+    void theHeartbeatThresholdDependsOnVersionAndLevel(int windows, int rules, String threshold) {
+        assertThat(ScriptResult.of(rules, CLUSTER + "windows: " + windows, "(Get-Cluster CL).SameSubnetThreshold")
+                        .text())
+                .isEqualTo(threshold);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
+        (Get-ClusterNode HV03 -Cluster CL).State; Down; Isolated
+        (Get-ClusterNode HV03 -Cluster CL).StatusInformation; Isolated; Isolated
+        (Get-ClusterGroup A -Cluster CL).State; Online; Unmonitored
+        (Get-ClusterGroup A -Cluster CL).StatusInformation; Unmonitored; 256
+        (Get-ClusterGroup A -Cluster CL).StatusInformation -band 256; 256; 256
+        (Get-ClusterResource 'Virtual Machine A' -Cluster CL).State; Online; Unmonitored
+        (Get-Cluster CL).ResiliencyLevel; AlwaysIsolate; 2
+        (Get-Cluster CL).ResiliencyLevel -eq 2; True; True
+        (Get-VirtualDisk V1 -CimSession CL).OperationalStatus -join '|'; Degraded|Incomplete; Degraded
+        @(Get-PhysicalDisk -CimSession CL | Group-Object FriendlyName).Count; 1; 12
+        @(Get-IscsiTarget -CimSession HV01).Count; 0; 0
+        """)
+    void aFailedNodeIsPrintedAsRecordedAndOlderContentKeepsItsValues(String query, String recorded, String older) {
+        assertThat(ScriptResult.of(7, CLUSTER, "Invoke-Fault -PowerLoss HV03", "+1m Write-Output (" + query + ")")
+                        .text())
+                .isEqualTo(recorded);
+        assertThat(ScriptResult.of(6, CLUSTER, "Invoke-Fault -PowerLoss HV03", "+1m Write-Output (" + query + ")")
+                        .text())
+                .isEqualTo(older);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "7, '', False",
+        "7, -IsPersistent $true, True",
+        "7, ; Get-IscsiSession | Register-IscsiSession, True",
+        "6, '', True",
+        "6, -IsPersistent $false, False"
+    })
+    void onlyAPersistentSessionSurvivesARestart(int rules, String rest, String survives) {
+        assertThat(ScriptResult.of(
+                                rules,
+                                HOSTS,
+                                "Invoke-Command HV01 { Connect-IscsiTarget -NodeAddress (Get-IscsiTarget).NodeAddress "
+                                        + rest + " }",
+                                "(Get-IscsiSession -CimSession HV01).IsPersistent",
+                                "Restart-Computer HV01 -Force",
+                                "+10m (Get-IscsiTarget -CimSession HV01).IsConnected")
+                        .text()
+                        .lines())
+                .containsExactly(survives, survives);
+    }
+
+    @Test
+    void theExamplesOfTheHelpNeedNoOlderLevel() {
+        FabricState state = Blueprints.shipped("four-nodes-no-san").state();
+        BiPredicate<String, RulesLevel> fails = (line, rules) -> {
+            Reply reply = Shell.interpret(state, SimTime.ZERO, line, ConsoleOptions.STRICT.withRules(rules));
+            return reply instanceof Reply.Failed
+                    || (reply instanceof Rows rows && !rows.errors().isEmpty());
+        };
+        assertThat(Catalog.all().stream()
+                        .map(Cmdlet::example)
+                        .filter(line -> fails.test(line, RulesLevel.V7) && !fails.test(line, RulesLevel.V6)))
+                .isEmpty();
+    }
+}
