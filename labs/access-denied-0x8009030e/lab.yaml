@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: access-denied-0x8009030e
-revision: 8
+revision: 9
 title: Configure live migration authentication
 about: "Live migrate VMs between standalone hosts. Compare CredSSP with Kerberos constrained delegation, and run a shared-nothing live migration."
 language: en
@@ -302,9 +302,9 @@ hints:
   disks:
     - { after: { minutes: 4 }, cost: 2, text: "`Get-ADComputer {{job.from}} -Properties msDS-AllowedToDelegateTo` must list cifs." }
   cluster:
-    - { after: { minutes: 4 }, cost: 2, text: "`Suspend-ClusterNode -Name {{role.to}} -Drain` drains the node." }
+    - { after: { minutes: 4 }, cost: 2, text: "`Suspend-ClusterNode -Name {{role.to}} -Drain -Cluster CLU1` drains the node." }
   help:
-    - { after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Name {{role.to}}` resumes the node." }
+    - { after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Name {{role.to}} -Cluster CLU1` resumes the node." }
 
 equallyValid:
   - { step: back, choice: Set-ADComputer -Add, why: "This migration moves no storage, so it needs no cifs delegation." }
@@ -312,4 +312,4 @@ equallyValid:
 healthExceptions:
   - { fact: node-active, of: '{{role.to}}', until: in-order }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: build-for-host-failure
-revision: 2
+revision: 3
 title: "Build to requirements: survive a host failure without a SAN"
 about: "Turn two bare servers into a highly available platform of your own design. Simulated failures grade the result."
 language: en
@@ -210,4 +210,4 @@ equallyValid:
   - { choice: Set-VMProcessor -Count, why: "More processors meet the requirements." }
   - { choice: Get-Cluster .ResiliencyDefaultPeriod, why: "Any period that meets the RTO is correct." }
   - { choice: New-VM -MemoryStartupBytes, why: "More memory is correct while both VMs fit on one host." }
-scoring: { rules: 6, pass: 70 }
+scoring: { rules: 7, pass: 70 }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: build-for-site-failure
-revision: 2
+revision: 3
 title: "Build to requirements: meet a site RPO and RTO"
 about: "Protect two VMs against the loss of their site with a design of your own. Simulated failovers grade the result."
 language: en
@@ -126,4 +126,4 @@ hints:
 equallyValid:
   - { choice: Enable-VMReplication -ReplicationFrequencySec, why: "Any frequency that meets the RPO is correct." }
   - { choice: Set-VMReplicationServer -AllowedAuthenticationType, why: "No authentication type is required." }
-scoring: { rules: 6, pass: 70 }
+scoring: { rules: 7, pass: 70 }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: choose-for-the-scenario
-revision: 7
+revision: 8
 title: Choose a high availability or recovery technology
 about: "For six customer scenarios, choose among live migration, storage migration, failover clustering, Storage Spaces Direct, Hyper-V Replica and Azure Site Recovery, and justify your choice."
 language: en
@@ -175,4 +175,4 @@ hints:
   situation-4:
     - { after: {}, cost: 2, text: "An unknown fact does not rule out a technology. Note it as a question for the customer." }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

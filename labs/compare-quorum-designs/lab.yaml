@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: compare-quorum-designs
-revision: 5
+revision: 6
 title: Compare quorum designs
 about: "Run the same site failure on a stretch cluster with and without a quorum witness. Predict each outcome, retry the step, and compare the downtime."
 language: en
@@ -170,11 +170,11 @@ guards:
 
 hints:
   votes:
-    - { after: { minutes: 2 }, cost: 2, text: "`Get-ClusterNode | Format-Table Name, DynamicWeight` shows the current votes." }
+    - { after: { minutes: 2 }, cost: 2, text: "`Get-ClusterNode -Cluster CLU1 | Format-Table Name, DynamicWeight` shows the current votes." }
   failure:
     - { after: { minutes: 5 }, cost: 2, text: "You can add a witness only while the cluster is running. Retry the step, or restore power with `Repair-Fault -PowerLoss HV01, HV02` and wait until all VMs are online." }
 
 healthExceptions:
   - { fact: host-online, of: [HV01, HV02] }
 
-scoring: { rules: 6, pass: 60 }
+scoring: { rules: 7, pass: 60 }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: design-for-two-sites
-revision: 1
+revision: 2
 title: Choose and build a design for two sites
 about: "Choose a technology for each of five business requirements, and build your design without instructions. Simulated failures grade the result."
 language: en
@@ -224,4 +224,4 @@ healthExceptions:
   - { fact: vm-online, of: PORTAL, until: host-failure }
   - { fact: host-online, of: [HV01, HV02], until: host-failure }
 
-scoring: { rules: 6, pass: 75 }
+scoring: { rules: 7, pass: 75 }

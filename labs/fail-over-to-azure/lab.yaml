@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: fail-over-to-azure
-revision: 4
+revision: 5
 title: Recovery plans with Azure Site Recovery
 about: "Protect a VM with Azure Site Recovery, build and test a recovery plan, and fail over to Azure. Measure the data loss and downtime against the RPO and RTO."
 language: en
@@ -157,4 +157,4 @@ healthExceptions:
   - { fact: test-failover, of: [DC01, SQL01, WEB01], until: cleaned }
   - { fact: host-online, of: HV01 }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

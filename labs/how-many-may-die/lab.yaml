@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-many-may-die
-revision: 9
+revision: 10
 title: "Storage Spaces Direct fault tolerance and pool quorum"
 about: "Predict which drive and server failures two-way and three-way mirror volumes tolerate in Storage Spaces Direct. Then test the fault domains and pool quorum."
 language: en
@@ -322,11 +322,11 @@ hints:
   mixed:
     - { after: { minutes: 6 }, cost: 2, text: "Wait until all volumes are OK. Then use `Invoke-Fault -PowerLoss HV04` and `Invoke-Fault -Drive {{plan.first}}-2 -Condition Pulled`." }
   mend:
-    - { after: { minutes: 6 }, cost: 2, text: "`Repair-Fault -Drive {{plan.first}}-2` reinserts the drive, and `Repair-Fault -PowerLoss HV04` restores power to the server. `Get-PhysicalDisk` shows which drives are unhealthy." }
+    - { after: { minutes: 6 }, cost: 2, text: "`Repair-Fault -Drive {{plan.first}}-2` reinserts the drive, and `Repair-Fault -PowerLoss HV04` restores power to the server. `Get-PhysicalDisk -CimSession CLU1` shows which drives are unhealthy." }
   two:
     - { after: { minutes: 6 }, cost: 2, text: "`Invoke-Fault -PowerLoss` accepts a comma-separated list of servers." }
   fewer:
-    - { after: { minutes: 6 }, cost: 2, text: "First run `Repair-Fault -PowerLoss` for all failed servers. When all volumes are OK, run `Remove-ClusterNode HV04 -CleanUpDisks`." }
+    - { after: { minutes: 6 }, cost: 2, text: "First run `Repair-Fault -PowerLoss` for all failed servers. When all volumes are OK, run `Remove-ClusterNode HV04 -CleanUpDisks -Cluster CLU1`." }
   last:
     - { after: { minutes: 5 }, cost: 2, text: "Cut power to {{plan.first}}, and wait until the node is Down. Then cut power to {{plan.second}}." }
   copy:
@@ -340,4 +340,4 @@ healthExceptions:
   - { fact: drive, of: any, atMost: 2, until: mended }
   - { fact: drive, of: [HV04-1, HV04-2, HV04-3, HV04-4, HV04-5, HV04-6, HV04-7, HV04-8], until: left }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

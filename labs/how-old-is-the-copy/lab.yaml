@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-old-is-the-copy
-revision: 7
+revision: 8
 title: Size the WAN link for Hyper-V Replica
 about: "Calculate the bandwidth that Hyper-V Replica needs for three VMs at normal and peak load, and choose a replication frequency that meets an RPO."
 language: en
@@ -202,4 +202,4 @@ healthExceptions:
   - { fact: replication-settings, of: FILE01 }
   - { fact: site-link, of: Lyon-Turin }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

@@ -1,3 +1,3 @@
 # Raise this with each change to the catalog, as in a lab.
-revision: 2
-rules: 6
+revision: 3
+rules: 7

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: last-man-standing
-revision: 7
+revision: 8
 title: "Dynamic quorum and multiple node failures"
 about: "Test how dynamic quorum handles sequential and simultaneous node failures, with and without a witness."
 language: en
@@ -282,7 +282,7 @@ hints:
   second:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss {{fall.second}}`. Then select Skip wait until the node is Down." }
   last:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Get-ClusterNode | Format-Table Name, State, DynamicWeight`. Leave the node powered off until it is Down." }
+    - { after: { minutes: 4 }, cost: 2, text: "Run `Get-ClusterNode -Cluster CLU1 | Format-Table Name, State, DynamicWeight`. Leave the node powered off until it is Down." }
   full:
     - { after: { tries: 1 }, cost: 2, text: "Three nodes have a vote, and one does not. If both failed nodes had a vote, the other two lose quorum." }
   two:
@@ -292,9 +292,9 @@ hints:
   two-again:
     - { after: { minutes: 4 }, cost: 2, text: "Cut power to both hosts with one command. Then wait until both nodes are Down." }
   fixed:
-    - { after: { minutes: 4 }, cost: 2, text: "Use `(Get-Cluster).DynamicQuorum = 0`. Then cut power to one of the two remaining hosts." }
+    - { after: { minutes: 4 }, cost: 2, text: "Use `(Get-Cluster -Name CLU1).DynamicQuorum = 0`. Then cut power to one of the two remaining hosts." }
   order:
-    - { after: { minutes: 5 }, cost: 2, text: "Use `Repair-Fault` for the three hosts. When the cluster is up, use `(Get-Cluster).DynamicQuorum = 1`." }
+    - { after: { minutes: 5 }, cost: 2, text: "Use `Repair-Fault` for the three hosts. When the cluster is up, use `(Get-Cluster -Name CLU1).DynamicQuorum = 1`." }
 
 equallyValid:
   - { step: fixed, choice: Invoke-Fault -PowerLoss, why: "The cluster loses quorum with either of the two remaining hosts." }
@@ -303,4 +303,4 @@ healthExceptions:
   - { fact: cluster-settings, of: CLU1, until: in-order }
   - { fact: host-online, of: [HV01, HV02, HV03, HV04], until: in-order }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: leave-the-old-host
-revision: 8
+revision: 9
 title: Shared-nothing live migration into a cluster
 about: "Use shared-nothing live migration to move running VMs and their storage from a standalone host to a failover cluster, and decommission the host."
 language: en
@@ -315,7 +315,7 @@ hints:
   first:
     - { after: { minutes: 4 }, cost: 2, text: "1 GB is 1,024 MB. The slowest component determines the copy time. The memory copy adds a few seconds." }
   role:
-    - { after: { minutes: 4 }, cost: 2, text: "`Get-VM {{job.vm}} | Format-Table Name, ComputerName, IsClustered` shows whether it is a clustered role." }
+    - { after: { minutes: 4 }, cost: 2, text: "`Get-VM {{job.vm}} -ComputerName {{near.to}} | Format-Table Name, ComputerName, IsClustered` shows whether it is a clustered role." }
   broken:
     - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -NetworkPort OLD1` disconnects the cable, and `Repair-Fault -NetworkPort OLD1` reconnects it." }
   rest:
@@ -336,4 +336,4 @@ healthExceptions:
   - { fact: host-network, of: OLD1, until: again }
   - { fact: node-active, of: '{{near.to}}', until: in-order }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

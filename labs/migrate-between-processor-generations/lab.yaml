@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: migrate-between-processor-generations
-revision: 1
+revision: 2
 title: Live migrate between processor generations
 about: "Find out why a VM cannot move to a host with an older processor, and enable processor compatibility mode. Then use Compare-VM to test other VMs before you move them."
 language: en
@@ -184,4 +184,4 @@ equallyValid:
 healthExceptions:
   - { fact: vm-online, of: WEB01, until: mode-on }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: move-a-running-vm-to-new-storage
-revision: 1
+revision: 2
 title: Move a running VM to new storage
 about: "Find the files of a VM and move them with storage migration. Then use the event log to repair two moves to a file share that fail."
 language: en
@@ -189,4 +189,4 @@ hints:
   denied:
     - { after: { minutes: 4 }, cost: 3, text: "`Get-SmbShareAccess VMStore -CimSession FS2` lists the accounts. Add the missing host with `Grant-SmbShareAccess`." }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

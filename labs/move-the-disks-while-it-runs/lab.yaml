@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: move-the-disks-while-it-runs
-revision: 10
+revision: 11
 title: "Move VM disks with storage migration"
 about: "Use storage migration to move the virtual hard disks of running VMs between Cluster Shared Volumes. Estimate the duration, the space required and the impact on other VMs."
 language: en
@@ -399,4 +399,4 @@ healthExceptions:
   - { fact: host-storage, of: '{{near.node}}', until: mended }
   - { fact: volume, of: CSV3, until: goes-on }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: no-san
-revision: 7
+revision: 8
 title: "Deploy Storage Spaces Direct"
 about: "Pool the local drives of four servers with Storage Spaces Direct, run a highly available VM without a SAN, and find and replace a failed drive."
 language: en
@@ -187,8 +187,8 @@ checks:
         - { id: hv04, text: HV04 }
       tries: 2
     truth: "broken == 'HV01' ? 'hv01' : broken == 'HV02' ? 'hv02' : broken == 'HV03' ? 'hv03' : 'hv04'"
-    pass: "The drive {{broken}}-{{slot}} has failed."
-    fail: "You answered “{{answer}}”. Look for the drive that is not Healthy. Its name starts with the name of its server."
+    pass: "The drive in slot {{slot}} of {{broken}} has failed."
+    fail: "You answered “{{answer}}”. Read the Location in Get-HealthFault."
     why: "The VMs keep running when a drive fails, so only the health status shows that it must be replaced."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-states
 
@@ -221,7 +221,7 @@ hints:
   prove:
     - { after: { minutes: 6 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the server name. After the failover, run `Repair-Fault -PowerLoss` to restore power." }
   drive:
-    - { after: { minutes: 3 }, cost: 2, text: "`Get-HealthFault -CimSession CLU1` names the drive. Run `Repair-Fault -Drive` with that name." }
+    - { after: { minutes: 3 }, cost: 2, text: "`Get-HealthFault -CimSession CLU1` gives the serial number of the drive. Run `Repair-Fault -Drive` with it." }
 
 equallyValid:
   - { step: volume, choice: New-Volume -Size, why: "The task sets a minimum size." }
@@ -230,4 +230,4 @@ healthExceptions:
   - { fact: host-online, of: any, atMost: 1, until: whole }
   - { fact: drive, of: '{{broken}}-{{slot}}', until: replaced }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: old-cpu-new-cpu-other-vendor
-revision: 9
+revision: 10
 title: Live migration and processor compatibility mode
 about: "Move VMs between hosts with different processor generations and manufacturers. Learn when processor compatibility mode is required and what its limits are."
 language: en
@@ -413,7 +413,7 @@ guards:
 
 hints:
   newer:
-    - { after: { minutes: 4 }, cost: 2, text: "`Compare-VM -Name {{who.app}} -ComputerName (Get-ClusterGroup {{who.app}}).OwnerNode -DestinationHost HV03` shows whether the VM can move." }
+    - { after: { minutes: 4 }, cost: 2, text: "`Compare-VM -Name {{who.app}} -ComputerName (Get-ClusterGroup {{who.app}} -Cluster CLU1).OwnerNode -DestinationHost HV03` shows whether the VM can move." }
   try-older:
     - { after: { minutes: 4 }, cost: 2, text: "Start the live migration, and then read the console and the newest events." }
   older:
@@ -427,7 +427,7 @@ hints:
   crash:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss HV02`, and watch CRM01 for at least five minutes. Then run `Repair-Fault -PowerLoss HV02`." }
   joins:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Add-ClusterNode -Name HV05`. Recall when a guest detects its processor features." }
+    - { after: { minutes: 4 }, cost: 2, text: "Run `Add-ClusterNode -Name HV05 -Cluster CLU1`. Recall when a guest detects its processor features." }
   drain:
     - { after: { minutes: 4 }, cost: 2, text: "Shut down the VMs that cannot live migrate. Drain the node, and then start them again." }
 
@@ -441,4 +441,4 @@ healthExceptions:
   - { fact: node-active, of: HV03 }
   - { fact: vm-live-migration, of: '{{who.file}}' }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: on-call
-revision: 8
+revision: 9
 title: Troubleshoot a failover cluster from event logs
 about: "You are on call. Diagnose a failed node drain or a slow VM in a failover cluster by using only PowerShell and the event logs. There are ten possible causes."
 language: en
@@ -198,11 +198,11 @@ guards:
 hints:
   call:
     - { after: { minutes: 4 }, cost: 3, text: "`Get-WinEvent -ComputerName HV02 -FilterHashtable @{ LogName = 'System', 'Microsoft-Windows-*'; Level = 1, 2, 3 }` shows the errors and warnings on HV02. If there are none, check the state of the storage." }
-    - { after: { minutes: 8 }, cost: 4, text: "`certutil -error` explains the error code in an event. `Get-ClusterSharedVolumeState` shows how each node accesses a volume." }
+    - { after: { minutes: 8 }, cost: 4, text: "`certutil -error` explains the error code in an event. `Get-ClusterSharedVolumeState -Cluster CLU1` shows how each node accesses a volume." }
 
 healthExceptions:
   - { fact: node-active, of: HV02 }
   - { fact: vm-online, of: [LOAD01, LOAD02] }
   - { fact: vm-anti-affinity, of: [SQL01, SQL02, SQL03] }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: one-host-too-many
-revision: 8
+revision: 9
 title: "Plan N+1 memory capacity for failover"
 about: "Calculate whether a cluster has enough memory to fail over every VM (N+1). Then use VM priorities to recover from a host failure when it does not."
 language: en
@@ -213,7 +213,7 @@ hints:
     - { after: { minutes: 6 }, cost: 3, text: "TEST01 and BUILD01 run on {{plan.webs}}. Shut them down with `Stop-VM`. The cluster then starts SQL01 automatically." }
   order:
     - { after: { minutes: 3 }, cost: 2, text: "`Move-ClusterVirtualMachineRole` also moves a VM that is off. `Start-VM` starts it." }
-    - { after: { minutes: 6 }, cost: 2, text: "`Get-VM -ComputerName (Get-ClusterNode).Name | Where-Object State -eq Off` lists the VMs that are still off." }
+    - { after: { minutes: 6 }, cost: 2, text: "`Get-VM -ComputerName (Get-ClusterNode -Cluster CLU1).Name | Where-Object State -eq Off` lists the VMs that are still off." }
 
 equallyValid:
   - { step: order, choice: Move-ClusterVirtualMachineRole -MigrationType, why: "Only SQL01 must move without an interruption." }
@@ -222,4 +222,4 @@ healthExceptions:
   - { fact: vm-online, of: [BUILD01, TEST01], until: all-run }
   - { fact: host-online, of: '{{plan.lost}}', until: returned }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-a-host-without-downtime
-revision: 8
+revision: 9
 title: "Patch a host using live migration and drain"
 about: "Drain a cluster node with live migration, patch it and fail its roles back. Then use the event log to find out why another drain fails."
 language: en
@@ -243,18 +243,18 @@ hints:
     - { after: { minutes: 3 }, cost: 2, text: "Run `Move-ClusterVirtualMachineRole` with the VM as `-Name` and the destination node as `-Node`." }
   patch:
     - { after: { minutes: 3 }, cost: 2, text: "`Suspend-ClusterNode -Drain` pauses a node and moves its roles to other nodes." }
-    - { after: { minutes: 6 }, cost: 2, text: "`Get-ClusterNode {{plan.patched}} | Format-List *` shows the DrainStatus. Run `Install-HostUpdate` when it is Completed." }
+    - { after: { minutes: 6 }, cost: 2, text: "`Get-ClusterNode {{plan.patched}} -Cluster CLU1 | Format-List *` shows the DrainStatus. Run `Install-HostUpdate` when it is Completed." }
   home:
-    - { after: { minutes: 3 }, cost: 2, text: "If `Get-ClusterNode {{plan.patched}}` shows Paused, resume the node. If it shows Up, live migrate the VMs that have not returned." }
-    - { after: { tries: 2 }, cost: 3, text: "`Resume-ClusterNode -Failback Immediate` fails back the drained roles. Move SQL01 manually." }
+    - { after: { minutes: 3 }, cost: 2, text: "If `Get-ClusterNode {{plan.patched}} -Cluster CLU1` shows Paused, resume the node. If it shows Up, live migrate the VMs that have not returned." }
+    - { after: { tries: 2 }, cost: 3, text: "`Resume-ClusterNode … -Failback Immediate` fails back the drained roles. Move SQL01 manually." }
   blocked:
     - { after: { minutes: 3 }, cost: 2, text: "After the drain has failed, run `Get-WinEvent -ComputerName {{plan.third}} -LogName System -MaxEvents 10 | Format-List Id, Message`." }
   repair:
-    - { after: { minutes: 3 }, cost: 2, text: "`Get-VMDvdDrive` shows the file in a VM's DVD drive, and `Set-VMDvdDrive -Path $null` ejects it. Then drain the node again." }
+    - { after: { minutes: 3 }, cost: 2, text: "`Get-VMDvdDrive` shows the file in a VM's DVD drive, and `Set-VMDvdDrive … -Path $null` ejects it. Then drain the node again." }
 
 healthExceptions:
   - { fact: host-online, of: '{{plan.patched}}', until: in-service }
   - { fact: node-active, of: '{{plan.patched}}', until: in-service }
   - { fact: node-active, of: '{{plan.third}}', until: third-back }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-the-whole-cluster
-revision: 7
+revision: 8
 title: "Patch a cluster with Cluster-Aware Updating"
 about: "Update all nodes with Cluster-Aware Updating (CAU). See how VM priority affects a drain, and how an updating run handles a failed update."
 language: en
@@ -263,10 +263,10 @@ guards:
 
 hints:
   run:
-    - { after: { minutes: 3 }, cost: 2, text: "`Get-ClusterGroup | Sort-Object OwnerNode` shows how many roles each node owns." }
+    - { after: { minutes: 3 }, cost: 2, text: "`Get-ClusterGroup -Cluster CLU1 | Sort-Object OwnerNode` shows how many roles each node owns." }
     - { after: { minutes: 5 }, cost: 2, text: "`Invoke-CauRun` starts an updating run, and `Get-CauRun` shows its progress. **Skip wait** advances the clock." }
   low:
-    - { after: { minutes: 3 }, cost: 2, text: "`(Get-ClusterGroup MON01).Priority = 2000` sets Medium priority. Then drain the node, and resume it with `-Failback Immediate`." }
+    - { after: { minutes: 3 }, cost: 2, text: "`(Get-ClusterGroup MON01 -Cluster CLU1).Priority = 2000` sets Medium priority. Then drain the node, and resume it with `-Failback Immediate`." }
   strict:
     - { after: { minutes: 3 }, cost: 2, text: "The initial attempt is not a retry. MaxFailedNodes is the number of nodes that can fail without stopping the run." }
   lenient:
@@ -283,4 +283,4 @@ equallyValid:
 healthExceptions:
   - { fact: node-active, of: '{{plan.two}}', until: back-in-service }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-with-s2d
-revision: 8
+revision: 9
 title: "Patch a Storage Spaces Direct cluster"
 about: "Patch Storage Spaces Direct nodes with storage maintenance mode and Cluster-Aware Updating. See what happens to a volume if you do not wait for resynchronization."
 language: en
@@ -224,10 +224,10 @@ guards:
 
 hints:
   patch:
-    - { after: { minutes: 4 }, cost: 2, text: "First run `Suspend-ClusterNode -Name {{plan.one}} -Drain`. Then pipe the server's storage fault domain to `Enable-StorageMaintenanceMode`." }
+    - { after: { minutes: 4 }, cost: 2, text: "First run `Suspend-ClusterNode -Name {{plan.one}} -Drain -Cluster CLU1`. Then pipe the server's storage fault domain to `Enable-StorageMaintenanceMode`." }
     - { after: { minutes: 6 }, cost: 2, text: "`Install-HostUpdate {{plan.one}}` installs the update and restarts the server." }
   return:
-    - { after: { minutes: 5 }, cost: 2, text: "Run `Disable-StorageMaintenanceMode`, then `Resume-ClusterNode`. `Get-StorageJob` shows the resynchronization progress." }
+    - { after: { minutes: 5 }, cost: 2, text: "Run `Disable-StorageMaintenanceMode`, then `Resume-ClusterNode`. `Get-StorageJob -CimSession CLU1` shows the resynchronization progress." }
   haste:
     - { after: { minutes: 8 }, cost: 2, text: "Update {{plan.two}}. As soon as it is Up again, try `Enable-StorageMaintenanceMode` for {{plan.three}}, then update {{plan.three}}." }
   rest:
@@ -241,4 +241,4 @@ healthExceptions:
   - { fact: node-active, of: '{{plan.one}}', until: in-service }
   - { fact: storage-maintenance, of: '{{plan.one}}', until: in-service }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

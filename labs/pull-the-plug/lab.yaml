@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: pull-the-plug
-revision: 9
+revision: 10
 title: "Measure and shorten an unplanned failover"
 about: "Measure VM downtime after a host loses power, then tune the cluster's resiliency period to meet an RTO of 2 minutes."
 language: en
@@ -60,7 +60,7 @@ checks:
     score: { full: 15, zero: 220 }
     pass: "You answered {{answer}} s. The downtime was {{value}} s."
     fail: "You answered {{answer}} s. The downtime was {{value}} s."
-    why: "With default settings, the cluster fails over the VMs 250 s after the power loss. VM startup time adds to that."
+    why: "With default settings, the cluster fails over the VMs 260 s after the power loss. VM startup time adds to that."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/get-cluster
     ledger: [failover.total-time]
 
@@ -79,7 +79,7 @@ checks:
     happened: { event: NodeIsolated, where: "node == victim.host && victim.vm in unmonitored" }
     pass: "The cluster marked {{seen.node}} as Isolated at {{seen.at}}, and {{seen.unmonitored}} as Unmonitored."
     fail: "The cluster has not marked {{victim.host}} as Isolated. Its state is {{nodes[victim.host].state}}."
-    why: "After 10 missed heartbeats, the cluster knows that the node is unreachable, but not whether its VMs are still running."
+    why: "After 20 missed heartbeats, the cluster knows that the node is unreachable, but not whether its VMs are still running."
     read: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/iaas-sql-failover-cluster-network-thresholds
     ledger: [heartbeat.detection, resiliency.wait]
 
@@ -103,7 +103,7 @@ checks:
     tolerance: 1
     pass: "{{value}} s: SameSubnetThreshold multiplied by SameSubnetDelay, the heartbeat interval."
     fail: "You answered {{answer}} s. Compare the time at which {{victim.host}} lost power with the time of event 1673."
-    why: "By default, SameSubnetDelay is 1000 ms and SameSubnetThreshold is 10. A single missed heartbeat has no effect."
+    why: "By default, SameSubnetDelay is 1000 ms and SameSubnetThreshold is 20. A single missed heartbeat has no effect."
     read: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/iaas-sql-failover-cluster-network-thresholds
     ledger: [heartbeat.detection]
 
@@ -225,7 +225,7 @@ checks:
     score: { full: 120s, zero: 250s }
     pass: "{{victim.vm}} was down for {{value}} s."
     fail: "{{victim.vm}} was down for {{value}} s. The RTO is 120 s."
-    why: "The resiliency period accounts for 240 of the first 250 s. You must shorten it to meet an RTO of 2 minutes."
+    why: "The resiliency period accounts for 240 of the first 260 s. You must shorten it to meet an RTO of 2 minutes."
     read: https://learn.microsoft.com/windows-server/storage/storage-replica/stretch-cluster-replication-using-shared-storage
     ledger: [heartbeat.detection, resiliency.wait]
 
@@ -263,8 +263,8 @@ checks:
         - { id: live, text: "They are live migrated to other nodes" }
         - { id: restart, text: "They are restarted on other nodes" }
       tries: 2
-    truth: "gap.length < 10 + gap.period ? 'paused' : 'restart'"
-    pass: "The cluster marks the node as Down after {{10 + gap.period}} s. The fault lasts {{gap.length}} s."
+    truth: "gap.length < 20 + gap.period ? 'paused' : 'restart'"
+    pass: "The cluster marks the node as Down after {{20 + gap.period}} s. The fault lasts {{gap.length}} s."
     fail: "You answered “{{answer}}”. Compare the length of the fault with the parts of the outage that you measured."
     why: "An isolated node loses access to its Cluster Shared Volumes, so its VMs are paused. They fail over only when the node is declared Down."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/get-cluster
@@ -317,8 +317,8 @@ hints:
   parts:
     - { after: { tries: 2 }, cost: 2, text: "Each event has a TimeCreated. The three phases end when {{victim.host}} is Isolated, when it is Down, and when {{victim.vm}} is online." }
   change:
-    - { after: { minutes: 3 }, cost: 2, text: "`Get-Cluster | Format-List *` shows the cluster properties. Find the one whose value matches the longest phase." }
-    - { after: { minutes: 5 }, cost: 3, text: "Set a cluster property like this: `(Get-Cluster).ResiliencyDefaultPeriod = 30`." }
+    - { after: { minutes: 3 }, cost: 2, text: "`Get-Cluster -Name CLU1 | Format-List *` shows the cluster properties. Find the one whose value matches the longest phase." }
+    - { after: { minutes: 5 }, cost: 3, text: "Set a cluster property like this: `(Get-Cluster -Name CLU1).ResiliencyDefaultPeriod = 30`." }
   again:
     - { after: { minutes: 3 }, cost: 2, text: "Add up the heartbeat detection time, the new resiliency period and the VM startup time." }
   price:
@@ -332,4 +332,4 @@ healthExceptions:
   - { fact: heartbeat, of: CLU1 }
   - { fact: host-online, of: '{{victim.host}}', until: order }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

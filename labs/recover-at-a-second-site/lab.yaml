@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: recover-at-a-second-site
-revision: 1
+revision: 2
 title: Recover a VM at a second site
 about: "Replicate a VM to another site, test the replica, and fail over after a site failure. Compare the data loss and the downtime with an RPO and an RTO."
 language: en
@@ -240,4 +240,4 @@ healthExceptions:
   - { fact: replication, of: ERP01 }
   - { fact: vm-online, of: ERP01, until: recovered }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: redirected
-revision: 8
+revision: 9
 title: "CSV redirected access and storage failures"
 about: "See what happens to the VMs on a Cluster Shared Volume (CSV) when one node loses its storage path, and when the whole volume fails."
 language: en
@@ -390,9 +390,9 @@ guards:
 
 hints:
   direct:
-    - { after: { tries: 1 }, cost: 2, text: "`Get-ClusterSharedVolume` shows the coordinator node. Count the VMs on the other nodes, excluding ARC01 and ARC02." }
+    - { after: { tries: 1 }, cost: 2, text: "`Get-ClusterSharedVolume -Cluster CLU1` shows the coordinator node. Count the VMs on the other nodes, excluding ARC01 and ARC02." }
   path:
-    - { after: { minutes: 4 }, cost: 2, text: "`Get-ClusterSharedVolume` shows the coordinator node of CSV1." }
+    - { after: { minutes: 4 }, cost: 2, text: "`Get-ClusterSharedVolume -Cluster CLU1` shows the coordinator node of CSV1." }
   slow:
     - { after: { minutes: 4 }, cost: 2, text: "Heartbeats, redirected I/O and live migration share a single 1 Gbit/s network." }
   coordinator:
@@ -400,9 +400,9 @@ hints:
   lost:
     - { after: { minutes: 5 }, cost: 2, text: "Run `Invoke-Fault -Volume CSV1`. After a few minutes run `Repair-Fault -Volume CSV1`." }
   too-long:
-    - { after: { minutes: 4 }, cost: 2, text: "`Get-VM {{cut.vm}} | Format-List *Critical*` shows the timeout." }
+    - { after: { minutes: 4 }, cost: 2, text: "`Get-ClusterGroup {{cut.vm}} -Cluster CLU1 | Get-VM | Format-List *Critical*` shows the timeout." }
   without:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Move-ClusterGroup -Name ARC01 -Node {{cut.node}}`, and wait until the move has completed." }
+    - { after: { minutes: 4 }, cost: 2, text: "Run `Move-ClusterGroup -Name ARC01 -Node {{cut.node}} -Cluster CLU1`, and wait until the move has completed." }
   race:
     - { after: { minutes: 4 }, cost: 2, text: "Compare the two volumes. How many nodes can access each of them at the same time?" }
   order:
@@ -414,4 +414,4 @@ healthExceptions:
   - { fact: host-storage, of: '{{lead.node}}', until: in-order }
   - { fact: volume, of: CSV1, until: cold }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

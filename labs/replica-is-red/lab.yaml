@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: replica-is-red
-revision: 10
+revision: 11
 title: Troubleshoot Hyper-V Replica health
 about: "Four VMs report Critical replication health in Hyper-V Replica, each for a different reason. Diagnose each cause and resume replication."
 language: en
@@ -214,4 +214,4 @@ healthExceptions:
   - { fact: replication-encryption, of: '{{who.certificate}}' }
   - { fact: certificate, of: HV11 }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: set-up-hyper-v-replica
-revision: 5
+revision: 6
 title: Set up Hyper-V Replica
 about: "Prepare a failover cluster as a Replica server with a Replica Broker and firewall rules. Then replicate a VM to meet an RPO, and run a test failover."
 language: en
@@ -173,7 +173,7 @@ hints:
   plan:
     - { after: { minutes: 3 }, cost: 2, text: "One byte is 8 bits, so 1 GB is about 8,600 Mbit." }
   broker:
-    - { after: { minutes: 3 }, cost: 2, text: "Select **Cluster…** > **Configure Replica Broker**. In PowerShell, run `Add-ClusterGroup -GroupType VMReplicaBroker`, add its resources and their dependencies, and start it." }
+    - { after: { minutes: 3 }, cost: 2, text: "Select **Cluster…** > **Configure Replica Broker**. In PowerShell, run `Add-ClusterGroup … -GroupType VMReplicaBroker`, add its resources and their dependencies, and start it." }
   server:
     - { after: { minutes: 4 }, cost: 2, text: "Use **Replication Settings** on the broker role, and **Replication** > **Firewall Rules** on each node. Or run `Set-VMReplicationServer` and `New-VMReplicationAuthorizationEntry` on one node, and `Enable-NetFirewallRule` on both. `Get-NetFirewallRule -CimSession HV11, HV12` lists the rules." }
   replicate:
@@ -191,4 +191,4 @@ equallyValid:
 healthExceptions:
   - { fact: test-failover, of: ERP01, until: test-removed }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

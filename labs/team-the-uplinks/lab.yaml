@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: team-the-uplinks
-revision: 5
+revision: 6
 title: "Protect VMs against a network adapter failure"
 about: "Fail the only uplink of a virtual switch, see what a protected network does, and repeat the failure with a Switch Embedded Teaming (SET) team."
 language: en
@@ -225,4 +225,4 @@ equallyValid:
 healthExceptions:
   - { fact: host-network, of: HV01, until: repaired }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-site-is-gone
-revision: 7
+revision: 8
 title: Unplanned failover with Hyper-V Replica
 about: "Enable Hyper-V Replica, run an unplanned failover after a site failure, and fail back with a planned failover. Relate the data loss and downtime to RPO and RTO."
 language: en
@@ -187,4 +187,4 @@ healthExceptions:
   - { fact: vm-single-copy, of: '{{plan.vm}}', until: reversed }
   - { fact: host-online, of: HV01, until: reversed }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-slow-drive
-revision: 9
+revision: 10
 title: "Retire a slow drive in Storage Spaces Direct"
 about: "A database is slow, although nothing has failed. Find the Storage Spaces Direct drive with abnormal latency, retire it and remove it from the pool."
 language: en
@@ -55,8 +55,8 @@ checks:
         - { id: hv04, text: HV04 }
       tries: 2
     truth: "slow.host == 'HV01' ? 'hv01' : slow.host == 'HV02' ? 'hv02' : slow.host == 'HV03' ? 'hv03' : 'hv04'"
-    pass: "{{slow.drive}} has the status Abnormal Latency."
-    fail: "You answered “{{answer}}”. Compare the status of the drives in Get-PhysicalDisk."
+    pass: "One drive of {{slow.host}} has the status Abnormal Latency."
+    fail: "You answered “{{answer}}”. Read the Location in Get-HealthFault."
     why: "A slow drive has not failed, so the pool keeps using it and reports its health as Warning."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-states
 
@@ -141,6 +141,7 @@ checks:
   - id: removed
     step: out
     points: 10
+    needs: [retired]
     now: "!(slow.drive in pool.drives)"
     pass: "{{slow.drive}} is no longer part of the pool."
     fail: "{{slow.drive}} is one of the {{pool.drives.size()}} drives in the pool."
@@ -198,16 +199,16 @@ guards:
 
 hints:
   find:
-    - { after: { minutes: 4 }, cost: 2, text: "`Get-PhysicalDisk | Where-Object HealthStatus -ne Healthy` lists the drives that need attention." }
+    - { after: { minutes: 4 }, cost: 2, text: "`Get-HealthFault -CimSession CLU1` gives the location of each drive that needs attention." }
   retire:
-    - { after: { minutes: 4 }, cost: 2, text: "`FootprintOnPool` in `Get-VirtualDisk` is the total space that a volume uses across all drives." }
-    - { after: { minutes: 6 }, cost: 2, text: "`Set-PhysicalDisk {{slow.drive}} -Usage Retired` retires the drive. `Get-StorageJob` shows the progress." }
+    - { after: { minutes: 4 }, cost: 2, text: "`FootprintOnPool` in `Get-VirtualDisk -CimSession CLU1` is the total space that a volume uses across all drives." }
+    - { after: { minutes: 6 }, cost: 2, text: "`Get-PhysicalDisk -CimSession CLU1 | Where-Object OperationalStatus -eq 'Abnormal Latency' | Set-PhysicalDisk -Usage Retired` retires the drive. `Get-StorageJob -CimSession CLU1` shows the progress." }
   out:
-    - { after: { minutes: 4 }, cost: 2, text: "`Remove-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk {{slow.drive}}) -StoragePoolFriendlyName 'S2D on CLU1'` removes the drive from the pool." }
+    - { after: { minutes: 4 }, cost: 2, text: "`Remove-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk -Usage Retired -CimSession CLU1) -StoragePoolFriendlyName 'S2D on CLU1' -CimSession CLU1` removes the drive from the pool." }
   haste:
     - { after: { minutes: 5 }, cost: 2, text: "`Invoke-Fault -Drive {{slow.next}} -Condition Pulled` simulates pulling the drive. Then select **Skip wait** until all volumes are OK again." }
 
 healthExceptions:
   - { fact: drive, of: ['{{slow.drive}}', '{{slow.next}}'] }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-split-that-was-not
-revision: 8
+revision: 9
 title: Quorum and split-brain in a stretch cluster
 about: "Test WAN link and site failures in a two-site stretch cluster. Set a preferred site, place the quorum witness, and recover with forced quorum."
 language: en
@@ -392,15 +392,15 @@ guards:
 hints:
   line:
     - { after: { minutes: 4 }, cost: 2, text: "Add up DynamicWeight for each site, and compare each sum with the total." }
-    - { after: { minutes: 6 }, cost: 2, text: "`Invoke-Fault -SiteLink Turin` disconnects the WAN link. Wait 30 seconds, and then run `Get-ClusterNode`." }
+    - { after: { minutes: 6 }, cost: 2, text: "`Invoke-Fault -SiteLink Turin` disconnects the WAN link. Wait 30 seconds, and then run `Get-ClusterNode -Cluster CLU1`." }
   prefer:
-    - { after: { minutes: 6 }, cost: 2, text: "Use `Repair-Fault -Partition CLU1`, then `(Get-Cluster).PreferredSite = '{{town.main}}'`. Then disconnect the WAN link again." }
+    - { after: { minutes: 6 }, cost: 2, text: "Use `Repair-Fault -Partition CLU1`, then `(Get-Cluster -Name CLU1).PreferredSite = '{{town.main}}'`. Then disconnect the WAN link again." }
   third-place:
     - { after: { minutes: 6 }, cost: 2, text: "Repair the WAN link and configure the share in {{third.place}} with `Set-ClusterQuorum -FileShareWitness`. Then use `Invoke-Fault -Site {{town.main}}`." }
   flood:
     - { after: { minutes: 6 }, cost: 2, text: "Wait until all four nodes are Up. Then move the witness to `\\\\FS1\\Witness`. Inject all three faults with one command. If you used several commands, repair everything and start again." }
   force:
-    - { after: { minutes: 4 }, cost: 2, text: "Use `Start-ClusterNode {{town.c}} -ForceQuorum`. Then use `(Get-ClusterNode {{town.a}}).NodeWeight = 0`, and the same for {{town.b}}. Then move the witness to {{third.place}}." }
+    - { after: { minutes: 4 }, cost: 2, text: "Use `Start-ClusterNode {{town.c}} -ForceQuorum -Cluster {{town.c}}`. Then use `(Get-ClusterNode {{town.a}} -Cluster CLU1).NodeWeight = 0`, and the same for {{town.b}}. Then move the witness to {{third.place}}." }
     - { after: { minutes: 8 }, cost: 2, text: "If the cluster started without -ForceQuorum, you repaired part of {{town.main}} too early. Simulate the site failure again." }
   back:
     - { after: { minutes: 6 }, cost: 2, text: "Use `Repair-Fault -Name {{town.a}},{{town.b}}` and wait until both are Joining. Then use `Start-ClusterNode` with `-PreventQuorum` for each. Repair the WAN link after that, and set NodeWeight to 1 on both nodes." }
@@ -417,4 +417,4 @@ healthExceptions:
   - { fact: cluster-network, of: CLU1, until: whole }
   - { fact: witness, of: CLU1, until: stands-alone }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

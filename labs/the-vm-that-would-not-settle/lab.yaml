@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-vm-that-would-not-settle
-revision: 7
+revision: 8
 title: Tune live migration for a busy VM
 about: "Live migrate a VM that modifies memory faster than the network can copy it. Compare compression, SMB with RDMA, network order and quick migration."
 language: en
@@ -332,4 +332,4 @@ healthExceptions:
   - { fact: node-active, of: HV01 }
   - { fact: network, of: 'Storage network' }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: three-failures-three-answers
-revision: 7
+revision: 8
 title: Compare live migration, failover and Hyper-V Replica
 about: "Take one VM through host maintenance, a host failure and a site failure. Compare the downtime and data loss with live migration, failover clustering and Hyper-V Replica."
 language: en
@@ -86,9 +86,9 @@ checks:
     answer: { kind: number, unit: s, ask: "The host of SHOP01 loses power. SHOP01 takes {{boot}} s to boot. After how many seconds is it back online?", lockBefore: { event: HostPowerLost, where: "'SHOP01' in vms" } }
     truth: "rto('SHOP01')"
     score: { full: 15, zero: 220 }
-    pass: "{{int(value + 0.5)}} s: the cluster waits for 250 s, then SHOP01 boots."
-    fail: "You answered {{answer}} s. It took {{int(value + 0.5)}} s: the cluster waits for 250 s, then SHOP01 boots."
-    why: "The cluster detects the failure after 10 s. It then waits for the 240 s resiliency period, in case the host has only lost network connectivity."
+    pass: "{{int(value + 0.5)}} s: the cluster waits for 260 s, then SHOP01 boots."
+    fail: "You answered {{answer}} s. It took {{int(value + 0.5)}} s: the cluster waits for 260 s, then SHOP01 boots."
+    why: "The cluster detects the failure after 20 s. It then waits for the 240 s resiliency period, in case the host has only lost network connectivity."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/get-cluster
     ledger: [failover.total-time]
 
@@ -241,4 +241,4 @@ healthExceptions:
   - { fact: host-online, of: [HV01, HV02, HV03] }
   - { fact: node-active, of: '{{home.shop}}', until: updated }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-node-branch
-revision: 8
+revision: 9
 title: Nested resiliency on a two-node cluster
 about: "Add a quorum witness to a two-node Storage Spaces Direct cluster, create a volume with nested resiliency, and test a drive failure in each server."
 language: en
@@ -177,7 +177,7 @@ guards:
 
 hints:
   witness:
-    - { after: { minutes: 3 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\ROUTER\\Witness' -Credential (Get-Credential witness)` configures a file share witness." }
+    - { after: { minutes: 3 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\ROUTER\\Witness' -Credential (Get-Credential witness) -Cluster BRANCH` configures a file share witness." }
   volume:
     - { after: { minutes: 5 }, cost: 2, text: "Run `New-StorageTier` with four data copies, and then run `New-Volume` with `-StorageTierFriendlyNames` and `-StorageTierSizes`." }
   move:
@@ -197,4 +197,4 @@ healthExceptions:
   - { fact: volume, of: Files, until: whole }
   - { fact: drive, of: any, atMost: 2, until: whole }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

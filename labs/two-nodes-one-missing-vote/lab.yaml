@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-nodes-one-missing-vote
-revision: 11
+revision: 12
 title: "Configure a quorum witness for two nodes"
 about: "See how a two-node cluster without a witness can lose quorum when one node fails. Then add a disk, file share or cloud witness and test it."
 language: en
@@ -248,10 +248,10 @@ hints:
   votes:
     - { after: { tries: 2 }, cost: 1, text: "`NodeWeight` is 1 for both nodes. The `DynamicWeight` column shows which votes count toward quorum." }
   toss:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the name of the node whose DynamicWeight is 1. Wait 10 seconds." }
+    - { after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the name of the node whose DynamicWeight is 1. Wait 20 seconds." }
     - { after: { minutes: 8 }, cost: 2, text: "`Repair-Fault` restores power to a host. The host takes 4 minutes to start. The cluster then forms again and starts the VMs." }
   third-vote:
-    - { after: { minutes: 5 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\{{third.server}}\\Witness'` sets a file share witness. `-DiskWitness` and `-CloudWitness` set the other types." }
+    - { after: { minutes: 5 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\{{third.server}}\\Witness' -Cluster CLU1` sets a file share witness. `-DiskWitness` and `-CloudWitness` set the other types." }
   either:
     - { after: { minutes: 5 }, cost: 2, text: "Cut power to one host and wait until its VMs are online on the other. Restore power and wait until the node is Up. Then repeat with the other host." }
 
@@ -261,4 +261,4 @@ equallyValid:
 healthExceptions:
   - { fact: host-online, of: [HV01, HV02], until: whole }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8, 0.6] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: who-pulls-the-trigger
-revision: 7
+revision: 8
 title: Automated failover risks with Hyper-V Replica
 about: "Script a Hyper-V Replica failover and test it against a WAN link failure. Recover from the result, and decide when an unplanned failover is justified."
 language: en
@@ -166,4 +166,4 @@ healthExceptions:
   - { fact: host-online, of: HV01 }
   - { fact: site-link, of: Lyon-Turin, until: single }
 
-scoring: { rules: 6, pass: 60, exam: [1.0, 0.8] }
+scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

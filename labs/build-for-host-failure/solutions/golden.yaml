@@ -1,10 +1,10 @@
 - New-VMSwitch Office -ComputerName HV01, HV02 -NetAdapterName NIC1, NIC2 -EnableEmbeddedTeaming $true
 - New-Cluster -Name BRANCH -Node HV01, HV02 -StaticAddress 10.0.0.50 -NoStorage
-- Set-ClusterQuorum -FileShareWitness \\ROUTER\Witness
-- (Get-Cluster).ResiliencyDefaultPeriod = 0
-- Enable-ClusterStorageSpacesDirect
+- Set-ClusterQuorum -FileShareWitness \\ROUTER\Witness -Cluster BRANCH
+- (Get-Cluster -Name BRANCH).ResiliencyDefaultPeriod = 0
+- Enable-ClusterStorageSpacesDirect -CimSession BRANCH
 - settle
-- New-Volume -StoragePoolFriendlyName S2D* -FriendlyName VMs -FileSystem CSVFS_ReFS -Size 1TB
+- New-Volume -StoragePoolFriendlyName S2D* -FriendlyName VMs -FileSystem CSVFS_ReFS -Size 1TB -CimSession BRANCH
 - New-VM APP01 -ComputerName HV01 -Generation 2 -MemoryStartupBytes {{vmMemory}}GB -Path C:\ClusterStorage\VMs -NewVHDPath C:\ClusterStorage\VMs\APP01.vhdx -NewVHDSizeBytes {{vmDisk}}GB -SwitchName Office
 - New-VM APP02 -ComputerName HV02 -Generation 2 -MemoryStartupBytes {{vmMemory}}GB -Path C:\ClusterStorage\VMs -NewVHDPath C:\ClusterStorage\VMs\APP02.vhdx -NewVHDSizeBytes {{vmDisk}}GB -SwitchName Office
 - Get-VM -ComputerName HV01, HV02 | Set-VMProcessor -Count {{vmProcessors}}

@@ -2,7 +2,7 @@
 - Test-Cluster -Node HV01,HV02,HV03,HV04
 - answer: { one-network: "{{plan.adapter == 'HV01' ? 'hv01' : plan.adapter == 'HV02' ? 'hv02' : plan.adapter == 'HV03' ? 'hv03' : 'hv04'}}" }
 - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
-- Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget
+- Connect-IscsiTarget -NodeAddress iqn.2012-09.com.contoso:SAN1 -IsPersistent $true -CimSession {{plan.disk}}
 - New-Cluster -Name CLU1 -Node HV01,HV02 -NoStorage
 - Add-ClusterNode -Name HV03,HV04
 - Get-ClusterAvailableDisk | Add-ClusterDisk
@@ -12,7 +12,7 @@
 - settle
 - Add-ClusterVirtualMachineRole -VMName APP01
 - (Get-ClusterGroup APP01).Priority = 3000
-- answer: { seconds: "{{250 + boot}}" }
+- answer: { seconds: "{{260 + boot}}" }
 - "Invoke-Fault -PowerLoss {{vms['APP01'].owner}}"
 - settle
 - answer: { event: removed }

@@ -1,15 +1,15 @@
 - answer: { one-network: "{{plan.adapter == 'HV01' ? 'hv01' : plan.adapter == 'HV02' ? 'hv02' : plan.adapter == 'HV03' ? 'hv03' : 'hv04'}}" }
 - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
-- Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget
+- Connect-IscsiTarget -NodeAddress iqn.2012-09.com.contoso:SAN1 -IsPersistent $true -CimSession {{plan.disk}}
 - New-Cluster -Name CLU1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
-- Get-ClusterAvailableDisk | Add-ClusterDisk
-- Add-ClusterSharedVolume -Name '{{lun.large}}'
-- if (Get-ClusterSharedVolume) { Set-ClusterQuorum -DiskWitness '{{lun.small}}' } else { Set-ClusterQuorum -CloudWitness -AccountName clu1witness -AccessKey 'example-key' }
+- Get-ClusterAvailableDisk -Cluster CLU1 | Add-ClusterDisk
+- Add-ClusterSharedVolume -Name '{{lun.large}}' -Cluster CLU1
+- if (Get-ClusterSharedVolume -Cluster CLU1) { Set-ClusterQuorum -Cluster CLU1 -DiskWitness '{{lun.small}}' } else { Set-ClusterQuorum -Cluster CLU1 -CloudWitness -AccountName clu1witness -AccessKey 'example-key' }
 - Move-VMStorage -VMName APP01 -ComputerName {{plan.home}} -DestinationStoragePath C:\ClusterStorage\Volume1
 - settle
-- Add-ClusterVirtualMachineRole -VMName APP01
-- (Get-ClusterGroup APP01).Priority = 3000
-- answer: { seconds: "{{250 + boot}}" }
+- Add-ClusterVirtualMachineRole -VMName APP01 -Cluster CLU1
+- (Get-ClusterGroup APP01 -Cluster CLU1).Priority = 3000
+- answer: { seconds: "{{260 + boot}}" }
 - "Invoke-Fault -PowerLoss {{vms['APP01'].owner}}"
 - settle
 - answer: { event: removed }

@@ -4,7 +4,7 @@ script:
   - Test-Cluster -Node HV01,HV02,HV03,HV04
   - answer: { one-network: "{{plan.adapter == 'HV01' ? 'hv01' : plan.adapter == 'HV02' ? 'hv02' : plan.adapter == 'HV03' ? 'hv03' : 'hv04'}}" }
   - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
-  - Get-IscsiTarget -CimSession {{plan.disk}} | Connect-IscsiTarget
+  - Connect-IscsiTarget -NodeAddress iqn.2012-09.com.contoso:SAN1 -IsPersistent $true -CimSession {{plan.disk}}
   - New-Cluster -Name CLU1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
   - Get-ClusterAvailableDisk | Add-ClusterDisk
   - Add-ClusterSharedVolume -Name '{{lun.large}}'

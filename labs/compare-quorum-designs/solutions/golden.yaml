@@ -6,7 +6,7 @@
 - answer: { detection: 20 }
 - Repair-Fault -PowerLoss HV01, HV02
 - settle
-- Set-ClusterQuorum -CloudWitness -AccountName clu1witness -AccessKey 'example-key'
+- Set-ClusterQuorum -CloudWitness -AccountName clu1witness -AccessKey 'example-key' -Cluster CLU1
 - Invoke-Fault -Site Lyon
 - settle
 - answer: { other-site: runs }

@@ -4,18 +4,18 @@
 - answer: { choose-maintenance: live-migration }
 - answer: { choose-storage: s2d }
 - New-Cluster -Name LYON1 -Node HV01, HV02 -StaticAddress 10.0.0.50 -NoStorage
-- Set-ClusterQuorum -FileShareWitness \\FS1\Spare
-- Enable-ClusterStorageSpacesDirect
+- Set-ClusterQuorum -FileShareWitness \\FS1\Spare -Cluster LYON1
+- Enable-ClusterStorageSpacesDirect -CimSession LYON1
 - settle
-- New-Volume -StoragePoolFriendlyName S2D* -FriendlyName VMs -FileSystem CSVFS_ReFS -Size 1TB
+- New-Volume -StoragePoolFriendlyName S2D* -FriendlyName VMs -FileSystem CSVFS_ReFS -Size 1TB -CimSession LYON1
 - Move-VMStorage -VMName ORDERS -ComputerName HV01 -DestinationStoragePath C:\ClusterStorage\VMs\ORDERS
 - Move-VMStorage -VMName PORTAL -ComputerName HV02 -DestinationStoragePath C:\ClusterStorage\VMs\PORTAL
 - settle
 - Stop-VM -Name PORTAL -ComputerName HV02
 - Set-VMProcessor -VMName PORTAL -ComputerName HV02 -CompatibilityForMigrationEnabled $true
 - Start-VM -Name PORTAL -ComputerName HV02
-- Add-ClusterVirtualMachineRole -VMName ORDERS
-- Add-ClusterVirtualMachineRole -VMName PORTAL
+- Add-ClusterVirtualMachineRole -VMName ORDERS -Cluster LYON1
+- Add-ClusterVirtualMachineRole -VMName PORTAL -Cluster LYON1
 - Set-VMReplicationServer -ComputerName HV03 -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $false
 - New-VMReplicationAuthorizationEntry -ComputerName HV03 -AllowedPrimaryServer HV11.contoso.com -ReplicaStorageLocation D:\Replicas -TrustGroup Turin
 - Enable-NetFirewallRule -CimSession HV03 -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'

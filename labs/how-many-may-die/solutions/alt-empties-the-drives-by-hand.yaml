@@ -26,9 +26,9 @@
 - +1m
 - "Repair-Fault -PowerLoss HV04,{{plan.first}},{{plan.second}}"
 - settle
-- Get-PhysicalDisk HV04-* | Set-PhysicalDisk -Usage Retired
+- Get-StorageNode -Name HV04* | Get-PhysicalDisk -PhysicallyConnected | Set-PhysicalDisk -Usage Retired
 - settle
-- Get-PhysicalDisk HV04-* | Remove-PhysicalDisk
+- Get-StorageNode -Name HV04* | Get-PhysicalDisk -PhysicallyConnected | Remove-PhysicalDisk
 - Remove-ClusterNode HV04 -Force
 - settle
 - answer: { needed-now: "{{(3 * bays + 1) / 2 + 1}}" }

@@ -25,7 +25,7 @@
 - +1m
 - "Repair-Fault -PowerLoss HV04,{{plan.first}},{{plan.second}}"
 - settle
-- Remove-ClusterNode HV04 -CleanUpDisks -Force
+- Remove-ClusterNode HV04 -CleanUpDisks -Force -Cluster CLU1
 - settle
 - answer: { needed-now: "{{(3 * bays + 1) / 2 + 1}}" }
 - answer: { held: "{{bays + 1}}" }

@@ -11,7 +11,7 @@ evidence:
     look: The cluster signs in to the witness share with its own computer account. Look at that account in Active Directory.
 repair:
   - Get-ADComputer {{cluster}} | Enable-ADAccount
-  - Start-ClusterResource 'Cluster Name'
+  - Start-ClusterResource 'Cluster Name' -Cluster {{cluster}}
 alternatives:
   - name: Enable it with Set-ADComputer
     script: ["Set-ADComputer {{cluster}} -Enabled $true", Start-ClusterGroup 'Cluster Group']

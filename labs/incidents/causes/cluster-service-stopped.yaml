@@ -9,11 +9,11 @@ evidence:
     shows: Stopped
     text: The Cluster service is not running on {{host}}.
     look: A node takes VMs only while it takes part in the cluster. Look at the Windows services on {{host}}.
-  - query: Get-ClusterLog -Node {{host}} | Select-String 1063
+  - query: Get-ClusterLog -Node {{host}} -Cluster {{cluster}} | Select-String 1063
     shows: The Cluster service was stopped
     text: The cluster log has event 1063, an orderly stop.
 repair:
-  - Start-ClusterNode {{host}}
+  - Start-ClusterNode {{host}} -Cluster {{cluster}}
 alternatives:
   - name: Start the service on the node
     script: ["Invoke-Command {{host}} { Start-Service ClusSvc }"]

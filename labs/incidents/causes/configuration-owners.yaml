@@ -4,12 +4,12 @@ symptom: drain-fails
 setup:
   - Set-ClusterOwnerNode -Resource 'Virtual Machine Configuration {{vm}}' -Owners {{host}}
 evidence:
-  - query: Get-ClusterOwnerNode -Resource 'Virtual Machine Configuration {{vm}}'
+  - query: Get-ClusterOwnerNode -Resource 'Virtual Machine Configuration {{vm}}' -Cluster {{cluster}}
     lacks: "{{other}}"
     text: Only {{host}} may own the configuration resource of {{vm}}, so the role cannot leave that node.
     look: A clustered role consists of several resources, and all of them must be able to move. Look at each resource of {{vm}}.
 repair:
-  - Set-ClusterOwnerNode -Resource 'Virtual Machine Configuration {{vm}}' -Owners {{nodes}}
+  - Set-ClusterOwnerNode -Resource 'Virtual Machine Configuration {{vm}}' -Owners {{nodes}} -Cluster {{cluster}}
 alternatives:
   - name: Reset all resources of the role
     script: ["Get-ClusterGroup {{vm}} | Get-ClusterResource | Set-ClusterOwnerNode -Owners {{nodes}}"]

@@ -6,25 +6,25 @@ setup:
   - Invoke-Fault -Drive {{host}}-{{slot}}
 evidence:
   - query: Get-HealthFault -CimSession {{cluster}}
-    shows: '{{host}}-{{slot}}'
-    text: The Health Service names the drive.
+    shows: '{{host}}, Slot {{slot}}'
+    text: The Health Service gives the location and the serial number of the drive.
   - query: Get-PhysicalDisk -CimSession {{cluster}} | Where-Object HealthStatus -ne Healthy
-    shows: '{{host}}-{{slot}}'
-    text: '{{host}}-{{slot}} is not healthy. No setting repairs hardware, so a technician must replace it.'
+    shows: Failed Media
+    text: 'One drive of {{host}} is not healthy. No setting repairs hardware, so a technician must replace it.'
     look: Volumes are stored on the drives of the pool, so a warning can come from one drive. Find out whether any physical drive is unhealthy, and why.
 repair:
-  - Repair-Fault -Drive {{host}}-{{slot}}
+  - Repair-Fault -Drive (Get-PhysicalDisk -CimSession {{cluster}} | Where-Object OperationalStatus -eq 'Failed Media').SerialNumber
   - settle
 alternatives:
   - name: Remove it from the pool first
     script:
-      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{host}}-{{slot}})
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-StorageNode -Name {{host}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in {{slot}})
       - Repair-Fault -Drive {{host}}-{{slot}}
       - Get-StoragePool S2D* | Optimize-StoragePool
 workarounds:
   - name: Only remove it from the pool
     script:
-      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{host}}-{{slot}})
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-StorageNode -Name {{host}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in {{slot}})
   - name: Repair the volumes
     script:
       - Get-VirtualDisk | Repair-VirtualDisk

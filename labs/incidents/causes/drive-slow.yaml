@@ -6,31 +6,31 @@ setup:
   - Invoke-Fault -Drive {{other}}-{{slot}} -Condition Slow
 evidence:
   - query: Get-HealthFault -CimSession {{cluster}}
-    shows: '{{other}}-{{slot}}'
-    text: The Health Service names the drive.
+    shows: '{{other}}, Slot {{slot}}'
+    text: The Health Service gives the location and the serial number of the drive.
   - query: Get-PhysicalDisk -CimSession {{cluster}}
     shows: Abnormal Latency
-    text: '{{other}}-{{slot}} still responds, but slowly. No setting repairs hardware, so a technician must replace it.'
+    text: 'One drive of {{other}} still responds, but slowly. No setting repairs hardware, so a technician must replace it.'
     look: Volumes are stored on the drives of the pool, so a warning can come from one drive. Find out whether any physical drive is unhealthy, and why.
 repair:
-  - Repair-Fault -Drive {{other}}-{{slot}}
+  - Repair-Fault -Drive (Get-PhysicalDisk -CimSession {{cluster}} | Where-Object OperationalStatus -eq 'Abnormal Latency').SerialNumber
   - settle
 alternatives:
   - name: Retire it first
     script:
-      - Set-PhysicalDisk {{other}}-{{slot}} -Usage Retired
+      - Get-StorageNode -Name {{other}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in {{slot}} | Set-PhysicalDisk -Usage Retired
       - settle
       - Repair-Fault -Drive {{other}}-{{slot}}
   - name: Retire and remove it first
     script:
-      - Set-PhysicalDisk {{other}}-{{slot}} -Usage Retired
+      - Get-StorageNode -Name {{other}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in {{slot}} | Set-PhysicalDisk -Usage Retired
       - settle
-      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{other}}-{{slot}})
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-StorageNode -Name {{other}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in {{slot}})
       - Repair-Fault -Drive {{other}}-{{slot}}
 workarounds:
   - name: Only retire it
     script:
-      - Set-PhysicalDisk {{other}}-{{slot}} -Usage Retired
+      - Get-StorageNode -Name {{other}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in {{slot}} | Set-PhysicalDisk -Usage Retired
       - settle
 explanation: >-
   The drive {{other}}-{{slot}} responded much more slowly than the others. It stayed in use, and because volumes are spread over all

@@ -12,7 +12,7 @@ evidence:
     text: 'CanPool is True for two drives of {{other}}: they are not in the pool, so their space is not available.'
     look: A new volume needs free space on every server. Look at the physical drives of each server.
 repair:
-  - Add-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk -CanPool $true)
+  - Add-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk -CanPool $true -CimSession {{cluster}}) -CimSession {{cluster}}
 alternatives:
   - name: Reset the drives, so that they are pooled automatically
     script:

@@ -10,20 +10,20 @@ evidence:
     text: The Usage of two drives of {{host}} is Retired, although they have no fault. A retired drive takes no data.
     look: A new volume needs free space on every server. Look at the physical drives of each server.
 repair:
-  - Get-PhysicalDisk {{host}}-1, {{host}}-2 -CimSession {{cluster}} | Set-PhysicalDisk -Usage AutoSelect
+  - Get-PhysicalDisk -Usage Retired -CimSession {{cluster}} | Set-PhysicalDisk -Usage AutoSelect
 alternatives:
   - name: Remove the drives and add them again
     script:
-      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{host}}-1, {{host}}-2)
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-StorageNode -Name {{host}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in 1, 2)
       - Add-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk -CanPool $true)
   - name: Remove and reset the drives
     script:
-      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-PhysicalDisk {{host}}-1, {{host}}-2)
-      - Get-PhysicalDisk {{host}}-1, {{host}}-2 | Reset-PhysicalDisk
+      - Remove-PhysicalDisk -StoragePoolFriendlyName '{{pool}}' -PhysicalDisks (Get-StorageNode -Name {{host}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in 1, 2)
+      - Get-StorageNode -Name {{host}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in 1, 2 | Reset-PhysicalDisk
 workarounds:
   - name: Return only one drive
     script:
-      - Set-PhysicalDisk {{host}}-1 -Usage AutoSelect
+      - Get-StorageNode -Name {{host}}* | Get-PhysicalDisk -PhysicallyConnected | Where-Object SlotNumber -in 1 | Set-PhysicalDisk -Usage AutoSelect
   - name: Create a smaller volume
     finish: false
     script:

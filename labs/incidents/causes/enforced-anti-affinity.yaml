@@ -6,15 +6,15 @@ setup:
   - Get-ClusterGroup {{largeVms}} | ForEach-Object { $_.AntiAffinityClassNames = 'Tier1' }
   - (Get-Cluster).ClusterEnforcedAntiAffinity = 1
 evidence:
-  - query: Get-ClusterGroup | Format-Table Name, OwnerNode, AntiAffinityClassNames
+  - query: Get-ClusterGroup -Cluster {{cluster}} | Format-Table Name, OwnerNode, AntiAffinityClassNames
     shows: Tier1
     text: The class Tier1 has as many VMs as the cluster has nodes.
-  - query: Get-Cluster | Format-List ClusterEnforcedAntiAffinity
+  - query: Get-Cluster -Name {{cluster}} | Format-List ClusterEnforcedAntiAffinity
     shows: "ClusterEnforcedAntiAffinity : 1"
     text: The cluster enforces anti-affinity. VMs of the same class never share a node, even if {{vm}} must then stay offline.
     look: In a failover, the cluster must find a node on which {{vm}} may run. Look at the cluster's rules for placing VMs.
 repair:
-  - (Get-Cluster).ClusterEnforcedAntiAffinity = 0
+  - (Get-Cluster -Name {{cluster}}).ClusterEnforcedAntiAffinity = 0
 alternatives:
   - name: Take the VM out of the class
     script: ["(Get-ClusterGroup {{vm}}).AntiAffinityClassNames = ''"]

@@ -18,12 +18,16 @@ evidence:
     lacks: iqn.
     text: There is no session at all. After a path failure, the session would still be listed.
 repair:
-  - Get-IscsiTarget -CimSession {{host}} | Connect-IscsiTarget -IsPersistent $true
+  - Connect-IscsiTarget -NodeAddress (Get-IscsiTarget -CimSession {{host}}).NodeAddress -IsPersistent $true -CimSession {{host}}
 alternatives:
   - name: Connect in a remote session
     script:
       - Invoke-Command {{host}} { Connect-IscsiTarget -NodeAddress (Get-IscsiTarget).NodeAddress }
+      - Get-IscsiSession -CimSession {{host}} | Register-IscsiSession
 workarounds:
+  - name: Connect without persistence
+    script:
+      - Get-IscsiTarget -CimSession {{host}} | Connect-IscsiTarget
   - name: Live migrate the VM
     script:
       - Move-ClusterVirtualMachineRole {{vm}} -Node {{other}}

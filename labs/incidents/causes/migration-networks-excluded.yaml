@@ -4,12 +4,12 @@ symptom: drain-fails
 setup:
   - Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks ((Get-ClusterNetwork).Id -join ';')
 evidence:
-  - query: Get-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MigrationExcludeNetworks | Format-List Value
+  - query: Get-ClusterResourceType 'Virtual Machine' -Cluster {{cluster}} | Get-ClusterParameter MigrationExcludeNetworks | Format-List Value
     shows: ";"
     text: The value lists the networks that live migration may not use. The semicolon separates two IDs, so both cluster networks are excluded.
     look: A drain copies the memory of each VM to another node. Look at the cluster's settings for live migration.
 repair:
-  - Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks (Get-ClusterNetwork {{managementNetwork}}).Id
+  - Get-ClusterResourceType 'Virtual Machine' -Cluster {{cluster}} | Set-ClusterParameter MigrationExcludeNetworks (Get-ClusterNetwork {{managementNetwork}} -Cluster {{cluster}}).Id
 alternatives:
   - name: Allow all networks
     script: ["Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks ''"]

@@ -5,12 +5,12 @@ age: [2h, 12h]
 setup:
   - (Get-ClusterGroup {{vm}}).Priority = 0
 evidence:
-  - query: Get-ClusterGroup {{vm}} | Format-List Priority
+  - query: Get-ClusterGroup {{vm}} -Cluster {{cluster}} | Format-List Priority
     shows: "Priority : 0"
     text: 'Priority 0 means No Auto Start: the cluster moves the role, but does not start it. The default is 2000, Medium.'
     look: The settings of a clustered role decide what happens to it in a failover. Look at the role {{vm}}.
 repair:
-  - (Get-ClusterGroup {{vm}}).Priority = 2000
+  - (Get-ClusterGroup {{vm}} -Cluster {{cluster}}).Priority = 2000
 alternatives:
   - name: Set a high priority
     script: ["Get-ClusterGroup {{vm}} | ForEach-Object { $_.Priority = 3000 }"]

@@ -10,12 +10,12 @@ evidence:
   - query: Get-WinEvent -ComputerName {{other}} -FilterHashtable @{LogName='System'; Level=1}
     shows: quorum was lost
     text: Event 1177 shows that {{other}} lost quorum.
-  - query: Get-ClusterQuorum
+  - query: Get-ClusterQuorum -Cluster {{cluster}}
     lacks: File Share Witness
     text: QuorumResource is empty, so the cluster has no witness. Two nodes need one as a third vote.
     look: A cluster runs only while it has a majority of the votes. Look at its quorum configuration.
 repair:
-  - Set-ClusterQuorum -FileShareWitness {{spareWitness}}
+  - Set-ClusterQuorum -FileShareWitness {{spareWitness}} -Cluster {{cluster}}
 alternatives:
   - name: Use a cloud witness
     script: [Set-ClusterQuorum -CloudWitness -AccountName contosoquorum -AccessKey a2V5]

@@ -7,12 +7,12 @@ evidence:
   - query: Get-WinEvent -ComputerName {{other}} -FilterHashtable @{LogName='System'; Level=1}
     shows: quorum was lost
     text: Event 1177 shows that {{other}} lost quorum.
-  - query: Get-ClusterNode | Format-Table Name, NodeWeight, DynamicWeight
+  - query: Get-ClusterNode -Cluster {{cluster}} | Format-Table Name, NodeWeight, DynamicWeight
     shows: "{{other}} 0"
     text: The NodeWeight of {{other}} is 0, so it has no vote. Each node should have 1.
     look: A cluster runs only while it has a majority of the votes. Look at how the votes are distributed.
 repair:
-  - (Get-ClusterNode {{other}}).NodeWeight = 1
+  - (Get-ClusterNode {{other}} -Cluster {{cluster}}).NodeWeight = 1
 workarounds:
   - name: Use another witness
     script: ["Set-ClusterQuorum -FileShareWitness {{spareWitness}}"]

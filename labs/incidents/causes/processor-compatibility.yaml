@@ -18,7 +18,7 @@ evidence:
 repair:
   - Stop-VM {{vm}} -ComputerName {{host}}
   - Set-VMProcessor {{vm}} -ComputerName {{host}} -CompatibilityForMigrationEnabled $true
-  - Resume-ClusterNode {{host}}
+  - Resume-ClusterNode {{host}} -Cluster {{cluster}}
   - Start-VM {{vm}} -ComputerName {{host}}
 alternatives:
   - name: Move the VM while it is off, and enable compatibility there

@@ -11,7 +11,7 @@ evidence:
   - query: Test-NetConnection {{replicaHost}} -Port {{port}}
     shows: 'TcpTestSucceeded : False'
     text: '{{replicaHost}} answers a ping, but not on port {{port}}.'
-  - query: Get-NetFirewallRule -DisplayName 'Hyper-V Replica {{protocol}} Listener (TCP-In)' -CimSession {{replicaHost}}
+  - query: Get-NetFirewallRule -DisplayName 'Hyper-V Replica {{protocol}} Listener (TCP-In)' -CimSession {{replicaHost}} | Format-Table DisplayName, Enabled
     shows: 'False'
     text: 'Enabled is False: the inbound firewall rule for the Replica listener is disabled on {{replicaHost}}.'
     look: To replicate, {{host}} opens a network connection to {{replicaHost}}. Look at what {{replicaHost}} lets in.

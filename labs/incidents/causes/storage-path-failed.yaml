@@ -10,7 +10,7 @@ evidence:
   - query: Get-WinEvent -ComputerName {{host}} -FilterHashtable @{LogName='System'; Id=157} | Format-List Message
     shows: surprise removed
     text: The disks disappeared from {{host}} unexpectedly.
-  - query: Get-IscsiSession -CimSession {{host}}
+  - query: Get-IscsiSession -CimSession {{host}} | Format-Table TargetNodeAddress, IsConnected
     shows: 'False'
     text: 'IsConnected is False: the iSCSI session still exists, but cannot reconnect. That points to the physical path, which a technician must check.'
     look: The disks of {{vm}} are on the SAN. Look at the connection between {{host}} and the SAN.
@@ -28,7 +28,7 @@ workarounds:
       - Move-ClusterVirtualMachineRole {{vm}} -Node {{other}}
   - name: Connect to the target again
     script:
-      - Get-IscsiTarget -CimSession {{host}} | Connect-IscsiTarget
+      - Connect-IscsiTarget -NodeAddress (Get-IscsiTarget -CimSession {{host}}).NodeAddress -IsPersistent $true -CimSession {{host}}
 explanation: >-
   The physical path from {{host}} to the SAN had failed. Its VMs kept running because CSV redirected their I/O over the cluster network,
   which is slower.

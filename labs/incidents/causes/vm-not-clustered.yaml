@@ -9,11 +9,11 @@ evidence:
     shows: "False"
     text: Hyper-V runs {{vm}}, but it is not a clustered role, so the cluster does not restart it.
     look: The cluster restarted other VMs, but not this one. Compare how {{vm}} and the other VMs are managed.
-  - query: Get-ClusterGroup
+  - query: Get-ClusterGroup -Cluster {{cluster}}
     lacks: "{{vm}}"
     text: The cluster has no role for it.
 repair:
-  - Add-ClusterVirtualMachineRole -VMName {{vm}}
+  - Add-ClusterVirtualMachineRole -VMName {{vm}} -Cluster {{cluster}}
 alternatives:
   - name: Add every VM that is not clustered
     script:

@@ -13,7 +13,7 @@ tickets:
 permitted: >-
   You may restart {{vm}}. The {{testPrefix}} VMs are not in production and do not have to run. Do not delete any VM.
 script: ["Suspend-ClusterNode {{host}} -Drain", settle]
-finish: ["Suspend-ClusterNode {{host}} -Drain -Wait"]
+finish: ["Suspend-ClusterNode {{host}} -Drain -Wait -Cluster {{cluster}}"]
 acceptance:
   - title: "{{host}} is paused and has no running VMs."
     condition: "nodes['{{host}}'].paused && !vms.exists(v, vms[v].owner == '{{host}}' && vms[v].running)"

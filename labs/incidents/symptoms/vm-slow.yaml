@@ -20,9 +20,9 @@ acceptance:
       - { expect: "'{{vm}}' in vms && vms['{{vm}}'].online", fail: "{{vm}} is not running." }
     condition: "vms['{{vm}}'].config.diskVolumes.all(d, !(d in csvs) || csvs[d].access[vms['{{vm}}'].owner] == 'Direct')"
     fail: The disks of {{vm}} are still slow.
-  - title: Every CSV performs normally on every node.
-    condition: "csvs.all(d, !csvs[d].csv || csvs[d].access.all(n, csvs[d].access[n] == 'Direct'))"
-    fail: A VM would still be slow on at least one node and volume.
+  - title: Every CSV performs normally on every node, also after a restart.
+    condition: "hosts.all(h, hosts[h].health.persistentIscsi) && csvs.all(d, !csvs[d].csv || csvs[d].access.all(n, csvs[d].access[n] == 'Direct'))"
+    fail: A VM would be slow on at least one node and volume, now or after that node restarts.
 guards:
   - id: no-downtime
     rule: Do not interrupt any VM.

@@ -16,7 +16,7 @@ tickets:
 permitted: >-
   You may change the pool, its drives and its CSVs. Only the data of existing VMs has to be kept.
 finish:
-  - New-Volume -StoragePoolFriendlyName '{{pool}}' -FriendlyName {{newVolume}} -FileSystem CSVFS_ReFS -Size 2TB
+  - New-Volume -StoragePoolFriendlyName '{{pool}}' -FriendlyName {{newVolume}} -FileSystem CSVFS_ReFS -Size 2TB -CimSession {{cluster}}
 acceptance:
   - title: "{{newVolume}} is a Cluster Shared Volume of 2 TB, as a {{resiliency}} with fixed provisioning."
     script:

@@ -13,7 +13,7 @@ tickets:
 permitted: >-
   You may change the cluster, the domain and the file servers. Available if you need them: the adapter {{spareAdapter}} in each node, the
   share {{spareWitness}} and an Azure subscription.
-finish: ["Start-ClusterResource 'File Share Witness'"]
+finish: ["Start-ClusterResource 'File Share Witness' -Cluster {{cluster}}"]
 acceptance:
   - title: "{{cluster}} has a witness that is online."
     condition: "cluster.witness.kind != 'None' && cluster.witness.online"

@@ -14,15 +14,15 @@
 - settle
 - "Repair-Fault -PowerLoss {{hosts.filter(name, hosts[name].power == 'NoPower')}}"
 - settle
-- Set-ClusterQuorum -FileShareWitness '\\FS1\Witness'
+- Set-ClusterQuorum -FileShareWitness '\\FS1\Witness' -Cluster CLU1
 - answer: { pairs-now: 6 }
 - Invoke-Fault -PowerLoss {{pair.a}},{{pair.b}}
 - settle
 - answer: { needed-fixed: 3 }
-- (Get-Cluster).DynamicQuorum = 0
+- (Get-Cluster -Name CLU1).DynamicQuorum = 0
 - Invoke-Fault -PowerLoss {{pair.left}}
 - settle
 - answer: { colleague: "Dynamic quorum helps when nodes fail one after the other, because the cluster counts the votes again each time. When two nodes fail at once, it helps with three of six pairs only. With a witness any two nodes can fail. Fixed votes still count failed nodes, so the cluster stops although a healthy node is left." }
 - "Repair-Fault -PowerLoss {{hosts.filter(name, hosts[name].power == 'NoPower')}}"
 - settle
-- (Get-Cluster).DynamicQuorum = 1
+- (Get-Cluster -Name CLU1).DynamicQuorum = 1

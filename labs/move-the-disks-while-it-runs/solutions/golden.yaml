@@ -1,18 +1,18 @@
 - answer: { seconds: "{{double(job.size) * 1024.0 / double(job.speed)}}" }
-- Move-ClusterVirtualMachineRole -Name {{near.vm}} -Node {{near.to}} -MigrationType Quick
+- Move-ClusterVirtualMachineRole -Name {{near.vm}} -Node {{near.to}} -MigrationType Quick -Cluster CLU1
 - settle
-- Move-VMStorage -VMName {{job.vm}} -DestinationStoragePath C:\ClusterStorage\CSV2\{{job.vm}} -ComputerName (Get-ClusterGroup {{job.vm}}).OwnerNode
+- Move-VMStorage -VMName {{job.vm}} -DestinationStoragePath C:\ClusterStorage\CSV2\{{job.vm}} -ComputerName (Get-ClusterGroup {{job.vm}} -Cluster CLU1).OwnerNode
 - settle
 - answer: { writes: longer }
-- Move-VMStorage -VMName OLAP01 -DestinationStoragePath C:\ClusterStorage\CSV2\OLAP01 -ComputerName (Get-ClusterGroup OLAP01).OwnerNode
+- Move-VMStorage -VMName OLAP01 -DestinationStoragePath C:\ClusterStorage\CSV2\OLAP01 -ComputerName (Get-ClusterGroup OLAP01 -Cluster CLU1).OwnerNode
 - settle
 - answer: { both-seconds: "{{2.0 * double(job.pair) * 1024.0 / double(job.speed)}}" }
-- Move-VMStorage -VMName {{job.a}} -DestinationStoragePath C:\ClusterStorage\CSV2\{{job.a}} -ComputerName (Get-ClusterGroup {{job.a}}).OwnerNode -AsJob
-- Move-VMStorage -VMName {{job.b}} -DestinationStoragePath C:\ClusterStorage\CSV2\{{job.b}} -ComputerName (Get-ClusterGroup {{job.b}}).OwnerNode -AsJob
+- Move-VMStorage -VMName {{job.a}} -DestinationStoragePath C:\ClusterStorage\CSV2\{{job.a}} -ComputerName (Get-ClusterGroup {{job.a}} -Cluster CLU1).OwnerNode -AsJob
+- Move-VMStorage -VMName {{job.b}} -DestinationStoragePath C:\ClusterStorage\CSV2\{{job.b}} -ComputerName (Get-ClusterGroup {{job.b}} -Cluster CLU1).OwnerNode -AsJob
 - settle
 - answer: { price: twice }
 - Move-VMStorage -VMName ARC01 -ComputerName {{vms['ARC01'].owner}} -DestinationStoragePath C:\ClusterStorage\CSV2\ARC01 -AsJob
-- "Move-ClusterVirtualMachineRole -Name {{near.vm}} -Node {{vms[near.vm].owner == near.from ? near.to : near.from}} -MigrationType Quick"
+- "Move-ClusterVirtualMachineRole -Name {{near.vm}} -Node {{vms[near.vm].owner == near.from ? near.to : near.from}} -MigrationType Quick -Cluster CLU1"
 - settle
 - answer: { over-the-wire: "{{double(near.edge) * 8.6}}" }
 - Invoke-Fault -StoragePath {{near.node}} -Volume CSV3
@@ -20,18 +20,18 @@
 - settle
 - Repair-Fault -StoragePath {{near.node}} -Volume CSV3
 - answer: { who-stops: log }
-- Move-VMStorage -VMName {{near.file}} -DestinationStoragePath C:\ClusterStorage\CSV3\{{near.file}} -ComputerName (Get-ClusterGroup {{near.file}}).OwnerNode -AsJob
+- Move-VMStorage -VMName {{near.file}} -DestinationStoragePath C:\ClusterStorage\CSV3\{{near.file}} -ComputerName (Get-ClusterGroup {{near.file}} -Cluster CLU1).OwnerNode -AsJob
 - +20s
 - Invoke-Fault -FullVolume CSV3
 - Repair-Fault -FullVolume CSV3
-- Resume-VM -Name LOG01 -ComputerName (Get-ClusterGroup LOG01).OwnerNode
+- Resume-VM -Name LOG01 -ComputerName (Get-ClusterGroup LOG01 -Cluster CLU1).OwnerNode
 - answer: { missing: "{{double(job.big) - 220.0 + double(near.edge)}}" }
-- Move-VMStorage -VMName LOG01 -DestinationStoragePath C:\ClusterStorage\CSV2\LOG01 -ComputerName (Get-ClusterGroup LOG01).OwnerNode
+- Move-VMStorage -VMName LOG01 -DestinationStoragePath C:\ClusterStorage\CSV2\LOG01 -ComputerName (Get-ClusterGroup LOG01 -Cluster CLU1).OwnerNode
 - settle
-- Move-VMStorage -VMName BIG01 -DestinationStoragePath C:\ClusterStorage\CSV3\BIG01 -ComputerName (Get-ClusterGroup BIG01).OwnerNode
+- Move-VMStorage -VMName BIG01 -DestinationStoragePath C:\ClusterStorage\CSV3\BIG01 -ComputerName (Get-ClusterGroup BIG01 -Cluster CLU1).OwnerNode
 - settle
 - answer: { minutes: "{{2048.0 * 1024.0 / double(job.speed) / 60.0}}" }
 - answer: { colleague: "It is live, so the guest runs, but it takes more than an hour at the speed of the slower volume, and the guest waits longer for its writes meanwhile. Everything else on the two volumes is slower meanwhile. Check that the target has room for 2 TB and for what grows there, because its neighbours would stand still, that the host reaches both volumes directly, and that nobody has to empty that host." }
-- Move-VMStorage -VMName APP01 -DestinationStoragePath C:\ClusterStorage\CSV2\APP01 -ComputerName (Get-ClusterGroup APP01).OwnerNode
-- Move-VMStorage -VMName APP02 -DestinationStoragePath C:\ClusterStorage\CSV2\APP02 -ComputerName (Get-ClusterGroup APP02).OwnerNode
+- Move-VMStorage -VMName APP01 -DestinationStoragePath C:\ClusterStorage\CSV2\APP01 -ComputerName (Get-ClusterGroup APP01 -Cluster CLU1).OwnerNode
+- Move-VMStorage -VMName APP02 -DestinationStoragePath C:\ClusterStorage\CSV2\APP02 -ComputerName (Get-ClusterGroup APP02 -Cluster CLU1).OwnerNode
 - settle

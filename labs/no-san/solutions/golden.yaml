@@ -1,12 +1,12 @@
 - New-Cluster -Name CLU1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
-- Set-ClusterQuorum -FileShareWitness '\\NAS1\Witness'
-- Enable-ClusterStorageSpacesDirect
+- Set-ClusterQuorum -FileShareWitness '\\NAS1\Witness' -Cluster CLU1
+- Enable-ClusterStorageSpacesDirect -CimSession CLU1
 - settle
 - answer: { footprint: "{{3 * tb}}" }
-- "New-Volume -StoragePoolFriendlyName S2D* -FriendlyName Volume1 -FileSystem CSVFS_ReFS -Size {{tb}}TB"
+- "New-Volume -StoragePoolFriendlyName S2D* -FriendlyName Volume1 -FileSystem CSVFS_ReFS -Size {{tb}}TB -CimSession CLU1"
 - "Move-VMStorage -VMName APP01 -ComputerName {{home}} -DestinationStoragePath 'C:\\ClusterStorage\\Volume1'"
 - settle
-- Add-ClusterVirtualMachineRole -VMName APP01
+- Add-ClusterVirtualMachineRole -VMName APP01 -Cluster CLU1
 - answer: { stays: online }
 - "Invoke-Fault -PowerLoss {{home}}"
 - +8m

@@ -1,41 +1,41 @@
-- Move-ClusterVirtualMachineRole -Name {{who.app}} -Node HV03 -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name {{who.app}} -Node HV03 -MigrationType Live -Cluster CLU1
 - settle
 - answer: { home: live }
-- Move-ClusterVirtualMachineRole -Name {{who.app}} -Node HV01 -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name {{who.app}} -Node HV01 -MigrationType Live -Cluster CLU1
 - settle
 - answer: { backward: stays }
-- Move-ClusterVirtualMachineRole -Name {{who.web}} -Node HV01 -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name {{who.web}} -Node HV01 -MigrationType Live -Cluster CLU1
 - answer: { missing: "{{double(vms.filter(n, vms[n].owner == 'HV03' && vms[n].features.exists(f, !(f in hosts['HV01'].features))).size())}}" }
 - answer: { quick: refused }
-- Get-ClusterGroup {{who.web}} | Get-VM | Stop-VM
+- Get-ClusterGroup {{who.web}} -Cluster CLU1 | Get-VM | Stop-VM
 - settle
-- Move-ClusterVirtualMachineRole -Name {{who.web}} -Node HV01
+- Move-ClusterVirtualMachineRole -Name {{who.web}} -Node HV01 -Cluster CLU1
 - settle
-- Get-ClusterGroup {{who.web}} | Get-VM | Start-VM
+- Get-ClusterGroup {{who.web}} -Cluster CLU1 | Get-VM | Start-VM
 - settle
-- Move-ClusterVirtualMachineRole -Name {{who.web}} -Node HV03 -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name {{who.web}} -Node HV03 -MigrationType Live -Cluster CLU1
 - settle
-- Get-ClusterGroup SQL01 | Get-VM | Stop-VM
+- Get-ClusterGroup SQL01 -Cluster CLU1 | Get-VM | Stop-VM
 - settle
-- Set-VMProcessor SQL01 -ComputerName (Get-ClusterGroup SQL01).OwnerNode -CompatibilityForMigrationEnabled $true -CompatibilityForMigrationMode CommonClusterFeatureSet
-- Get-ClusterGroup SQL01 | Get-VM | Start-VM
+- Set-VMProcessor SQL01 -ComputerName (Get-ClusterGroup SQL01 -Cluster CLU1).OwnerNode -CompatibilityForMigrationEnabled $true -CompatibilityForMigrationMode CommonClusterFeatureSet
+- Get-ClusterGroup SQL01 -Cluster CLU1 | Get-VM | Start-VM
 - settle
-- Move-ClusterVirtualMachineRole -Name SQL01 -Node HV01 -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name SQL01 -Node HV01 -MigrationType Live -Cluster CLU1
 - settle
-- Move-ClusterVirtualMachineRole -Name SQL01 -Node HV03 -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name SQL01 -Node HV03 -MigrationType Live -Cluster CLU1
 - settle
 - answer: { falls: fixed }
-- Get-ClusterGroup OLD01 | Get-VM | Stop-VM
+- Get-ClusterGroup OLD01 -Cluster CLU1 | Get-VM | Stop-VM
 - settle
-- Update-VMVersion OLD01 -ComputerName (Get-ClusterGroup OLD01).OwnerNode
-- Get-ClusterGroup OLD01 | Get-VM | Start-VM
+- Update-VMVersion OLD01 -ComputerName (Get-ClusterGroup OLD01 -Cluster CLU1).OwnerNode
+- Get-ClusterGroup OLD01 -Cluster CLU1 | Get-VM | Start-VM
 - settle
 - answer: { bridge: none }
-- Get-ClusterGroup {{who.file}} | Get-VM | Stop-VM
+- Get-ClusterGroup {{who.file}} -Cluster CLU1 | Get-VM | Stop-VM
 - settle
-- Move-ClusterVirtualMachineRole -Name {{who.file}} -Node HV04
+- Move-ClusterVirtualMachineRole -Name {{who.file}} -Node HV04 -Cluster CLU1
 - settle
-- Get-ClusterGroup {{who.file}} | Get-VM | Start-VM
+- Get-ClusterGroup {{who.file}} -Cluster CLU1 | Get-VM | Start-VM
 - settle
 - answer: { lands: boots }
 - Invoke-Fault -PowerLoss HV02
@@ -43,19 +43,19 @@
 - Repair-Fault -PowerLoss HV02
 - settle
 - answer: { keeps: keeps }
-- Add-ClusterNode -Name HV05
+- Add-ClusterNode -Name HV05 -Cluster CLU1
 - settle
-- Get-ClusterGroup SQL01 | Get-VM | Stop-VM
+- Get-ClusterGroup SQL01 -Cluster CLU1 | Get-VM | Stop-VM
 - settle
-- Get-ClusterGroup SQL01 | Get-VM | Start-VM
+- Get-ClusterGroup SQL01 -Cluster CLU1 | Get-VM | Start-VM
 - settle
-- Move-ClusterVirtualMachineRole -Name SQL01 -Node HV05 -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name SQL01 -Node HV05 -MigrationType Live -Cluster CLU1
 - settle
 - answer: { stuck: "{{odd.answer}}" }
 - answer: { colleague: "On 2022 the mode is one fixed set for all, so encryption and vector code run slower on every host. Equal hosts need no mode: everything moves live already. It pays where generations differ or a newer server is coming. Each VM has to be shut down for it, tonight and when it is taken back. And it opens no way to another manufacturer." }
-- "Get-ClusterGroup {{vms.filter(n, vms[n].owner == 'HV03' && vms[n].features.exists(f, !(f in hosts['HV01'].features)))}} | Get-VM | Stop-VM"
+- "Get-ClusterGroup {{vms.filter(n, vms[n].owner == 'HV03' && vms[n].features.exists(f, !(f in hosts['HV01'].features)))}} -Cluster CLU1 | Get-VM | Stop-VM"
 - settle
-- Suspend-ClusterNode -Name HV03 -Drain
+- Suspend-ClusterNode -Name HV03 -Drain -Cluster CLU1
 - settle
-- "Get-ClusterGroup {{vms.filter(n, !vms[n].running)}} | Get-VM | Start-VM"
+- "Get-ClusterGroup {{vms.filter(n, !vms[n].running)}} -Cluster CLU1 | Get-VM | Start-VM"
 - settle

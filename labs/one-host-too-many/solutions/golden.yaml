@@ -2,18 +2,18 @@
 - answer: { stays-off: "{{plan.webs}}" }
 - +5m
 - settle
-- Stop-VM TEST01 -ComputerName (Get-ClusterGroup TEST01).OwnerNode
-- Stop-VM BUILD01 -ComputerName (Get-ClusterGroup BUILD01).OwnerNode
+- Stop-VM TEST01 -ComputerName (Get-ClusterGroup TEST01 -Cluster CLU1).OwnerNode
+- Stop-VM BUILD01 -ComputerName (Get-ClusterGroup BUILD01 -Cluster CLU1).OwnerNode
 - settle
 - answer: { defend: "TEST01 and BUILD01, because they have Low priority; SQL01 needs its memory on one host. A fourth host would make N+1 hold, as room for all that any one host runs." }
 - Repair-Fault -PowerLoss {{plan.lost}}
 - settle
-- Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.lost}} -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.lost}} -MigrationType Live -Cluster CLU1
 - settle
-- Move-ClusterVirtualMachineRole -Name DC01 -Node {{plan.lost}} -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name DC01 -Node {{plan.lost}} -MigrationType Live -Cluster CLU1
 - settle
-- Move-ClusterVirtualMachineRole -Name TEST01 -Node {{plan.lost}}
-- Start-VM TEST01 -ComputerName (Get-ClusterGroup TEST01).OwnerNode
-- Start-VM BUILD01 -ComputerName (Get-ClusterGroup BUILD01).OwnerNode
+- Move-ClusterVirtualMachineRole -Name TEST01 -Node {{plan.lost}} -Cluster CLU1
+- Start-VM TEST01 -ComputerName (Get-ClusterGroup TEST01 -Cluster CLU1).OwnerNode
+- Start-VM BUILD01 -ComputerName (Get-ClusterGroup BUILD01 -Cluster CLU1).OwnerNode
 - settle
 - answer: { next-time: host }

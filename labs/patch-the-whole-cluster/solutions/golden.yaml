@@ -3,10 +3,10 @@
 - answer: { what-low-goes-through: saved }
 - Invoke-CauRun -ClusterName CLU1 -MaxFailedNodes 1 -MaxRetriesPerNode 3 -RequireAllNodesOnline -Force
 - settle
-- (Get-ClusterGroup MON01).Priority = 2000
-- Suspend-ClusterNode -Name {{plan.two}} -Drain
+- (Get-ClusterGroup MON01 -Cluster CLU1).Priority = 2000
+- Suspend-ClusterNode -Name {{plan.two}} -Drain -Cluster CLU1
 - settle
-- Resume-ClusterNode -Name {{plan.two}} -Failback Immediate
+- Resume-ClusterNode -Name {{plan.two}} -Failback Immediate -Cluster CLU1
 - settle
 - answer: { attempts: "{{retries + 1}}" }
 - answer: { how-far: "{{limit + 1}}" }

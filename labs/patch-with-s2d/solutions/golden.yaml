@@ -1,10 +1,10 @@
 - answer: { weak: "{{vol.weak == 'Volume1' ? 'volume1' : 'volume2'}}" }
-- "Suspend-ClusterNode -Name {{plan.one}} -Drain -Wait"
-- "Get-StorageFaultDomain -Type StorageScaleUnit | Where-Object FriendlyName -eq {{plan.one}} | Enable-StorageMaintenanceMode"
+- "Suspend-ClusterNode -Name {{plan.one}} -Drain -Wait -Cluster CLU1"
+- "Get-StorageFaultDomain -Type StorageScaleUnit -CimSession CLU1 | Where-Object FriendlyName -eq {{plan.one}} | Enable-StorageMaintenanceMode"
 - "Install-HostUpdate {{plan.one}}"
 - +11m
-- "Get-StorageFaultDomain -Type StorageScaleUnit | Where-Object FriendlyName -eq {{plan.one}} | Disable-StorageMaintenanceMode"
-- "Resume-ClusterNode -Name {{plan.one}} -Failback Immediate"
+- "Get-StorageFaultDomain -Type StorageScaleUnit -CimSession CLU1 | Where-Object FriendlyName -eq {{plan.one}} | Disable-StorageMaintenanceMode"
+- "Resume-ClusterNode -Name {{plan.one}} -Failback Immediate -Cluster CLU1"
 - settle
 - "Install-HostUpdate {{plan.two}}"
 - +605s

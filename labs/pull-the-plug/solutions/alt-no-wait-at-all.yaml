@@ -1,8 +1,8 @@
 # IsolateOnSpecialHeartbeat: no node says that it is in trouble, so nobody waits.
-- answer: { first-guess: "{{boot + 250}}" }
+- answer: { first-guess: "{{boot + 260}}" }
 - Invoke-Fault -PowerLoss {{victim.host}}
 - settle
-- answer: { silence: 10 }
+- answer: { silence: 20 }
 - answer: { waited: 240 }
 - answer: { booted: "{{boot}}" }
 - answer: { why-wait: alike }
@@ -11,11 +11,11 @@
 - Move-ClusterVirtualMachineRole -Name {{victim.vm}} -Node {{victim.host}} -MigrationType Live
 - settle
 - (Get-Cluster).ResiliencyLevel = 1
-- answer: { second-guess: "{{boot + 10}}" }
+- answer: { second-guess: "{{boot + 20}}" }
 - Invoke-Fault -PowerLoss {{victim.host}}
 - settle
 - answer: { saved: 240 }
-- answer: { short-fault: "{{gap.length < 10 + gap.period ? 'paused' : 'restart'}}" }
+- answer: { short-fault: "{{gap.length < 20 + gap.period ? 'paused' : 'restart'}}" }
 - answer: { when-not: "Not where the cluster network has only one switch. When it restarts, my setting restarts VMs on other nodes, and they lose the content of their memory. First I want a second network with its own switch." }
 - Repair-Fault -PowerLoss {{victim.host}}
 - settle

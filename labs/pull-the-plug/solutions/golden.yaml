@@ -1,22 +1,22 @@
-- answer: { first-guess: "{{boot + 250}}" }
+- answer: { first-guess: "{{boot + 260}}" }
 - Invoke-Fault -PowerLoss {{victim.host}}
 - settle
-- answer: { silence: 10 }
+- answer: { silence: 20 }
 - answer: { waited: 240 }
 - answer: { booted: "{{boot}}" }
 - answer: { why-wait: alike }
 - Repair-Fault -PowerLoss {{victim.host}}
 - settle
-- Move-ClusterVirtualMachineRole -Name {{victim.vm}} -Node {{victim.host}} -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name {{victim.vm}} -Node {{victim.host}} -MigrationType Live -Cluster CLU1
 - settle
-- (Get-Cluster).ResiliencyDefaultPeriod = 10
-- answer: { second-guess: "{{boot + 10 + cluster.settings['ResiliencyDefaultPeriod']}}" }
+- (Get-Cluster -Name CLU1).ResiliencyDefaultPeriod = 10
+- answer: { second-guess: "{{boot + 20 + cluster.settings['ResiliencyDefaultPeriod']}}" }
 - Invoke-Fault -PowerLoss {{victim.host}}
 - settle
 - answer: { saved: "{{240 - cluster.settings['ResiliencyDefaultPeriod']}}" }
-- answer: { short-fault: "{{gap.length < 10 + gap.period ? 'paused' : 'restart'}}" }
+- answer: { short-fault: "{{gap.length < 20 + gap.period ? 'paused' : 'restart'}}" }
 - answer: { when-not: "Not where the cluster network has only one switch. When it restarts, my setting restarts VMs on other nodes, and they lose the content of their memory. First I want a second network with its own switch." }
 - Repair-Fault -PowerLoss {{victim.host}}
 - settle
-- Move-ClusterVirtualMachineRole -Name {{victim.vm}} -Node {{victim.host}} -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name {{victim.vm}} -Node {{victim.host}} -MigrationType Live -Cluster CLU1
 - settle

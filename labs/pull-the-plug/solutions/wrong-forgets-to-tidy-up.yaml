@@ -1,10 +1,10 @@
 # Measures, and leaves the host dark and the machine elsewhere.
 mustFail: [order]
 script:
-  - answer: { first-guess: "{{boot + 250}}" }
+  - answer: { first-guess: "{{boot + 260}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
-  - answer: { silence: 10 }
+  - answer: { silence: 20 }
   - answer: { waited: 240 }
   - answer: { booted: "{{boot}}" }
   - answer: { why-wait: alike }
@@ -13,9 +13,9 @@ script:
   - Move-ClusterVirtualMachineRole -Name {{victim.vm}} -Node {{victim.host}} -MigrationType Live
   - settle
   - (Get-Cluster).ResiliencyDefaultPeriod = 10
-  - answer: { second-guess: "{{boot + 20}}" }
+  - answer: { second-guess: "{{boot + 30}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
   - answer: { saved: 230 }
-  - answer: { short-fault: "{{gap.length < 10 + gap.period ? 'paused' : 'restart'}}" }
+  - answer: { short-fault: "{{gap.length < 20 + gap.period ? 'paused' : 'restart'}}" }
   - answer: { when-not: "Not where the cluster network has only one switch. When it restarts, my setting restarts VMs on other nodes, and they lose the content of their memory. First I want a second network with its own switch." }

@@ -1,10 +1,10 @@
 # Changes the wait and predicts the old number: has not seen which part it was.
 mustFail: [second-guess]
 script:
-  - answer: { first-guess: "{{boot + 250}}" }
+  - answer: { first-guess: "{{boot + 260}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
-  - answer: { silence: 10 }
+  - answer: { silence: 20 }
   - answer: { waited: 240 }
   - answer: { booted: "{{boot}}" }
   - answer: { why-wait: alike }
@@ -17,7 +17,7 @@ script:
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
   - answer: { saved: 230 }
-  - answer: { short-fault: "{{gap.length < 10 + gap.period ? 'paused' : 'restart'}}" }
+  - answer: { short-fault: "{{gap.length < 20 + gap.period ? 'paused' : 'restart'}}" }
   - answer: { when-not: "Not where the cluster network has only one switch. When it restarts, my setting restarts VMs on other nodes, and they lose the content of their memory. First I want a second network with its own switch." }
   - Repair-Fault -PowerLoss {{victim.host}}
   - settle

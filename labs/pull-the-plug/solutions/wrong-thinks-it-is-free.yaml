@@ -1,10 +1,10 @@
 # Expects that the VMs of an isolated host run on.
 mustFail: [short-fault]
 script:
-  - answer: { first-guess: "{{boot + 250}}" }
+  - answer: { first-guess: "{{boot + 260}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
-  - answer: { silence: 10 }
+  - answer: { silence: 20 }
   - answer: { waited: 240 }
   - answer: { booted: "{{boot}}" }
   - answer: { why-wait: alike }
@@ -13,7 +13,7 @@ script:
   - Move-ClusterVirtualMachineRole -Name {{victim.vm}} -Node {{victim.host}} -MigrationType Live
   - settle
   - (Get-Cluster).ResiliencyDefaultPeriod = 10
-  - answer: { second-guess: "{{boot + 20}}" }
+  - answer: { second-guess: "{{boot + 30}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
   - answer: { saved: 230 }

@@ -1,12 +1,12 @@
 # Takes the wait for a boot of the host, because both take four minutes here, and mixes up the parts at first.
 mustFail: [silence, waited, why-wait]
 script:
-  - answer: { first-guess: "{{boot + 250}}" }
+  - answer: { first-guess: "{{boot + 260}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
   - answer: { silence: 240 }
   - answer: { waited: 10 }
-  - answer: { silence: 10 }
+  - answer: { silence: 20 }
   - answer: { waited: 240 }
   - answer: { booted: "{{boot}}" }
   - answer: { why-wait: host }
@@ -16,11 +16,11 @@ script:
   - Move-ClusterVirtualMachineRole -Name {{victim.vm}} -Node {{victim.host}} -MigrationType Live
   - settle
   - (Get-Cluster).ResiliencyDefaultPeriod = 10
-  - answer: { second-guess: "{{boot + 20}}" }
+  - answer: { second-guess: "{{boot + 30}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
   - answer: { saved: 230 }
-  - answer: { short-fault: "{{gap.length < 10 + gap.period ? 'paused' : 'restart'}}" }
+  - answer: { short-fault: "{{gap.length < 20 + gap.period ? 'paused' : 'restart'}}" }
   - answer: { when-not: "Not where the cluster network has only one switch. When it restarts, my setting restarts VMs on other nodes, and they lose the content of their memory. First I want a second network with its own switch." }
   - Repair-Fault -PowerLoss {{victim.host}}
   - settle

@@ -1,10 +1,10 @@
 # Shortens what everybody knows how to shorten. Five seconds of five minutes.
 mustFail: [faster]
 script:
-  - answer: { first-guess: "{{boot + 250}}" }
+  - answer: { first-guess: "{{boot + 260}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
-  - answer: { silence: 10 }
+  - answer: { silence: 20 }
   - answer: { waited: 240 }
   - answer: { booted: "{{boot}}" }
   - answer: { why-wait: alike }
@@ -16,8 +16,8 @@ script:
   - answer: { second-guess: "{{boot + 245}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
-  - answer: { saved: 5 }
-  - answer: { short-fault: "{{gap.length < 10 + gap.period ? 'paused' : 'restart'}}" }
+  - answer: { saved: 15 }
+  - answer: { short-fault: "{{gap.length < 20 + gap.period ? 'paused' : 'restart'}}" }
   - answer: { when-not: "Not where the cluster network has only one switch. When it restarts, my setting restarts VMs on other nodes, and they lose the content of their memory. First I want a second network with its own switch." }
   - Repair-Fault -PowerLoss {{victim.host}}
   - settle

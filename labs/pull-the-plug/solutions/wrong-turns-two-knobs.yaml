@@ -1,10 +1,10 @@
 # Changes two settings at once, to be on the safe side.
 mustFail: [one-thing]
 script:
-  - answer: { first-guess: "{{boot + 250}}" }
+  - answer: { first-guess: "{{boot + 260}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
-  - answer: { silence: 10 }
+  - answer: { silence: 20 }
   - answer: { waited: 240 }
   - answer: { booted: "{{boot}}" }
   - answer: { why-wait: alike }
@@ -17,8 +17,8 @@ script:
   - answer: { second-guess: "{{boot + 15}}" }
   - Invoke-Fault -PowerLoss {{victim.host}}
   - settle
-  - answer: { saved: 235 }
-  - answer: { short-fault: "{{gap.length < 10 + gap.period ? 'paused' : 'restart'}}" }
+  - answer: { saved: 245 }
+  - answer: { short-fault: "{{gap.length < 20 + gap.period ? 'paused' : 'restart'}}" }
   - answer: { when-not: "Not where the cluster network has only one switch. When it restarts, my setting restarts VMs on other nodes, and they lose the content of their memory. First I want a second network with its own switch." }
   - Repair-Fault -PowerLoss {{victim.host}}
   - settle

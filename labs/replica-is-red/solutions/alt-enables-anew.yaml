@@ -15,6 +15,7 @@
     ReplicationFrequencySec = 30
   }
   'HV01', 'HV11' | ForEach-Object { Remove-VMReplication $vm -ComputerName $_ }
+  Remove-VM $vm -ComputerName HV11 -Force
   Enable-VMReplication $vm @settings -ComputerName HV01
   Start-VMInitialReplication $vm -ComputerName HV01
 - Repair-Fault -Certificate HV11

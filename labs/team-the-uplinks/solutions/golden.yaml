@@ -3,12 +3,12 @@
 - answer: { predict-single: migrates }
 - Invoke-Fault -NetworkPort HV01 -Adapter {{plan.uplink}}
 - settle
-- Set-VMNetworkAdapter -VMName {{plan.exposed}} -ComputerName (Get-ClusterGroup {{plan.exposed}}).OwnerNode -NotMonitoredInCluster $false
+- Set-VMNetworkAdapter -VMName {{plan.exposed}} -ComputerName (Get-ClusterGroup {{plan.exposed}} -Cluster CLU1).OwnerNode -NotMonitoredInCluster $false
 - settle
 - Repair-Fault -NetworkPort HV01 -Adapter {{plan.uplink}}
 - Get-VM -ComputerName HV01 | Move-ClusterVirtualMachineRole -Node HV02 -MigrationType Live; Remove-VMSwitch -Name Production -ComputerName HV01 -Force
 - New-VMSwitch -Name Production -NetAdapterName NIC1, NIC2 -EnableEmbeddedTeaming $true -AllowManagementOS $false -ComputerName HV01
-- Move-ClusterVirtualMachineRole -Name SQL01 -Node HV01 -MigrationType Live
+- Move-ClusterVirtualMachineRole -Name SQL01 -Node HV01 -MigrationType Live -Cluster CLU1
 - settle
 - answer: { predict-team: stays }
 - Invoke-Fault -NetworkPort HV01 -Adapter {{plan.uplink}}

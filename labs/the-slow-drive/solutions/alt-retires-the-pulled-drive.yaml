@@ -1,15 +1,16 @@
+- +2s
 - answer: { server: "{{slow.host == 'HV01' ? 'hv01' : slow.host == 'HV02' ? 'hv02' : slow.host == 'HV03' ? 'hv03' : 'hv04'}}" }
 - answer: { spread: both }
 - answer: { amount: "{{double(6 * fit.gb) / double(4 * fit.bays)}}" }
 - answer: { copies: three }
-- "Get-PhysicalDisk {{slow.drive}} | Set-PhysicalDisk -Usage Retired"
+- "Get-PhysicalDisk -CimSession CLU1 | Where-Object OperationalStatus -eq 'Abnormal Latency' | Set-PhysicalDisk -Usage Retired"
 - settle
-- "$old = Get-PhysicalDisk -FriendlyName {{slow.drive}}"
+- "$old = Get-PhysicalDisk -Usage Retired -CimSession CLU1"
 - "Remove-PhysicalDisk -PhysicalDisks $old -StoragePoolFriendlyName 'S2D on CLU1'"
 - answer: { votes: "{{4 * fit.bays - 1}}" }
 - +10s
 - answer: { wait: 15 }
 - "Invoke-Fault -Drive {{slow.next}} -Condition Pulled"
-- "Set-PhysicalDisk {{slow.next}} -Usage Retired"
+- "Get-StoragePool S2D* | Get-PhysicalDisk | Where-Object OperationalStatus -ne OK | Set-PhysicalDisk -Usage Retired"
 - settle
 - +2m

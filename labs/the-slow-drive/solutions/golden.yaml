@@ -1,10 +1,11 @@
+- +2s
 - answer: { server: "{{slow.host == 'HV01' ? 'hv01' : slow.host == 'HV02' ? 'hv02' : slow.host == 'HV03' ? 'hv03' : 'hv04'}}" }
 - answer: { spread: both }
 - answer: { amount: "{{double(6 * fit.gb) / double(4 * fit.bays)}}" }
 - answer: { copies: three }
-- "Set-PhysicalDisk {{slow.drive}} -Usage Retired"
+- "Get-PhysicalDisk -CimSession CLU1 | Where-Object OperationalStatus -eq 'Abnormal Latency' | Set-PhysicalDisk -Usage Retired"
 - settle
-- "Remove-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk {{slow.drive}}) -StoragePoolFriendlyName 'S2D on CLU1'"
+- "Remove-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk -CimSession CLU1 | Where-Object { $_.Usage -eq 'Retired' -or $_.OperationalStatus -eq 'Abnormal Latency' }) -StoragePoolFriendlyName 'S2D on CLU1' -CimSession CLU1"
 - answer: { votes: "{{pool.drives.size()}}" }
 - +10s
 - answer: { wait: 15 }

@@ -1,11 +1,12 @@
 # Removes the drive while its data is still needed.
 mustFail: [safe]
 script:
+  - +2s
   - answer: { server: "{{slow.host == 'HV01' ? 'hv01' : slow.host == 'HV02' ? 'hv02' : slow.host == 'HV03' ? 'hv03' : 'hv04'}}" }
   - answer: { spread: both }
   - answer: { amount: "{{double(6 * fit.gb) / double(4 * fit.bays)}}" }
   - answer: { copies: three }
-  - "Remove-PhysicalDisk {{slow.drive}}"
+  - "Get-PhysicalDisk | Where-Object OperationalStatus -ne OK | Remove-PhysicalDisk"
   - settle
   - answer: { votes: "{{4 * fit.bays - 1}}" }
   - +10s

@@ -5,35 +5,35 @@
 - answer: { whose-vote: "{{town.far}}" }
 - Repair-Fault -Partition CLU1
 - settle
-- (Get-Cluster).PreferredSite = '{{town.main}}'
+- (Get-Cluster -Name CLU1).PreferredSite = '{{town.main}}'
 - Invoke-Fault -SiteLink Turin
 - settle
 - answer: { price: "{{dark == town.main ? 'stops' : 'takes-over'}}" }
 - Repair-Fault -Partition CLU1
 - settle
-- Set-ClusterQuorum -FileShareWitness '\\{{third.server}}\Witness'
+- Set-ClusterQuorum -FileShareWitness '\\{{third.server}}\Witness' -Cluster CLU1
 - answer: { main-lost: stands }
 - Invoke-Fault -Site {{town.main}}
 - settle
 - Repair-Fault -Name {{town.a}},{{town.b}}
 - settle
-- Set-ClusterQuorum -FileShareWitness '\\FS1\Witness'
+- Set-ClusterQuorum -FileShareWitness '\\FS1\Witness' -Cluster CLU1
 - answer: { same-loss: stops }
 - Invoke-Fault -Site {{town.main}} -Witness CLU1 -SiteLink {{town.far}}
 - settle
 - answer: { authority: "{{town.c}}" }
-- Start-ClusterNode {{town.c}} -ForceQuorum
-- (Get-ClusterNode {{town.a}}).NodeWeight = 0
-- (Get-ClusterNode {{town.b}}).NodeWeight = 0
-- Set-ClusterQuorum -FileShareWitness '\\{{third.server}}\Witness'
+- Start-ClusterNode {{town.c}} -ForceQuorum -Cluster CLU1
+- (Get-ClusterNode {{town.a}} -Cluster CLU1).NodeWeight = 0
+- (Get-ClusterNode {{town.b}} -Cluster CLU1).NodeWeight = 0
+- Set-ClusterQuorum -FileShareWitness '\\{{third.server}}\Witness' -Cluster CLU1
 - settle
 - answer: { danger: form }
 - Repair-Fault -Name {{town.a}},{{town.b}}
 - settle
-- Start-ClusterNode {{town.a}} -PreventQuorum -Wait 0
-- Start-ClusterNode {{town.b}} -PreventQuorum -Wait 0
+- Start-ClusterNode {{town.a}} -PreventQuorum -Wait 0 -Cluster CLU1
+- Start-ClusterNode {{town.b}} -PreventQuorum -Wait 0 -Cluster CLU1
 - Repair-Fault -Partition CLU1
-- (Get-ClusterNode {{town.a}}).NodeWeight = 1
-- (Get-ClusterNode {{town.b}}).NodeWeight = 1
+- (Get-ClusterNode {{town.a}} -Cluster CLU1).NodeWeight = 1
+- (Get-ClusterNode {{town.b}} -Cluster CLU1).NodeWeight = 1
 - answer: { where: third }
 - answer: { before-forcing: "The witness is at a third place that each site reaches over its own link. In the main site it would fail with that site. Before you force quorum, call a person at the other site who confirms that its hosts are off and stay off. A link that does not answer is no proof. The configuration of the forced node counts afterwards. Then remove the votes of the failed site, start its nodes with prevent quorum, repair the link, and restore the votes." }

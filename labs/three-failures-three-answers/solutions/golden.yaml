@@ -1,14 +1,14 @@
 - +6m
 - answer: { patch-away: 0 }
-- "Suspend-ClusterNode -Name {{home.shop}} -Drain -Wait; Install-HostUpdate -Name {{home.shop}}"
+- "Suspend-ClusterNode -Name {{home.shop}} -Drain -Wait -Cluster LYON; Install-HostUpdate -Name {{home.shop}}"
 - +11m
-- "Resume-ClusterNode -Name {{home.shop}} -Failback Immediate"
+- "Resume-ClusterNode -Name {{home.shop}} -Failback Immediate -Cluster LYON"
 - settle
-- answer: { die-away: "{{boot + 250}}" }
+- answer: { die-away: "{{boot + 260}}" }
 - "Invoke-Fault -PowerLoss {{vms['SHOP01'].owner}}"
 - +8m
 - answer: { stale: "{{replications['SHOP01'].wouldLose / 60.0}}" }
-- Resume-VMReplication -VMName SHOP01 -ComputerName (Get-ClusterGroup SHOP01).OwnerNode -Resynchronize
+- Resume-VMReplication -VMName SHOP01 -ComputerName (Get-ClusterGroup SHOP01 -Cluster LYON).OwnerNode -Resynchronize
 - "Repair-Fault -PowerLoss {{hosts.filter(name, !hosts[name].running)}}"
 - settle
 - +4m

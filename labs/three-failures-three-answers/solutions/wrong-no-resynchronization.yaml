@@ -7,7 +7,7 @@ script:
   - +11m
   - "Resume-ClusterNode -Name {{home.shop}} -Failback Immediate"
   - settle
-  - answer: { die-away: "{{boot + 250}}" }
+  - answer: { die-away: "{{boot + 260}}" }
   - "Invoke-Fault -PowerLoss {{vms['SHOP01'].owner}}"
   - +8m
   - answer: { stale: "{{replications['SHOP01'].wouldLose / 60.0}}" }

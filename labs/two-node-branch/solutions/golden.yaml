@@ -1,9 +1,9 @@
-- Set-ClusterQuorum -FileShareWitness '\\ROUTER\Witness'
+- Set-ClusterQuorum -FileShareWitness '\\ROUTER\Witness' -Cluster BRANCH
 - answer: { room: "{{double(2 * fit.bays * 4 - 8) / 4.0}}" }
 - answer: { footprint: "{{4 * fit.gb}}" }
-- "New-StorageTier -StoragePoolFriendlyName S2D* -FriendlyName FourCopies -ResiliencySettingName Mirror -MediaType SSD -NumberOfDataCopies 4"
-- "New-Volume -StoragePoolFriendlyName S2D* -FriendlyName Tills -StorageTierFriendlyNames FourCopies -StorageTierSizes {{fit.gb}}GB"
-- Move-VMStorage -VMName TILL01 -ComputerName (Get-ClusterGroup TILL01).OwnerNode -DestinationStoragePath 'C:\ClusterStorage\Tills'
+- "New-StorageTier -StoragePoolFriendlyName S2D* -FriendlyName FourCopies -ResiliencySettingName Mirror -MediaType SSD -NumberOfDataCopies 4 -CimSession BRANCH"
+- "New-Volume -StoragePoolFriendlyName S2D* -FriendlyName Tills -StorageTierFriendlyNames FourCopies -StorageTierSizes {{fit.gb}}GB -CimSession BRANCH"
+- Move-VMStorage -VMName TILL01 -ComputerName (Get-ClusterGroup TILL01 -Cluster BRANCH).OwnerNode -DestinationStoragePath 'C:\ClusterStorage\Tills'
 - settle
 - answer: { guess: "{{asked == 'TILL01' ? 'runs' : 'stops'}}" }
 - "Invoke-Fault -Drive {{plan.one}}"

@@ -7,7 +7,7 @@
 - settle
 - answer: { event: quorum }
 - answer: { where: third }
-- Set-ClusterQuorum -FileShareWitness '\\{{third.server}}\Witness'
+- Set-ClusterQuorum -FileShareWitness '\\{{third.server}}\Witness' -Cluster CLU1
 - answer: { who-may-fail: either }
 - "Invoke-Fault -PowerLoss {{vms['SQL01'].owner}}"
 - settle
