@@ -88,7 +88,10 @@ public final class StorageAccess {
     public static boolean isGone(FabricState fabric, Vm vm, HostId node) {
         for (VolumeId id : vm.spec().volumes()) {
             Volume volume = fabric.volume(id);
-            if (isGone(fabric, volume, node) || (volume.isCsv() && !vm.isClustered() && !fabric.isMember(node))) {
+            if (isGone(fabric, volume, node)
+                    || (volume.isCsv()
+                            && !fabric.isMember(node)
+                            && (!vm.isClustered() || fabric.node(node).state() == NodeState.JOINING))) {
                 return true;
             }
         }

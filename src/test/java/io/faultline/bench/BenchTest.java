@@ -127,7 +127,7 @@ class BenchTest {
                 () -> points.add(attempt.sheet().orElseThrow().score().earned()));
 
         assertThat(points.getFirst()).isLessThan(points.getLast());
-        assertThat(attempt.stage().history().fingerprint()).hasToString("145d523acb4b6184");
+        assertThat(attempt.stage().history().fingerprint()).hasToString("940e2b8d7d999ea5");
     }
 
     private static int compare(ReplayResult current, ReplayResult baseline) throws Exception {

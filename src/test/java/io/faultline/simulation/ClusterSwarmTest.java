@@ -52,6 +52,17 @@ class ClusterSwarmTest {
     }
 
     @Test
+    void aNodeThatLeavesQuarantineButCannotJoinLosesItsCsvs() {
+        Swarm.run(8207689, new Coverage());
+        Swarm.run(8215985, new Coverage());
+    }
+
+    @Test
+    void waitingRolesStartWhenTheirDiskBecomesACsv() {
+        Swarm.run(9306585, new Coverage());
+    }
+
+    @Test
     void aDiskThatADrainIsMovingCannotBecomeACsv() {
         Swarm.run(2014982, new Coverage());
     }

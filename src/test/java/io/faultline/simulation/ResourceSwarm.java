@@ -195,6 +195,12 @@ final class ResourceSwarm {
     /// Returns the commands that end maintenance and bring disks online.
     static List<Command> repairs(FabricState state) {
         List<Command> repairs = new ArrayList<>();
+        for (Volume disk : state.volumes()) {
+            if (disk.storage().equals(SAN)
+                    && disk.coordinator() == null) { // its sessions may have ended with a restart
+                disk.trouble().signedOff().forEach(host -> repairs.add(new StorageCommand.ConnectTarget(host, SAN)));
+            }
+        }
         for (Cluster cluster : state.clusters()) {
             for (ClusterResource resource : ClusterResources.of(state, cluster).all()) {
                 Volume disk = resource.disk();

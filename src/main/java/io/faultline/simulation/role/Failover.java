@@ -28,6 +28,7 @@ import io.faultline.fabric.event.RoleEvent.PossibleOwnersSet;
 import io.faultline.fabric.event.RoleEvent.RoleGivenUp;
 import io.faultline.fabric.event.StorageEvent.RedirectedAccessSet;
 import io.faultline.fabric.event.StorageEvent.ShareAccessSet;
+import io.faultline.fabric.event.StorageEvent.SharedVolumeAdded;
 import io.faultline.fabric.event.StorageEvent.StoragePathReturned;
 import io.faultline.fabric.event.StorageEvent.VolumeReturned;
 import io.faultline.fabric.event.Timer;
@@ -77,6 +78,7 @@ public final class Failover {
             on(NodeResumed.class, (e, turn) -> retry(turn.state().node(e.node()).cluster(), turn)),
             on(ClusterFormed.class, (e, turn) -> startAll(e.cluster(), turn)),
             on(CsvCoordinatorMoved.class, (e, turn) -> retryOn(e.volume(), turn)),
+            on(SharedVolumeAdded.class, (e, turn) -> retryOn(e.volume(), turn)),
             on(StoragePathReturned.class, (e, turn) -> retryOn(e.volume(), turn)),
             on(VolumeReturned.class, (e, turn) -> {
                 // A local disk or a share has no coordinator whose return would trigger the retry.

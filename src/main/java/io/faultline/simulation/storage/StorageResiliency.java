@@ -83,6 +83,9 @@ public final class StorageResiliency {
             on(LifecycleEvent.ClusterCreated.class, (e, turn) -> e.volumes().forEach(v -> check(v, turn))),
             on(ClusterFormed.class, (e, turn) -> turn.state().volumes().forEach(v -> check(v.id(), turn))),
             on(NodeIsolated.class, (e, turn) -> turn.state().vmsOn(e.node()).forEach(vm -> check(vm.id(), turn))),
+            on(
+                    ClusterEvent.NodeJoining.class,
+                    (e, turn) -> turn.state().vmsOn(e.node()).forEach(vm -> check(vm.id(), turn))),
             on(NodeUp.class, (e, turn) -> turn.state().vmsOn(e.node()).forEach(vm -> check(vm.id(), turn))),
             onAny(
                     (e, turn) -> turn.state().vms().stream()
@@ -90,7 +93,6 @@ public final class StorageResiliency {
                             .forEach(vm -> check(vm.id(), turn)),
                     ClusterEvent.NodeDown.class,
                     ClusterEvent.NodeQuarantined.class,
-                    ClusterEvent.NodeJoining.class,
                     ClusterEvent.PartStopped.class,
                     ClusterEvent.QuorumLost.class,
                     ClusterEvent.ClusterStopped.class,
@@ -130,7 +132,11 @@ public final class StorageResiliency {
         Host host = turn.state().host(vm.owner());
         Node node = host.node();
         if (!host.isRunning()
-                || vm.isClustered() && node != null && !node.isMember() && node.state() != NodeState.ISOLATED) {
+                || vm.isClustered()
+                        && node != null
+                        && !node.isMember()
+                        && node.state() != NodeState.ISOLATED
+                        && node.state() != NodeState.JOINING) {
             return;
         }
         Volume volume = turn.state().volume(vm.spec().volume());

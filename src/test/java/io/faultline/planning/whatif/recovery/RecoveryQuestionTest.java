@@ -87,7 +87,7 @@ class RecoveryQuestionTest {
                 .contains(
                         "Worst-case RTO of a host failure (target 10 min): 5 min 5 s, met",
                         "  Detection 20 s + Resiliency period 4 min + Boot 45 s",
-                        "    (Get-Cluster).ResiliencyDefaultPeriod = 0",
+                        "    (Get-Cluster -Name 'CLU1').ResiliencyDefaultPeriod = 0",
                         "Worst-case RTO of a site failure (target 30 min): 16 min 45 s, met",
                         "  Decision 15 min + Failover 1 min + Boot 45 s");
         assertThat(answer.json().at("/frequencies/1/rpoSeconds").asLong()).isEqualTo(1_373);

@@ -67,8 +67,13 @@ class ListCmdletParityTest {
 
     private void compare() {
         Glance glance = Glances.of(Story.of(run.stage().snapshot()));
+        // As in Failover Cluster Manager, Status shows StatusInformation unless that is Normal.
         assertThat(cells(ListRows.nodes(glance), 0, 1, 2, 3))
-                .isEqualTo(query("Get-ClusterNode", "Name", "State", "NodeWeight", "DynamicWeight"));
+                .isEqualTo(
+                        query("Get-ClusterNode", "Name", "State", "StatusInformation", "NodeWeight", "DynamicWeight")
+                                .stream()
+                                .map(row -> row.replace(" Normal", "").replace("Down Isolated", "Isolated"))
+                                .toList());
         assertThat(cells(ListRows.networks(glance), 0, 1))
                 .hasSameElementsAs(query("Get-ClusterNetwork", "Name", "State"));
         assertThat(cells(ListRows.roles(glance), 0, 2)).isSubsetOf(query("Get-ClusterGroup", "Name", "OwnerNode"));

@@ -91,7 +91,7 @@ class VmSearchBarTest {
 
         assertThat(column(2)).hasSize(31).containsOnly(FAILED_HOST);
         assertThat(column(3)).containsOnly("Expected at 10:05:05");
-        story.advance(Duration.ofSeconds(294));
+        story.advance(Duration.ofSeconds(304));
         show();
         assertThat(column(1)).hasSize(31).containsOnly("Starting");
         story.advance(Duration.ofSeconds(2));

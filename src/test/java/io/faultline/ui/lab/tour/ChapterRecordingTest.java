@@ -43,9 +43,9 @@ class ChapterRecordingTest {
     void aFailoverTakesTheDefaultTimes() {
         Scripted run = simulate(2, command(1, "migrate"), "+1m " + command(2, "silence"), "settle");
 
-        assertThat(recording(2).downtime()).isEqualTo(outage(run)).isEqualTo("4\u00a0min\u00a055\u00a0s");
+        assertThat(recording(2).downtime()).isEqualTo(outage(run)).isEqualTo("5\u00a0min\u00a05\u00a0s");
         assertThat(recording(2).dataLoss()).isEqualTo("Unsaved work");
-        assertThat(text(2, "silence")).contains("after 10\u00a0s without");
+        assertThat(text(2, "silence")).contains("after 20\u00a0s without");
         assertThat(text(2, "failover"))
                 .contains("waits 4\u00a0min,", "on " + run.vm("WEB01").owner().name());
     }

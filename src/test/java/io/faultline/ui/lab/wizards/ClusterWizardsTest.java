@@ -111,7 +111,7 @@ class ClusterWizardsTest {
                 .containsExactly("Set-ClusterQuorum " + parameters);
         assertThat(menus.open(QUORUM).enter("Witness type", type).lines()).isEmpty();
         assertThat(menus.open(QUORUM).enter("Witness type", "Disk witness").finish())
-                .containsExactly("Set-ClusterQuorum -DiskWitness SMALL");
+                .containsExactly("Set-ClusterQuorum -DiskWitness SMALL -Cluster CLU1");
     }
 
     @Test
@@ -176,7 +176,7 @@ class ClusterWizardsTest {
                         .enter("Storage pool name", "My pool")
                         .finish())
                 .containsExactly(
-                        "Enable-ClusterStorageSpacesDirect -PoolFriendlyName 'My pool' -SkipEligibilityChecks");
+                        "Enable-ClusterStorageSpacesDirect -PoolFriendlyName 'My pool' -SkipEligibilityChecks -CimSession CLU1");
     }
 
     @Test
@@ -185,7 +185,7 @@ class ClusterWizardsTest {
                 .open("Enable Storage Spaces Direct…");
         assertThat(form.help("summary")).contains("12 eligible", "4 of them for the cache", "32 TB");
         assertThat(form.enter("cache", "false").help("summary")).contains("36 TB");
-        assertThat(form.enter("cache", "false").finish().getFirst()).endsWith("-CacheState Disabled");
+        assertThat(form.enter("cache", "false").finish().getFirst()).endsWith("-CacheState Disabled -CimSession CLU1");
     }
 
     @ParameterizedTest
@@ -222,7 +222,7 @@ class ClusterWizardsTest {
                 .open("New Volume…")
                 .enter("Resiliency", Wording.title(Resiliency.MIRROR_ACCELERATED_PARITY));
         assertThat(form.enter("Parity percentage", "75").finish().getFirst())
-                .endsWith("-StorageTierSizes 256GB, 768GB");
+                .endsWith("-StorageTierSizes 256GB, 768GB -CimSession CLU1");
     }
 
     @Test

@@ -40,7 +40,7 @@ class RecoveryPageTest extends BrowserlessFlow {
                         "Decision 15 min",
                         "Failover 1 min",
                         "Boot 45 s");
-        assertThat(browser.texts(".rto-improvements").getFirst()).contains("ResiliencyDefaultPeriod", "55 s");
+        assertThat(browser.texts(".rto-improvements").getFirst()).contains("ResiliencyDefaultPeriod", "1 min 5 s");
     }
 
     @Test
