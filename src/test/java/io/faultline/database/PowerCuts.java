@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.jdbcx.JdbcConnectionPool;
@@ -49,7 +50,7 @@ public final class PowerCuts {
         // With an odd seed H2 reuses free space at once, so that there is more to lose.
         day.live(seed % 2 == 0 ? url : url.replaceAll("RETENTION_TIME=\\d+", "RETENTION_TIME=0"), folder);
         FileUtils.deleteRecursive("memFS:/day" + seed, true);
-        return day.check("memFS:/left" + seed, seed, wanted);
+        return day.check(seed, wanted);
     }
 
     private void live(String url, Path labs) throws SQLException {
@@ -92,10 +93,12 @@ public final class PowerCuts {
         }
     }
 
-    private Result check(String folder, long seed, int wanted) throws IOException {
+    private Result check(long seed, int wanted) throws IOException {
         List<String> lost = new ArrayList<>();
         long compared = 0;
         for (int number = 0; number < wanted; number++) {
+            // An unreadable database stays open, and H2 would return it for the same name.
+            String folder = "memFS:/left" + UUID.randomUUID();
             Cut cut = cuts.get(number * cuts.size() / wanted);
             Rows before = acknowledged.get(cut.done());
             Rows after =
