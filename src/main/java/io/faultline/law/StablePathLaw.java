@@ -56,6 +56,7 @@ record StablePathLaw() implements Invariant<FabricState, Event> {
         return Optional.empty();
     }
 
+    @SuppressWarnings("ReferenceEquality") // most events leave the list untouched
     private static boolean hasSameMounts(FabricState before, FabricState after) {
         return before.volumes() == after.volumes()
                 || (before.volumes().size() == after.volumes().size()

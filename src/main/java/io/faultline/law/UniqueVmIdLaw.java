@@ -22,6 +22,7 @@ record UniqueVmIdLaw() implements Invariant<FabricState, Event> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // most events move no VM
     public Optional<String> brokenBy(FabricState before, Event event, FabricState after) {
         if (after.replicas().all().isEmpty() || before.guests() == after.guests()) {
             return Optional.empty();

@@ -40,10 +40,11 @@ class LabByKeyboardIT extends Journey {
         press("ArrowUp");
         assertThat(LabPage.speed(page)).hasValue("10");
 
-        tabTo(JoinIT.button(page, "Run Get-ClusterGroup SQL01"));
+        tabTo(JoinIT.button(page, "Run Get-ClusterGroup SQL01 -Cluster CLU1"));
         press("Enter");
         assertThat(page.locator("command-line .table").last()).containsText("SQL01");
-        assertThat(JoinIT.button(page, "Run Get-ClusterGroup SQL01")).isFocused();
+        assertThat(JoinIT.button(page, "Run Get-ClusterGroup SQL01 -Cluster CLU1"))
+                .isFocused();
 
         press("Control+Backquote");
         assertThat(page.getByLabel("Command line")).isFocused();

@@ -63,6 +63,11 @@ class ClusterSwarmTest {
     }
 
     @Test
+    void aRoleOnAQuarantinedNodeNoticesThatItsStorageIsLost() {
+        Swarm.run(10406656, new Coverage());
+    }
+
+    @Test
     void aDiskThatADrainIsMovingCannotBecomeACsv() {
         Swarm.run(2014982, new Coverage());
     }

@@ -7,6 +7,8 @@ import java.util.Comparator;
 public final class TargetArguments {
     private TargetArguments() {}
 
+    /// Returns the script with the targets added.
+    ///
     /// @param cluster for cluster and storage cmdlets
     /// @param host for all others
     public static String addTo(String script, String cluster, String host) {

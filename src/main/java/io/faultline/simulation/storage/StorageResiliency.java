@@ -131,12 +131,7 @@ public final class StorageResiliency {
         Vm vm = turn.state().vm(id);
         Host host = turn.state().host(vm.owner());
         Node node = host.node();
-        if (!host.isRunning()
-                || vm.isClustered()
-                        && node != null
-                        && !node.isMember()
-                        && node.state() != NodeState.ISOLATED
-                        && node.state() != NodeState.JOINING) {
+        if (!host.isRunning() || vm.isClustered() && node != null && node.state() == NodeState.DOWN) {
             return;
         }
         Volume volume = turn.state().volume(vm.spec().volume());
