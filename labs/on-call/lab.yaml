@@ -22,7 +22,7 @@ params:
         tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV02"
-        repair: "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV01, HV02, HV03"
+        repair: "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL01' -Owners HV01, HV02, HV03 -Cluster CLU1"
         evidence: "Event 1137 on HV02 has the code 0x80071398, and Get-ClusterOwnerNode lists only HV02 for the resource Virtual Machine SQL01."
         fix: "Add the other nodes as possible owners with Set-ClusterOwnerNode, and drain HV02 again."
         prevention: "Use preferred owners to influence placement. Possible owners also restrict failover."
@@ -32,7 +32,7 @@ params:
         tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Suspend-ClusterNode HV01, HV03"
-        repair: "Resume-ClusterNode HV01, HV03"
+        repair: "Resume-ClusterNode HV01, HV03 -Cluster CLU1"
         evidence: "Event 1137 on HV02 has the code 0x800713AC, and Get-ClusterNode shows HV01 and HV03 as Paused."
         fix: "Resume HV01 and HV03 with Resume-ClusterNode, and drain HV02 again."
         prevention: "Resume each node after its maintenance, and check all node states before a drain."
@@ -42,7 +42,7 @@ params:
         tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Set-VMDvdDrive -VMName SQL01 -Path 'C:\\ISO\\setup.iso'"
-        repair: "Set-VMDvdDrive -VMName SQL01 -ComputerName (Get-ClusterGroup SQL01).OwnerNode -Path $null"
+        repair: "Set-VMDvdDrive -VMName SQL01 -ComputerName (Get-ClusterGroup SQL01 -Cluster CLU1).OwnerNode -Path $null"
         evidence: "Event 21502 names the ISO file, event 1137 has the code 0xC03A0014, and Get-VMDvdDrive shows a local path."
         fix: "Eject the ISO file with Set-VMDvdDrive -Path $null, and drain HV02 again."
         prevention: "Store ISO files on a CSV or a file share, and eject them after use."
@@ -52,7 +52,7 @@ params:
         tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks 'Management;Migration'"
-        repair: "Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MigrationExcludeNetworks ''"
+        repair: "Get-ClusterResourceType 'Virtual Machine' -Cluster CLU1 | Set-ClusterParameter MigrationExcludeNetworks ''"
         evidence: "Events 21502 and 1137 have the code 0x800713AB, but no network has failed. MigrationExcludeNetworks lists every network."
         fix: "Remove the Migration network from MigrationExcludeNetworks with Set-ClusterParameter, and drain HV02 again."
         prevention: "Test a live migration after each change to the live migration settings."
@@ -72,7 +72,7 @@ params:
         tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "(Get-Cluster).ClusterEnforcedAntiAffinity = 1"
-        repair: "(Get-Cluster).ClusterEnforcedAntiAffinity = 0"
+        repair: "(Get-Cluster -Name CLU1).ClusterEnforcedAntiAffinity = 0"
         evidence: "Event 1137 on HV02 has the code 0x80071753, an affinity conflict. ClusterEnforcedAntiAffinity is 1, and every node hosts a VM of the class Databases."
         fix: "Set ClusterEnforcedAntiAffinity to 0 for the maintenance, and drain HV02 again."
         prevention: "Enforce anti-affinity only if the cluster has more nodes than the class has VMs."
@@ -82,7 +82,7 @@ params:
         tried: Suspend-ClusterNode HV02 -Drain
         volume: CSV1
         trigger: "Start-VM LOAD01, LOAD02"
-        repair: "Get-VM -ComputerName (Get-ClusterNode).Name | Where-Object Name -like LOAD* | Stop-VM -TurnOff"
+        repair: "Get-VM -ComputerName (Get-ClusterNode -Cluster CLU1).Name | Where-Object Name -like LOAD* | Stop-VM -TurnOff"
         evidence: "Events 21502 and 1137 have the code 0x800705AA, and Get-VM shows LOAD01 and LOAD02 running with 56 GB each."
         fix: "Stop LOAD01 or LOAD02, and drain HV02 again."
         prevention: "Keep enough free memory for the VMs of one node, and stop test VMs after use."
@@ -92,7 +92,7 @@ params:
         tried: Get-ClusterGroup SQL01
         volume: CSV1
         trigger: "Suspend-ClusterResource -Name CSV1 -RedirectedAccess"
-        repair: "Resume-ClusterResource -Name CSV1"
+        repair: "Resume-ClusterResource -Name CSV1 -Cluster CLU1"
         evidence: "Event 5136 reports that redirected access was turned on, and Get-ClusterSharedVolumeState gives the reason UserRequest."
         fix: "Turn off redirected access with Resume-ClusterResource."
         prevention: "Turn off redirected access after storage maintenance, and alert on event 5136."
@@ -102,7 +102,7 @@ params:
         tried: Get-ClusterGroup SQL01
         volume: CSV1
         trigger: "Invoke-Fault -StoragePath HV02 -Volume CSV1"
-        repair: "Move-ClusterVirtualMachineRole -Name SQL01 -MigrationType Live"
+        repair: "Move-ClusterVirtualMachineRole -Name SQL01 -MigrationType Live -Cluster CLU1"
         evidence: "Events 157 and 5121 appear only on HV02, and Get-ClusterSharedVolumeState shows BlockRedirected for that node."
         fix: "Live migrate SQL01 to a node with direct access, and have the storage path repaired."
         prevention: "Use Multipath I/O (MPIO) with redundant paths, and alert on event 5121."
@@ -112,7 +112,7 @@ params:
         tried: Get-ClusterGroup SQL01
         volume: CSV2
         trigger: "Move-ClusterSharedVolume -Name CSV2 -Node HV01"
-        repair: "Move-VMStorage -VMName SQL01 -ComputerName (Get-ClusterGroup SQL01).OwnerNode -DestinationStoragePath 'C:\\ClusterStorage\\CSV1'"
+        repair: "Move-VMStorage -VMName SQL01 -ComputerName (Get-ClusterGroup SQL01 -Cluster CLU1).OwnerNode -DestinationStoragePath 'C:\\ClusterStorage\\CSV1'"
         evidence: "No error is logged. Get-ClusterSharedVolumeState shows FileSystemRedirected for CSV2, with the reason FileSystemReFs."
         fix: "Move the storage of SQL01 to the NTFS volume with Move-VMStorage."
         prevention: "Format CSVs on a SAN with NTFS, because ReFS does not use direct I/O there."

@@ -1,4 +1,4 @@
 - +4m
-- "{{incident.repair}}{{incident.symptom == 'HV02 will not drain' ? '; Suspend-ClusterNode HV02 -Drain' : ''}}"
+- "{{incident.repair}}{{incident.symptom == 'HV02 will not drain' ? '; Suspend-ClusterNode HV02 -Drain -Cluster CLU1' : ''}}"
 - +10m
 - answer: { cause: "{{incident.id}}" }
