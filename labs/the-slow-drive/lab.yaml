@@ -141,7 +141,6 @@ checks:
   - id: removed
     step: out
     points: 10
-    needs: [retired]
     now: "!(slow.drive in pool.drives)"
     pass: "{{slow.drive}} is no longer part of the pool."
     fail: "{{slow.drive}} is one of the {{pool.drives.size()}} drives in the pool."
