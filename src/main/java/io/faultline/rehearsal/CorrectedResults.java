@@ -51,7 +51,7 @@ final class CorrectedResults {
 
     /// Matches the reason of a refusal, followed by its command.
     private static final Pattern NEW_REFUSALS = Pattern.compile(
-            "(?is)^(DuplicateVmId |WouldLoseQuorum .*Stop-ClusterNode|VolumeInUse .*Remove-Cluster\\b)");
+            "(?is)^(DuplicateVmId |SetIsProvider |WouldLoseQuorum .*Stop-ClusterNode|VolumeInUse .*Remove-Cluster\\b)");
 
     private CorrectedResults() {}
 

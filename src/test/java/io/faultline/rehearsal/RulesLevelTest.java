@@ -26,6 +26,24 @@ class RulesLevelTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"6, W020", "7, L021"})
+    void aNewlyRefusedCommandIsAWarningOnlyForAnOlderLab(int rules, String code, @TempDir Path folder) {
+        DraftLab draft = DraftLab.in(folder)
+                .with("lab.yaml", "level: 1", "level: 1\nscoring: { rules: " + rules + " }")
+                .with("solutions/golden.yaml", "- Move-", """
+                        - New-ClusterGroupSet -Name A
+                        - New-ClusterGroupSet -Name B
+                        - Add-ClusterGroupSetDependency -Name A -Provider B
+                        - Remove-ClusterGroupSet -Name B
+                        - Move-""");
+
+        assertThat(LabLint.check(draft.library(), DraftLab.ID, 1))
+                .filteredOn(finding -> finding.toString().contains("is a provider"))
+                .extracting(finding -> finding.code())
+                .containsExactly(code);
+    }
+
+    @ParameterizedTest
     @CsvSource({"SIXTH, true", "SEVENTH, false"})
     void aScenarioLabKeepsItsHeartbeatTimeout(MarkingRules rules, boolean advised) {
         // The boot takes 45 s, which leaves 15 s to detect the failure.
