@@ -1,0 +1,329 @@
+package io.faultline.audit;
+
+import io.faultline.audit.Customer.Group;
+import io.faultline.audit.Customer.Source;
+import io.faultline.audit.Customer.Vm;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// Compares the recommendation for a customer with that for the same customer described in another way.
+///
+/// @param base the recommended design
+record Relations(Product product, Customer customer, Design base, Findings.Scope scope) {
+    private static final Map<String, String> DEFAULTS = new TreeMap<>(Map.of(
+            "have.hostMemoryReserve", "8GB",
+            "have.hostCoreReserve", "0",
+            "have.growthPercent", "0",
+            "have.growthYears", "1",
+            "have.recoveryPoints", "0",
+            "have.failoverTime", "1m",
+            "policy.allowCloudServices", "yes"));
+
+    /// Values at which no customer's VMs fit.
+    private static final Map<String, String> STARVED = new TreeMap<>(Map.of(
+            "hostMemory", "17GB",
+            "secondSiteHostMemory", "17GB",
+            "hostCores", "2",
+            "secondSiteHostCores", "1",
+            "secondSiteStorage", "10GB",
+            "capacityDriveSize", "2GB",
+            "betweenSites", "10Kbit/s",
+            "toAzure", "10Kbit/s"));
+
+    void run() {
+        boolean totals = customer.source() == Source.TOTALS;
+        boolean complete =
+                Stream.of("vmCount", "vmMemory", "vcpus", "vmStorage").allMatch(customer::knows);
+        if (complete && !customer.isSampled()) {
+            exemptOneVm();
+            nameRemainingVms();
+        }
+        if (complete && totals) {
+            equalInventory();
+            whatIfAgrees();
+        }
+        if (!totals && customer.growth() > 1 && !customer.isSampled()) {
+            grownInventory();
+        }
+        if (customer.source() == Source.TABLE || customer.source() == Source.TABLE_WITH_VOLUMES) {
+            Design other = recommended(
+                    customer.from(customer.source() == Source.TABLE ? Source.TABLE_WITH_VOLUMES : Source.TABLE));
+            same("a column of names changes nothing", other);
+            scope.require(
+                    "a column of names keeps the headroom",
+                    isClose(primaryStorage(base), primaryStorage(other), 1.1e12),
+                    primaryStorage(base),
+                    primaryStorage(other));
+        }
+        stateDefaults();
+        if (base.passes() && complete) {
+            starve();
+        }
+    }
+
+    private Design recommended(Customer other) {
+        return Design.of(product.advise(other)).getFirst();
+    }
+
+    private List<Vm> ungrouped() {
+        return customer.vms().stream().filter(vm -> vm.group().isEmpty()).toList();
+    }
+
+    private Customer withGroup(List<Vm> members, Group group) {
+        return customer.with(
+                customer.vms().stream()
+                        .map(vm -> members.contains(vm) ? vm.in(group.name()) : vm)
+                        .toList(),
+                Stream.concat(customer.groups().stream(), Stream.of(group)).toList());
+    }
+
+    private void exemptOneVm() {
+        if (!customer.has("needs.siteDisaster.rpo") || ungrouped().size() < 2) {
+            return;
+        }
+        List<Design> designs = Design.of(product.advise(withGroup(
+                List.of(ungrouped().getFirst()),
+                new Group("Test", Set.of("vms", "memory"), Map.of("needs.siteDisaster", "exempt")))));
+        Design fewer = designs.getFirst();
+        boolean sameDesign = fewer.title().equals(base.title());
+        scope.require(
+                "exempting a VM keeps the verdict",
+                fewer.verdict() <= Math.max(base.verdict(), sameDesign ? 0 : 1),
+                base.verdict(),
+                fewer.verdict());
+        if (sameDesign && base.passes()) {
+            scope.require(
+                    "exempting a VM keeps the quantities", unquantified(fewer) <= unquantified(base), bill(fewer));
+            scope.atLeast(
+                    "a subset needs no faster link",
+                    requiredLink(base) * 1.02,
+                    base.value("replicationFrequency", 0) == fewer.value("replicationFrequency", 0)
+                            ? requiredLink(fewer)
+                            : 0);
+        }
+    }
+
+    private void nameRemainingVms() {
+        if (!customer.groups().isEmpty()) {
+            same(
+                    "naming the remaining VMs changes nothing",
+                    recommended(withGroup(ungrouped(), new Group("Rest", Set.of("vms"), Map.of()))));
+        }
+    }
+
+    /// Totals say less than an inventory, so they may add a condition, and VMs may be placed differently.
+    private void equalInventory() {
+        if (!customer.has("have.hosts")
+                || !customer.value("have.sharedStorage").equals(Optional.of("yes"))
+                || customer.has("have.stretched")) {
+            return;
+        }
+        Design listed = recommended(customer.from(Source.TABLE));
+        scope.require(
+                "totals and the equal inventory agree",
+                Math.max(1, listed.verdict()) == Math.max(1, base.verdict()),
+                base.verdict(),
+                listed.verdict());
+        if (listed.title().equals(base.title()) && base.passes()) {
+            similarHardware("totals and the equal inventory buy alike", listed);
+        }
+    }
+
+    private void similarHardware(String relation, Design other) {
+        for (String site : List.of(Design.PRIMARY, Design.SECOND)) {
+            String prefix = site.equals(Design.PRIMARY) ? "host" : "secondSiteHost";
+            double hosts = Math.max(base.value(prefix + "s", 0), other.value(prefix + "s", 0));
+            scope.require(
+                    relation,
+                    Math.abs(base.ordered(site, "Host") - other.ordered(site, "Host")) <= 1
+                            && isClose(
+                                    base.orderedStorage(site),
+                                    other.orderedStorage(site),
+                                    0.15 * base.orderedStorage(site) + (1 + hosts) * 1e12),
+                    bill(base),
+                    bill(other));
+        }
+    }
+
+    private void whatIfAgrees() {
+        var recovery = new RecoveryAudit(customer, base, scope);
+        RecoveryAudit.Link link = RecoveryAudit.Link.ALL.getFirst();
+        if (!base.passes()
+                || !base.origin("betweenSites").equals("given")
+                || base.uses("BACKUP")
+                || recovery.replay(link).isEmpty()) {
+            return;
+        }
+        JsonNode page = product.recovery(customer);
+        JsonNode requirement = recovery.periodic(link).getFirst();
+        double frequency =
+                RecoveryAudit.seconds(requirement, "/replicationFrequency").orElseThrow();
+        JsonNode row = page.path("frequencies")
+                .valueStream()
+                .filter(one -> one.path("frequencySeconds").asDouble() == frequency)
+                .findFirst()
+                .orElseThrow();
+        scope.require(
+                "what-if agrees on the link",
+                page.at("/link/verdict").asString().equals("met")
+                        && !row.path("verdict").asString().equals("missed"),
+                page.path("link"),
+                row);
+        scope.atLeast(
+                "what-if agrees on the RPO",
+                RecoveryAudit.seconds(requirement, "/expected/rpo").orElseThrow() + 2,
+                row.path("rpoSeconds").asDouble(1e9));
+    }
+
+    /// Enters the growth as new VMs of each group's average size. Their number and their writes are no part of growth.
+    private void grownInventory() {
+        Customer relaxed = customer.with("have.concurrentVmStarts", "1024")
+                .with("have.recoveryPoints", "0")
+                .with("have.betweenSites", "10Gbit/s")
+                .with("have.toAzure", "10Gbit/s");
+        List<Vm> vms = new ArrayList<>(customer.vms());
+        customer.vms().stream()
+                .collect(Collectors.groupingBy(Vm::group, LinkedHashMap::new, Collectors.toList()))
+                .forEach((group, members) -> {
+                    int count = (int) Math.ceil(members.size() * (customer.growth() - 1) - 1e-9);
+                    for (int index = 0; index < count; index++) {
+                        vms.add(new Vm(
+                                "new" + vms.size(),
+                                group,
+                                -1,
+                                part(members, Vm::memoryMb, index, count),
+                                (int) Math.max(1, part(members, Vm::vcpus, index, count)),
+                                part(members, Vm::diskGb, index, count),
+                                0));
+                    }
+                });
+        Design growing = recommended(relaxed);
+        Design grown = recommended(relaxed.with(vms, customer.groups())
+                .without("have.growthPercent")
+                .without("have.growthYears"));
+        scope.require(
+                "growth equals the grown inventory",
+                growing.passes() == grown.passes(),
+                growing.verdict(),
+                grown.verdict());
+        if (growing.title().equals(grown.title()) && growing.passes()) {
+            new Relations(product, relaxed, growing, scope)
+                    .similarHardware("growth buys what the grown inventory does", grown);
+            scope.require(
+                    "growth needs memory when the grown inventory does",
+                    needsMemory(growing) == needsMemory(grown),
+                    growing.json.path("toGet").findValuesAsString("reason"),
+                    grown.json.path("toGet").findValuesAsString("reason"));
+        }
+    }
+
+    private long part(List<Vm> members, ToLongFunction<Vm> figure, int index, int count) {
+        double added = (double) members.stream().mapToLong(figure).sum() * (customer.growth() - 1);
+        return (long) (Math.ceil(added * (index + 1) / count - 1e-6) - Math.ceil(added * index / count - 1e-6));
+    }
+
+    private static boolean needsMemory(Design design) {
+        return design.json
+                .path("toGet")
+                .valueStream()
+                .flatMap(change -> change.path("trace").valueStream())
+                .anyMatch(check -> check.path("rule").asString().startsWith("DME-"));
+    }
+
+    private void stateDefaults() {
+        Customer explicit = customer;
+        for (Map.Entry<String, String> value : DEFAULTS.entrySet()) {
+            explicit = customer.has(value.getKey()) ? explicit : explicit.with(value.getKey(), value.getValue());
+        }
+        if (!customer.has("policy.spareHosts") && base.uses("FAILOVER_CLUSTERING") && base.passes()) {
+            explicit = explicit.with("policy.spareHosts", "1");
+        }
+        same("stating defaults changes nothing", recommended(explicit));
+    }
+
+    private void starve() {
+        List<String> used = STARVED.keySet().stream().filter(this::usesOwned).toList();
+        for (int index = 0; index < Math.min(2, used.size()); index++) {
+            String key = used.get((int) ((customer.seed() + index) % used.size()));
+            List<Design> designs =
+                    Design.of(product.advise(customer.with("have." + key, STARVED.getOrDefault(key, ""))));
+            scope.require(
+                    "starving a resource has an effect",
+                    designs.stream()
+                            .noneMatch(other -> other.title().equals(base.title())
+                                    && other.verdict() <= base.verdict()
+                                    && bill(other).equals(bill(base))),
+                    key);
+        }
+    }
+
+    private boolean usesOwned(String key) {
+        Demand second = new Demand(customer, base.vmsAtSecondSite());
+        boolean used = switch (key) {
+            case "hostMemory" -> Demand.ofAll(customer).memory() > base.value("hosts", 0) * 13 * Quantities.GB;
+            case "hostCores" -> Demand.ofAll(customer).vcpus() > base.value("hosts", 0) * 12;
+            case "capacityDriveSize" -> base.isPooled();
+            case "toAzure" -> base.uses("AZURE_SITE_RECOVERY");
+            case "secondSiteHostMemory" ->
+                base.usesSecondSite() && second.memory() > base.value("secondSiteHosts", 0) * 13 * Quantities.GB;
+            case "secondSiteHostCores" ->
+                base.usesSecondSite() && second.vcpus() > base.value("secondSiteHosts", 0) * 6;
+            case "secondSiteStorage" -> base.usesSecondSite() && !(base.isStretched() && base.isPooled());
+            default -> base.usesSecondSite();
+        };
+        return used
+                && customer.has("have." + key)
+                && !customer.has("target." + key)
+                && base.origin(key).equals("given");
+    }
+
+    private void same(String relation, Design other) {
+        scope.require(
+                relation,
+                other.verdict() == base.verdict() && bill(other).equals(bill(base)),
+                base.verdict(),
+                bill(base),
+                other.verdict(),
+                bill(other));
+    }
+
+    private static Map<String, Long> bill(Design design) {
+        return design.bill()
+                .collect(Collectors.toMap(
+                        line -> line.path("item").asString() + ", "
+                                + line.path("site").asString(),
+                        line -> line.path("quantity").asLong(0),
+                        Long::sum,
+                        TreeMap::new));
+    }
+
+    private static long unquantified(Design design) {
+        return design.bill().filter(line -> !line.has("quantity")).count();
+    }
+
+    private static double requiredLink(Design design) {
+        return design.json.at("/sizing/line/neededBitsPerSecond").asDouble(0);
+    }
+
+    private static double primaryStorage(Design design) {
+        return design.json
+                .at("/sizing/storageChains/0/steps")
+                .valueStream()
+                .mapToDouble(step -> step.path("bytes").asDouble())
+                .max()
+                .orElse(0);
+    }
+
+    private static boolean isClose(double one, double other, double tolerance) {
+        return Math.abs(one - other) <= tolerance;
+    }
+}
