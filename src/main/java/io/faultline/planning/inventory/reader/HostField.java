@@ -23,6 +23,8 @@ enum HostField {
     MODEL("processor", "(cpu|processor)(model|type|name|description)?"),
     USAGE("processor usage", "cpu(usage|utili[sz]ation)(%|pct|percent)?");
 
+    private static final Pattern CPU_COUNT = Pattern.compile(HeadingWords.NUMBER + "(of)?(cpu|processor)s?(count)?");
+
     private final String title;
     private final Pattern headings;
 
@@ -40,6 +42,12 @@ enum HostField {
         if (this == CORES && table.headings().containsAll(List.of("NumCpu", "CpuTotalMhz"))) {
             // Get-VMHost of PowerCLI counts cores as NumCpu.
             return Optional.of("NumCpu");
+        }
+        if (this == SOCKETS
+                && table.headingsLike(headings).findAny().isEmpty()
+                && CORES_PER_SOCKET.findIn(table).isPresent()) {
+            // Beside the cores of each, a number of CPUs counts sockets.
+            return table.headingsLike(CPU_COUNT).filter(table::hasAmounts).findFirst();
         }
         return table.headingsLike(headings)
                 .filter(heading -> heading.matches("(?i).*(%|pct|percent).*") == (this == USAGE))

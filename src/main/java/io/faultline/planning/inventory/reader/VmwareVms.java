@@ -256,7 +256,16 @@ final class VmwareVms {
         boolean pooled = kind == InventoryVolume.Kind.POOLED;
         Long capacity = SizeTotal.firstKnown(vm.disks().provisionedBytes(), listed.provisionedBytes());
         Long size = SizeTotal.firstKnown(capacity, row.provisionedBytes(), inGuest.provisionedBytes());
-        if (row.provisionedBytes() == null) {
+        Long inUse = vm.disks().usedBytes();
+        // Swap files and snapshots rarely take as much as the memory and the disks again.
+        if (!pooled
+                && inUse != null
+                && size != null
+                && inUse > 2 * size + Objects.requireNonNullElse(vm.memoryBytes(), 0L)) {
+            noteOn.accept(
+                    "Far more storage is in use than the virtual disks hold, and only their capacity is counted; check for snapshots and for disks that the export lacks",
+                    vm.name());
+        } else if (row.provisionedBytes() == null) {
             if (size != null && vm.disks().provisionedBytes() == null) {
                 noteOn.accept("Storage that vInfo does not state is summed from vDisk or vPartition", vm.name());
             }

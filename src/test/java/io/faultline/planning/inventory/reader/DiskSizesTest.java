@@ -61,6 +61,19 @@ class DiskSizesTest {
         assertThat(inventory.notes()).anyMatch(note -> note.startsWith("Disks without a capacity"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"524288, true", "106497, true", "106496, false"})
+    void farMoreStorageInUseThanTheDisksHoldIsReported(int usedMib, boolean reported) throws IOException {
+        Inventory inventory = read(workbook(
+                "vInfo",
+                "VM,Powerstate,Memory,In Use MiB\na,poweredOn,4096," + usedMib,
+                "vDisk",
+                "VM,Capacity MiB\na,51200"));
+
+        assertThat(inventory.notes().stream().anyMatch(note -> note.startsWith("Far more storage is in use")))
+                .isEqualTo(reported);
+    }
+
     private static Inventory table(String heading, String cell) {
         return read(text("vms.csv", "VM Name,Cores,Memory Capacity," + heading + "\nfiles1,4,16 GiB," + cell));
     }

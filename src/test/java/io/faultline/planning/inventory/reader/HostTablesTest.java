@@ -49,6 +49,7 @@ class HostTablesTest {
             vInfo | vHost    | Host,Cluster name,Cores,RAM/h1,B,32,512
             VMs   | Hosts    | Host Name,Cluster,Total Cores,Memory (%),Memory (GB)/h1.example.org,B,32,40,512
             VMs   | Hardware | Host,Cluster,Sockets,Cores per socket,RAM/h1,B,2,16,512
+            vInfo | vHost    | Host,Cluster,Num CPU,Cores per CPU,Memory/h1,B,2,16,524288
             """)
     void hostTablesAreReadUnderOtherHeadings(String vmSheet, String hostSheet, String rows) throws IOException {
         String hosts = rows.replace('/', '\n');
