@@ -97,11 +97,15 @@ public record FailureStep(List<Part> parts) {
         return new FailureStep(List.of(parts));
     }
 
+    static boolean includes(List<FailureStep> steps, Part part) {
+        return steps.stream().anyMatch(step -> step.parts.contains(part));
+    }
+
     /// Returns the steps with a part restored if it has failed, and otherwise failed.
     ///
     /// @param atOnce whether it fails together with the last step, instead of after it
     public static List<FailureStep> toggle(List<FailureStep> steps, Part part, boolean atOnce) {
-        if (steps.stream().anyMatch(step -> step.parts.contains(part))) {
+        if (includes(steps, part)) {
             return steps.stream()
                     .map(step -> new FailureStep(step.parts.stream()
                             .filter(each -> !each.equals(part))

@@ -176,7 +176,7 @@ final class JudgedSequence {
         return IntStream.range(0, cluster.nodes()).anyMatch(node -> !sequence.isDown(node));
     }
 
-    /// Returns ` in room A` or ` in one room` if only one of two rooms remains; otherwise nothing.
+    /// Returns ` in room A`, ` in one room` or ` on one side` if only a part of the cluster remains, or nothing.
     String where() {
         List<List<Room>> rooms = endings.stream()
                 .map(ending -> ending.members().stream()
@@ -185,6 +185,9 @@ final class JudgedSequence {
                         .toList())
                 .distinct()
                 .toList();
+        if (!cluster.hasTwoRooms() && sequence.isLinkDown()) {
+            return " on one side";
+        }
         if (!cluster.hasTwoRooms() || rooms.stream().anyMatch(each -> each.size() != 1)) {
             return "";
         }
@@ -282,7 +285,7 @@ final class JudgedSequence {
     private String reason() {
         if (outcome() == Outcome.DEPENDS) {
             return sequence.isLinkDown() && cluster.witness().isPresent() && !sequence.isWitnessDown()
-                    ? "It depends on which room reaches the witness first."
+                    ? "It depends on which side reaches the witness first."
                     : "It depends on which node dynamic quorum has left without a vote.";
         }
         return deciding()

@@ -162,6 +162,11 @@ final class QuorumAssessment {
         } else if (!cluster.hasTwoRooms()) {
             assumed.add("a SAN that stays up");
         }
+        if (!cluster.hasTwoRooms() && FailureStep.includes(steps, FailureStep.Part.LINK)) {
+            assumed.add("a link failure that splits the nodes into "
+                    + cluster.sidesOfLink().getFirst().size() + " and "
+                    + cluster.sidesOfLink().getLast().size());
+        }
         assumed.add(
                 cluster.hasTwoRooms()
                         ? "a path from each room to the third location"

@@ -84,6 +84,14 @@ public record QuorumCase(
                 .toList();
     }
 
+    /// Returns the nodes on each side of a failed link: the rooms, or the halves of a cluster in one room.
+    List<List<Integer>> sidesOfLink() {
+        int split = hasTwoRooms() ? nodesA : Math.ceilDiv(nodesA, 2);
+        return List.of(
+                IntStream.range(0, split).boxed().toList(),
+                IntStream.range(split, nodes()).boxed().toList());
+    }
+
     /// Returns whether a node has a NodeWeight of 1.
     public boolean mayVote(int node) {
         return !nonVoting.contains(node);

@@ -181,9 +181,9 @@ record QuorumHeadline(
             return ": no witness prevents this";
         }
         if (failure.outcome() == Outcome.DEPENDS) {
-            boolean witnessFailed =
-                    failure.steps().stream().anyMatch(step -> step.parts().contains(FailureStep.Part.WITNESS));
-            return witnessFailed ? ": restore a failed witness before a node fails" : "";
+            return FailureStep.includes(failure.steps(), FailureStep.Part.WITNESS)
+                    ? ": restore a failed witness before a node fails"
+                    : "";
         }
         return " with " + votes(failure) + ": restore what failed, or force quorum on a remaining node";
     }

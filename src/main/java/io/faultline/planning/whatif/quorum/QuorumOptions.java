@@ -152,7 +152,7 @@ public final class QuorumOptions {
         List<Part> known = Stream.concat(
                         IntStream.range(0, cluster.nodes()).mapToObj(Part::node),
                         Stream.of(Part.room(Room.A), Part.room(Room.B), Part.LINK, Part.WITNESS))
-                .filter(cluster::has)
+                .filter(part -> cluster.has(part) || (part.equals(Part.LINK) && cluster.nodes() > 1))
                 .toList();
         Set<Part> failed = new HashSet<>();
         return values.all(FAIL).stream()
@@ -266,11 +266,9 @@ public final class QuorumOptions {
     }
 
     private static String suggest(String name, List<Part> known) {
-        boolean needsRoomB = Part.parse(name)
-                .filter(List.of(Part.LINK, Part.room(Room.B))::contains)
-                .isPresent();
+        boolean needsRoomB = Part.parse(name).equals(Optional.of(Part.room(Room.B)));
         return needsRoomB && known.contains(Part.room(Room.A))
-                ? "Enter the nodes in room B. Two rooms also stand for a network that splits."
+                ? "Enter the nodes in room B."
                 : "Valid values: " + names(known) + ".";
     }
 

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /// failures once its clock runs.
 ///
 /// @param faults one command for each step, in order; empty where nothing new fails
-public record QuorumSandbox(QuorumCase cluster, List<String> faults) {
+/// @param splitsRoom whether the link fails between the nodes of one room
+public record QuorumSandbox(QuorumCase cluster, List<String> faults, boolean splitsRoom) {
 
     /// A scheduled task has at most 100 lines, and each step needs a wait.
     private static final int MOST_STEPS = 50;
@@ -28,7 +29,10 @@ public record QuorumSandbox(QuorumCase cluster, List<String> faults) {
     private static final Duration TASK_DELAY = Duration.ofSeconds(1);
 
     public static QuorumSandbox of(QuorumCase cluster, List<FailureStep> steps) {
-        return new QuorumSandbox(cluster, FaultCommands.of(cluster, steps));
+        return new QuorumSandbox(
+                cluster,
+                FaultCommands.of(cluster, steps),
+                !cluster.hasTwoRooms() && FailureStep.includes(steps, FailureStep.Part.LINK));
     }
 
     public static QuorumSandbox of(QuorumAnswer answer) {
@@ -37,6 +41,9 @@ public record QuorumSandbox(QuorumCase cluster, List<String> faults) {
 
     /// Returns why these failures are only calculated; empty if the simulator runs them.
     public Optional<String> whyNotSimulated() {
+        if (splitsRoom) {
+            return Optional.of("Calculated, not simulated: the simulator fails only a link between two rooms.");
+        }
         return Optional.of("Calculated, not simulated: the simulator runs at most " + MOST_STEPS
                         + " failures one after the other.")
                 .filter(_ -> faults.size() > MOST_STEPS);

@@ -134,10 +134,8 @@ final class VoteSequence {
         if (!isLinkDown()) {
             return List.of(count(before.votes(), left));
         }
-        List<Count> groups = cluster.rooms().stream()
-                .map(room -> left.stream()
-                        .filter(node -> cluster.roomOf(node) == room)
-                        .toList())
+        List<Count> groups = cluster.sidesOfLink().stream()
+                .map(side -> left.stream().filter(side::contains).toList())
                 .map(group -> count(before.votes(), group))
                 .sorted(Comparator.comparingInt(count -> -count.sum().held()))
                 .toList();
@@ -149,6 +147,7 @@ final class VoteSequence {
         boolean reachesWitness = cluster.witness().isPresent()
                 && !group.isEmpty()
                 && !isWitnessDown()
+                && !isCutOffFromWitnessHost(group)
                 && cluster.witnessLocation()
                         .room()
                         .map(room -> reaches(group, room))
@@ -158,5 +157,11 @@ final class VoteSequence {
                 votes.nodes().stream().filter(new HashSet<>(group)::contains).count();
         var sum = new QuorumArithmetic(votes.nodes().size() + witness, held + (reachesWitness ? witness : 0));
         return new Count(votes, group, reachesWitness, sum);
+    }
+
+    private boolean isCutOffFromWitnessHost(List<Integer> group) {
+        return isLinkDown()
+                && cluster.witnessLocation() == WitnessLocation.CLUSTER
+                && !cluster.sidesOfLink().getFirst().contains(group.getFirst());
     }
 }

@@ -28,6 +28,19 @@ class QuorumQuestionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            nodes=2&witness=disk&fail=link          | RUNS  | 2 of 3
+            nodes=3&witness=none&fail=link          | RUNS  | 2 of 3
+            nodes=4&witness=cloud&fail=link,witness | STOPS | 2 of 5
+            """)
+    void aFailedLinkSplitsTheNodesOfOneRoom(String query, Outcome outcome, String votes) {
+        FailureResult result = answer(query).result();
+
+        assertThat(result.outcome()).isEqualTo(outcome);
+        assertThat(result.votesText()).isEqualTo(votes);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             witness-location=room-a&fail=room-a                      | STOPS   | CLUSTER_QUORUM | 2 of 5      | Stops
             witness-location=room-a&fail=room-b                      | RUNS    | NONE           | 3 of 5      | Keeps running
             witness-location=room-a&fail=link                        | RUNS    | NONE           | 3 of 5      | Keeps running in room A
@@ -206,9 +219,9 @@ class QuorumQuestionTest {
             nodes=two                         | nodes   | from 1 to 64
             nodes=40&nodes-b=25               | nodes-b | one cluster
             witness=usb                       | witness | none, disk, file-share, cloud
-            nodes=4&fail=HV05                 | fail    | HV01 to HV04, room-a.
-            nodes=4&witness=none&fail=witness | fail    | HV01 to HV04, room-a.
-            nodes=2&fail=link                 | fail    | nodes in room B
+            nodes=4&fail=HV05                 | fail    | HV01 to HV04, room-a, link.
+            nodes=4&witness=none&fail=witness | fail    | HV01 to HV04, room-a, link.
+            nodes=2&fail=room-b               | fail    | nodes in room B
             nodes=2&no-vote=HV01,HV02         | no-vote | at least one node
             """)
     void badValuesAreReportedAtTheirOption(String query, String option, String suggestion) {
