@@ -5,6 +5,7 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.cli.rules.RuleOptions;
+import io.faultline.cli.verdict.VerdictExit;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.BillOfMaterials;
@@ -17,9 +18,7 @@ import io.faultline.planning.report.ReportText;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.report.json.ProofJson;
 import io.faultline.planning.result.Assessment;
-import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Threshold;
-import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignProof;
 import io.faultline.planning.simulation.Proof;
@@ -48,16 +47,12 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true)
 final class AdviseCommand implements Callable<Integer> {
 
-    private static final int REQUIREMENT_NOT_MET = 3;
-
     private enum Format {
         JSON,
         SUMMARY,
         TEXT,
         MARKDOWN
     }
-
-    private static final VerdictState[] FAIL_ON = {VerdictState.NOT_MET, VerdictState.UNKNOWN, VerdictState.MET_IF};
 
     @Parameters(
             paramLabel = "FILE",
@@ -94,6 +89,13 @@ final class AdviseCommand implements Callable<Integer> {
             description = "not-met, unknown or met-if: exit with code 3 if the recommended design has that verdict "
                     + "or a worse one; the output is still printed")
     private @Nullable String failOn;
+
+    @Option(
+            names = "--fail-on-displayed",
+            paramLabel = "VERDICT",
+            description = "the same for the verdict that the summary shows, which also counts each simulated "
+                    + "failure of an inventory")
+    private @Nullable String failOnDisplayed;
 
     @Option(
             names = "--inventory",
@@ -139,8 +141,7 @@ final class AdviseCommand implements Callable<Integer> {
 
     private void advise() {
         Format output = OptionInput.choice("--format", format, Format.values());
-        Optional<VerdictState> failing =
-                Optional.ofNullable(failOn).map(value -> OptionInput.choice("--fail-on", value, FAIL_ON));
+        var exit = VerdictExit.of(failOn, failOnDisplayed);
         if (inventory.isEmpty()) {
             inventoryFiles.requireUnused();
         }
@@ -216,25 +217,7 @@ final class AdviseCommand implements Callable<Integer> {
                         .getBytes(StandardCharsets.UTF_8));
         }
         System.out.flush();
-        VerdictState worst = assessment.recommended().state();
-        if (failing.isPresent() && worst.compareTo(failing.get()) >= 0) {
-            System.err.println(worst.title() + ": " + assessment.recommended().count(worst) + " of "
-                    + assessment.recommended().requirements().size() + " requirements in the recommended design."
-                    + (assessment.recommended().finalState() == VerdictState.MET
-                            ? " They need only the purchases that you asked for."
-                            : ""));
-            verdictCode = REQUIREMENT_NOT_MET;
-        } else if (failing.isPresent()) {
-            ignoredFailureWarning(assessment.recommended()).ifPresent(Answers::warn);
-        }
-    }
-
-    /// Returns a warning if only a single failure of the inventory misses a target, which `--fail-on` does not count.
-    static Optional<String> ignoredFailureWarning(DesignResult design) {
-        return design.finalState() == VerdictState.NOT_MET && design.state() != VerdictState.NOT_MET
-                ? Optional.of("The recommended design is Not met, because VMs missed a target in the failure of one "
-                        + "host or site. --fail-on does not count these failures; check displayedVerdict in the JSON.")
-                : Optional.empty();
+        verdictCode = exit.report(assessment.recommended());
     }
 
     private ObjectNode json(Assessment assessment, List<DesignProof> proofs, Assessor assessor) {

@@ -3,6 +3,7 @@ package io.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
+import io.faultline.cli.verdict.VerdictExit;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.SimulatedResult;
 import io.faultline.testing.SharedAssessments;
@@ -32,7 +33,7 @@ class ExampleRecordTest {
         assertThat(text)
                 .contains(
                         "(Failover Clustering) | RTO 2 min | – | Not met",
-                        "(Failover Clustering) | RTO 2 min | RPO 0 s, RTO 1 min 55 s |",
+                        "(Failover Clustering) | RTO 2 min | RPO 0 s, RTO 1 min 45 s |",
                         "Recommended; no verdict depends on it.",
                         "| VM groups | 2, without a workload type |",
                         "does not suit the host RTO of 2 min",
@@ -67,8 +68,13 @@ class ExampleRecordTest {
                 .map(verdict -> verdict.withSweep(missed))
                 .toList());
 
-        assertThat(AdviseCommand.ignoredFailureWarning(design)).isEmpty();
-        assertThat(AdviseCommand.ignoredFailureWarning(swept).orElseThrow()).contains("displayedVerdict");
+        var raw = VerdictExit.of("not-met", null);
+        var displayed = VerdictExit.of(null, "not-met");
+        assertThat(raw.warning(design)).isEmpty();
+        assertThat(raw.reason(swept)).isEmpty();
+        assertThat(raw.warning(swept).orElseThrow()).contains("--fail-on-displayed");
+        assertThat(displayed.reason(design)).isEmpty();
+        assertThat(displayed.reason(swept)).contains("Not met: 2 of 2 requirements in the recommended design.");
     }
 
     private static DesignResult twoNodes() {
