@@ -10,6 +10,7 @@ reports:
       - DesignPolicy: {}
       - CpuCapacity: { loadPercent: 91, freePercent: 9 }
     state: failed
+    says: 'the peak CPU load'
   - case: too little headroom
     facts:
       - DesignPolicy: { headroomPercent: 11 }
@@ -18,13 +19,14 @@ reports:
   - case: a share at the limit
     facts:
       - DesignPolicy: {}
-      - CpuCapacity: { loadPercent: 0, freePercent: 10, estimatedLoadPercent: 90 }
-    state: not checked
+      - CpuCapacity: { loadPercent: 90, freePercent: 10, estimatedLoadPercent: 90 }
+    state: passed
   - case: a share above the limit
     facts:
       - DesignPolicy: {}
-      - CpuCapacity: { loadPercent: 0, freePercent: 10, estimatedLoadPercent: 91 }
-    state: question
+      - CpuCapacity: { loadPercent: 91, freePercent: 9, estimatedLoadPercent: 91 }
+    state: failed
+    says: 'estimated peak CPU load'
   - case: usual hosts suffice
     facts:
       - DesignPolicy: {}

@@ -10,16 +10,18 @@ reports:
       - DesignPolicy: { maximumVcpusPerCore: 4 }
       - CpuCapacity: { cores: 32, vcpusStated: yes, vcpusPerCore: 4.03 }
     state: failed
-  - case: a lower bound and a share at the limit
+    says: 'remain for 0 vCPUs'
+  - case: a lower bound at the limit
     facts:
       - DesignPolicy: { maximumVcpusPerCore: 4 }
-      - CpuCapacity: { cores: 32, vcpusStated: no, vcpusPerCore: 4, estimatedVcpusPerCore: 4 }
+      - CpuCapacity: { cores: 32, vcpusStated: no, vcpusPerCore: 4 }
     state: not checked
   - case: a share above the limit
     facts:
       - DesignPolicy: { maximumVcpusPerCore: 4 }
-      - CpuCapacity: { cores: 32, vcpusStated: no, vcpusPerCore: 4, estimatedVcpusPerCore: 4.03 }
-    state: question
+      - CpuCapacity: { cores: 32, vcpusStated: yes, vcpusPerCore: 4.03, estimatedVcpusPerCore: 4.03 }
+    state: failed
+    says: 'an estimated'
   - case: a lower bound above the limit
     facts:
       - DesignPolicy: { maximumVcpusPerCore: 4 }

@@ -10,16 +10,18 @@ reports:
       - DesignPolicy: {}
       - SecondSiteStorage: { requiredBytes: 2100GB, availableBytes: 2099GB }
     state: failed
+    says: 'storage, and 2'
   - case: a share that fits
     facts:
       - DesignPolicy: {}
-      - SecondSiteStorage: { requiredBytes: 0, availableBytes: 2100GB, estimatedBytes: 2100GB }
-    state: not checked
+      - SecondSiteStorage: { requiredBytes: 2100GB, availableBytes: 2100GB, estimatedBytes: 2100GB }
+    state: passed
   - case: a share that does not fit
     facts:
       - DesignPolicy: {}
-      - SecondSiteStorage: { requiredBytes: 0, availableBytes: 2100GB, estimatedBytes: 2101GB }
-    state: question
+      - SecondSiteStorage: { requiredBytes: 2101GB, availableBytes: 2100GB, estimatedBytes: 2101GB }
+    state: failed
+    says: 'an estimated'
   - case: a share and no storage figure
     facts:
       - DesignPolicy: {}

@@ -2,6 +2,7 @@ package io.faultline.advisor;
 
 import io.faultline.advisor.ActualLayout.ActualSite;
 import io.faultline.advisor.ActualLayout.HostRole;
+import io.faultline.advisor.writes.GroupSamples;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -107,6 +108,16 @@ public record ActualEnvironment(
     public ActualEnvironment(
             List<ActualHost> hosts, List<ActualVm> vms, ClusterStorage clusterStorage, boolean keepsHostFree) {
         this(hosts, vms, clusterStorage, keepsHostFree, ActualLayout.NONE);
+    }
+
+    /// Returns an environment of which only the writes are known.
+    public static ActualEnvironment ofSamples(GroupSamples writes) {
+        return new ActualEnvironment(
+                List.of(),
+                List.of(),
+                ClusterStorage.NONE,
+                false,
+                ActualLayout.of(new ActualLayout.InventoryReadings(0, 0, 0, 0, writes)));
     }
 
     public ActualSite site(boolean primary) {

@@ -1,6 +1,7 @@
 package io.faultline.advisor;
 
 import io.faultline.advisor.ActualEnvironment.ActualVm;
+import io.faultline.advisor.writes.GroupSamples;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.cluster.ClusterProperty;
 import io.faultline.spaces.Resiliency;
@@ -38,18 +39,7 @@ public record ActualLayout(
         InventoryReadings readings,
         List<Processor> replacedProcessors) {
 
-    public static final ActualLayout NONE = new ActualLayout(
-            ActualSite.named("Primary"),
-            ActualSite.named("Secondary"),
-            Map.of(),
-            List.of(),
-            0,
-            Holdings.UNKNOWN,
-            Holdings.UNKNOWN,
-            false,
-            false,
-            false,
-            InventoryReadings.NONE);
+    public static final ActualLayout NONE = of(InventoryReadings.NONE);
 
     /// Creates a layout in which no host is replaced.
     public ActualLayout(
@@ -152,12 +142,33 @@ public record ActualLayout(
     /// @param cpuLoadPercent the load of all hosts together
     /// @param sockets of each host, if all have the same number
     /// @param usedBytes the space that the disks of all VMs take today
-    public record InventoryReadings(long sharedBytes, int cpuLoadPercent, int sockets, long usedBytes) {
+    public record InventoryReadings(
+            long sharedBytes, int cpuLoadPercent, int sockets, long usedBytes, GroupSamples writes) {
         public static final InventoryReadings NONE = new InventoryReadings(0, 0, 0);
 
         public InventoryReadings(long sharedBytes, int cpuLoadPercent, int sockets) {
             this(sharedBytes, cpuLoadPercent, sockets, 0);
         }
+
+        public InventoryReadings(long sharedBytes, int cpuLoadPercent, int sockets, long usedBytes) {
+            this(sharedBytes, cpuLoadPercent, sockets, usedBytes, GroupSamples.NONE);
+        }
+    }
+
+    /// Returns a layout without hosts or volumes.
+    static ActualLayout of(InventoryReadings readings) {
+        return new ActualLayout(
+                ActualSite.named("Primary"),
+                ActualSite.named("Secondary"),
+                Map.of(),
+                List.of(),
+                0,
+                Holdings.UNKNOWN,
+                Holdings.UNKNOWN,
+                false,
+                false,
+                false,
+                readings);
     }
 
     public HostDetails host(String name) {

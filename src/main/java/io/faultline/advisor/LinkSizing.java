@@ -18,6 +18,8 @@ public final class LinkSizing {
     private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final MathContext TWO_DIGITS_UP = new MathContext(2, RoundingMode.CEILING);
 
+    private static final MathContext THREE_DIGITS_UP = new MathContext(3, RoundingMode.CEILING);
+
     private LinkSizing() {}
 
     /// Returns the bandwidth needed to replicate a write rate, including headroom, rounded up to two significant
@@ -28,6 +30,15 @@ public final class LinkSizing {
         return bits(writeBytesPerSecond)
                 .multiply(headroomFactor(limits))
                 .round(TWO_DIGITS_UP)
+                .setScale(0, RoundingMode.CEILING)
+                .min(LONG_MAX)
+                .longValueExact();
+    }
+
+    /// Returns the same without rounding, which is what a design's link is compared with.
+    public static long withHeadroom(long writeBytesPerSecond, ProductLimits limits) {
+        return bits(writeBytesPerSecond)
+                .multiply(headroomFactor(limits))
                 .setScale(0, RoundingMode.CEILING)
                 .min(LONG_MAX)
                 .longValueExact();
@@ -51,12 +62,13 @@ public final class LinkSizing {
         return frequency.plusSeconds(transfer.longValueExact());
     }
 
-    /// Formats a bandwidth without rounding it: `110 Mbit/s`, `1.1 Gbit/s`.
+    /// Formats a bandwidth: `110 Mbit/s`, `1.024 Gbit/s`. One with more digits is rounded up to three,
+    /// so that a link of the printed speed suffices.
     public static String format(long bitsPerSecond) {
-        boolean gigabits = bitsPerSecond >= 1_000_000_000L;
-        return BigDecimal.valueOf(bitsPerSecond, gigabits ? 9 : 6)
-                        .stripTrailingZeros()
-                        .toPlainString()
+        BigDecimal exact = BigDecimal.valueOf(bitsPerSecond).stripTrailingZeros();
+        BigDecimal shown = exact.precision() > 4 ? exact.round(THREE_DIGITS_UP) : exact;
+        boolean gigabits = shown.doubleValue() >= 1e9;
+        return shown.movePointLeft(gigabits ? 9 : 6).stripTrailingZeros().toPlainString()
                 + (gigabits ? " Gbit/s" : " Mbit/s");
     }
 

@@ -104,6 +104,23 @@ public record OrganizationPolicy(
                 preferredArchitectures);
     }
 
+    /// Returns the policy that requires a headroom unless it states one, and leaves as much of the usual vCPU ratio
+    /// free.
+    public OrganizationPolicy forNewHardware(int usualPercent, double usualVcpusPerCore) {
+        int percent = headroomPercent.orElse(usualPercent);
+        return new OrganizationPolicy(
+                name,
+                spareHosts,
+                Optional.of(percent),
+                vcpusPerCore.or(() -> Optional.of(usualVcpusPerCore * (100 - percent) / 100)),
+                allowCloudServices,
+                oldestWindows,
+                requireSupportedWindows,
+                witnessTypes,
+                resiliencyTypes,
+                preferredArchitectures);
+    }
+
     /// Returns the share of new hardware that stays free: as stated, or by default.
     public int newHardwareHeadroomPercent() {
         return headroomPercent.orElse(DEFAULT_HEADROOM_PERCENT);

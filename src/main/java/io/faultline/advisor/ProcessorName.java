@@ -11,6 +11,7 @@ import io.faultline.source.Quantity;
 import io.faultline.source.YamlNode;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A processor as the scenario names it.
 ///
@@ -18,6 +19,39 @@ import java.util.Optional;
 public record ProcessorName(String text, Processor processor) {
 
     private static final int LONGEST_TEXT = 200;
+
+    private static final Pattern CORES = Pattern.compile("(?i)(?<![\\w.-])([1-9]\\d{0,2}) ?(?:C\\b|-?cores?\\b)");
+
+    /// The suffixes of server models that work only alone: P of EPYC, and U of Xeon Scalable.
+    private static final Pattern ONE_SOCKET =
+            Pattern.compile("(?i)EPYC.*\\b\\d\\w{3}PN?\\b|(?:Bronze|Silver|Gold|Platinum) \\d{4}U\\b");
+
+    /// Returns the cores of one processor if its name states them, as in `12C/24T` or `32-Core Processor`.
+    public Optional<Integer> cores() {
+        return CORES.matcher(text)
+                .results()
+                .map(match -> Integer.valueOf(match.group(1)))
+                .findFirst();
+    }
+
+    /// Returns how many of these processors a usual host can have: two, or one of a single-socket model.
+    public int mostSockets() {
+        return ONE_SOCKET.matcher(text).find() ? 1 : 2;
+    }
+
+    /// Returns a warning if stated sockets or cores contradict the name.
+    Optional<String> contradiction(Holdings hosts) {
+        Optional<Integer> sockets = hosts.get(ScenarioField.HOST_SOCKETS);
+        if (mostSockets() == 1 && sockets.orElse(1) > 1) {
+            return Optional.of("\"" + text + "\" is a single-socket model, but the stated " + sockets.orElseThrow()
+                    + " sockets are used.");
+        }
+        return cores().flatMap(each -> hosts.get(ScenarioField.HOST_CORES)
+                .filter(total -> sockets.map(count -> total != count * each)
+                        .orElse(!total.equals(each) && total != mostSockets() * each))
+                .map(total -> "\"" + text + "\" has " + each + " cores, but the stated " + total
+                        + " cores per host are used."));
+    }
 
     public static ProcessorName of(Processor processor) {
         return new ProcessorName("", processor);

@@ -106,6 +106,16 @@ public record Scenario(
         return Workloads.together(this);
     }
 
+    /// Returns the scenario with the totals of disks, vCPUs and average writes that follow from its groups.
+    public Scenario withGroupTotals() {
+        return Workloads.withResourceTotals(this);
+    }
+
+    /// Returns whether its totals leave VMs that belong to no group.
+    public boolean hasOtherVms() {
+        return Workloads.hasOtherVms(this);
+    }
+
     /// Returns the sorted IDs of the rules that are disabled on the assessment date.
     public List<String> off() {
         return exemptions.stream()
@@ -262,11 +272,19 @@ public record Scenario(
 
     /// Returns those of the [#warnings] that are about processor names.
     public Stream<String> processorWarnings() {
-        return Stream.concat(
+        Stream<String> unread = Stream.concat(
                         have.get(ScenarioField.PROCESSORS).orElse(List.of()).stream(),
                         Stream.of(have, target.values())
                                 .flatMap(values -> values.get(ScenarioField.NEW_HOSTS).stream()))
                 .flatMap(processor -> processor.warning().stream());
+        return Stream.concat(
+                unread,
+                target
+                        .values()
+                        .get(ScenarioField.NEW_HOSTS)
+                        .or(() -> have.get(ScenarioField.NEW_HOSTS))
+                        .flatMap(name -> name.contradiction(target.values()))
+                        .stream());
     }
 
     /// Returns whether a design keeps one of the largest hosts free of VMs. The current state runs them where they are.

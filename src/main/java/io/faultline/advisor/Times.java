@@ -19,13 +19,14 @@ public final class Times {
                 : Units.duration(length);
     }
 
-    /// Formats an estimate, rounded up to whole hours above one day, and to whole days above two.
+    /// Formats a long transfer, rounded up: `2 h 17 min`, `61 h`, `12 days`.
     public static String roundedUp(long seconds) {
-        long hours = Math.ceilDiv(seconds, 3_600);
-        if (hours <= 24) {
-            return words(seconds);
+        long minutes = Math.ceilDiv(seconds, 60);
+        long hours = Math.ceilDiv(minutes, 60);
+        if (hours <= 10) {
+            return words(minutes * 60);
         }
-        return hours <= 48 ? hours + " h" : Units.count(Math.ceilDiv(hours, 24)) + " days";
+        return hours <= 96 ? hours + " h" : Units.count(Math.ceilDiv(hours, 24)) + " days";
     }
 
     public static String words(long seconds) {

@@ -18,7 +18,16 @@ public record Workload(
         Answer<Long> memory,
         Answer<Integer> vms,
         Told applicationReplication,
-        List<String> match) {
+        List<String> match,
+        Resources resources) {
+
+    /// What the VMs of a group need besides memory and their write peak.
+    ///
+    /// @param storage       bytes of virtual disks
+    /// @param averageWrites bytes per second
+    public record Resources(Answer<Long> storage, Answer<Integer> vcpus, Answer<Long> averageWrites) {
+        public static final Resources UNKNOWN = new Resources(Answer.unknown(), Answer.unknown(), Answer.unknown());
+    }
 
     /// What it is: some keep copies by themselves.
     public enum Kind {
@@ -55,6 +64,18 @@ public record Workload(
             Answer<Long> writes,
             Answer<Long> memory,
             Answer<Integer> vms,
+            Told applicationReplication,
+            List<String> match) {
+        this(name, kind, demands, writes, memory, vms, applicationReplication, match, Resources.UNKNOWN);
+    }
+
+    public Workload(
+            String name,
+            Kind kind,
+            Map<Need, Demand> demands,
+            Answer<Long> writes,
+            Answer<Long> memory,
+            Answer<Integer> vms,
             Told applicationReplication) {
         this(name, kind, demands, writes, memory, vms, applicationReplication, List.of());
     }
@@ -64,11 +85,11 @@ public record Workload(
     }
 
     public Workload withApplicationReplication() {
-        return new Workload(name, kind, demands, writes, memory, vms, Told.YES, match);
+        return new Workload(name, kind, demands, writes, memory, vms, Told.YES, match, resources);
     }
 
     public Workload withDemands(Map<Need, Demand> other) {
-        return new Workload(name, kind, other, writes, memory, vms, applicationReplication, match);
+        return new Workload(name, kind, other, writes, memory, vms, applicationReplication, match, resources);
     }
 
     /// Returns whether it is left out of a requirement for all VMs.

@@ -15,7 +15,7 @@ final class AdviseComparison {
     private static final int PROCESSES_PER_TURN = 3;
     private static final String HOW_TO_GET_A_BASELINE = """
             To build the baseline and compare with it:
-              git worktree add ../baseline 06b16967
+              git worktree add ../baseline d440a997
               (cd ../baseline && ./faultline advise --help)
               ./faultline bench advise --baseline ../baseline""";
 
@@ -59,6 +59,7 @@ final class AdviseComparison {
         currentProcess.millis();
         report(assessment, inTurns(turns * PROCESSES_PER_TURN, currentProcess, baselineProcess));
         comparePlanning(baselineClassPath, turns, Math.min(rounds, NEW_HARDWARE_ROUNDS));
+        compareSamples(baselineClassPath, turns);
         VisibleFailureBench.run(baselineClassPath, turns);
     }
 
@@ -72,6 +73,16 @@ final class AdviseComparison {
                 inTurns(turns, () -> assess(current, twoSites, rounds), () -> assess(baseline, twoSites, rounds)),
                 inTurns(turns, () -> process(current, "512m", target), () -> process(baseline, "512m", target)),
                 inTurns(turns, () -> process(current, "1g", inventory), () -> process(baseline, "1g", inventory)));
+    }
+
+    private static void compareSamples(String baseline, int turns) throws IOException, InterruptedException {
+        String current = System.getProperty("java.class.path");
+        Object[] week = WeekOfSamples.writeInputs();
+        Medians samples = inTurns(turns, () -> process(current, "1g", week), () -> process(baseline, "1g", week));
+        Table table = new Table("median, ms", "this build", "baseline", "ratio");
+        table.row("a week of samples for 500 VMs, elapsed", samples.current(), samples.baseline(), samples.ratio());
+        table.print();
+        Goal.atMost("a week of samples, to the baseline", samples.ratio(), 1.5);
     }
 
     private static void reportPlanning(Medians twoSites, Medians target, Medians inventory) {

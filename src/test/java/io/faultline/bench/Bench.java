@@ -107,7 +107,7 @@ public final class Bench {
                         bench advise [--baseline DIR]      compared with another checkout; ten times the workloads or VMs
                         bench advise --what-if             only what-if answers and their start, compared with a full assessment
                         bench advise --visible-failure --baseline DIR   only the visible failure of a card for 700 VMs
-                        bench designs [--seeds N --from N --full-size N]   random scenarios, each design replayed
+                        bench designs [--customers N --seeds N --from N --full-size N]   generated customers, audited and replayed
                         bench import [--vms N --runs N]    20,000 VMs compared with fastexcel; every host failure of a cluster
                         bench console                      Tab completion in a large cluster, and the cost of a command
                         bench powershell [--record]        the console's language compared with an installed pwsh

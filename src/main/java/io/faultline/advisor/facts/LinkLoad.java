@@ -58,8 +58,61 @@ public record LinkLoad(
         long steadyBytesPerSecond,
 
         @Figure(value = "Highest tolerable peak, if the peak is missing", sparse = true)
-        long highestPeakBytesPerSecond)
+        long highestPeakBytesPerSecond,
+
+        @Figure(value = "Length of the replayed write samples", sparse = true)
+        long measuredSeconds)
         implements DesignFact {
+
+    /// Creates the fact with the figures of fact model 6.
+    public LinkLoad(
+            String name,
+            long linkBitsPerSecond,
+            long writeBytesPerSecond,
+            long writeBitsPerSecond,
+            boolean complete,
+            long minimumBitsPerSecond,
+            long requiredBitsPerSecond,
+            long supportedBytesPerSecond,
+            boolean proposed,
+            String speedKey,
+            long averageBitsPerSecond,
+            long plannedBitsPerSecond,
+            long writeLimitBytesPerSecond,
+            double plannedMargin,
+            long sustainedBitsPerSecond,
+            long leastBitsPerSecond,
+            long neededBitsPerSecond,
+            long backlogBytes,
+            long peakSeconds,
+            long longestPeakSeconds,
+            long steadyBytesPerSecond,
+            long highestPeakBytesPerSecond) {
+        this(
+                name,
+                linkBitsPerSecond,
+                writeBytesPerSecond,
+                writeBitsPerSecond,
+                complete,
+                minimumBitsPerSecond,
+                requiredBitsPerSecond,
+                supportedBytesPerSecond,
+                proposed,
+                speedKey,
+                averageBitsPerSecond,
+                plannedBitsPerSecond,
+                writeLimitBytesPerSecond,
+                plannedMargin,
+                sustainedBitsPerSecond,
+                leastBitsPerSecond,
+                neededBitsPerSecond,
+                backlogBytes,
+                peakSeconds,
+                longestPeakSeconds,
+                steadyBytesPerSecond,
+                highestPeakBytesPerSecond,
+                0);
+    }
 
     /// Creates the fact with the figures of fact model 5.
     public LinkLoad(

@@ -130,6 +130,34 @@ public sealed interface PrerequisiteFact extends DesignFact {
             @Figure("Required after growth") long grownBitsPerSecond)
             implements PrerequisiteFact {}
 
+    /// The WAN link, which stands in for the upload to Azure.
+    ///
+    /// Present with Azure Site Recovery, if only the WAN link is specified.
+    record AssumedAzureLink(@Figure("WAN link") long wanBitsPerSecond) implements PrerequisiteFact {}
+
+    /// The WAN link, which carries both backups and replication.
+    ///
+    /// Present for the replicated VMs, if others are backed up and no backup link is specified.
+    record SharedBackupLink(@Figure("WAN link") long wanBitsPerSecond) implements PrerequisiteFact {}
+
+    /// The volumes that Storage Replica copies to another cluster or host.
+    ///
+    /// Present with Storage Replica, except in a stretch cluster.
+    record ReplicatedVolumes(
+            @Figure(value = "All shared volumes", storage = true)
+            long volumeBytes,
+
+            @Figure(value = "Storage at the second site", storage = true)
+            long secondSiteBytes,
+
+            @Figure("Some VMs are not protected") boolean partial)
+            implements PrerequisiteFact {}
+
+    /// The estimated figures of the protected VMs, where the design would not hold the totals of all VMs.
+    ///
+    /// Present alone, after the design is chosen.
+    record EstimatedShare(@Figure("Share of the totals") String figures) implements PrerequisiteFact {}
+
     /// An application cluster that spans the sites and has a quorum of its own.
     ///
     /// Present for each site failure requirement that it covers.

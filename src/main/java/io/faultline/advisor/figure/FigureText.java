@@ -1,5 +1,6 @@
 package io.faultline.advisor.figure;
 
+import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Sizes;
 import io.faultline.advisor.Technology;
@@ -27,6 +28,10 @@ public final class FigureText {
     private static final Pattern NUMBER = Pattern.compile("\\d+");
     /// The figures that estimate how long a full copy takes.
     private static final Set<String> COPY_TIMES = Set.of("copySeconds", "leastSeconds", "firstCopySeconds");
+
+    /// A link of the printed speed must suffice, so these are rounded up.
+    private static final Set<String> REQUIRED_SPEEDS =
+            Set.of("requiredBitsPerSecond", "leastBitsPerSecond", "neededBitsPerSecond", "grownBitsPerSecond");
 
     private static final ClassValue<Map<String, RecordComponent>> COMPONENTS = new ClassValue<>() {
         @Override
@@ -122,6 +127,7 @@ public final class FigureText {
         return switch (value) {
             case Long amount when name.endsWith("Bytes") -> Sizes.precise(amount);
             case Long amount when name.endsWith("BytesPerSecond") -> Units.byteRate(amount);
+            case Long amount when REQUIRED_SPEEDS.contains(name) && amount >= 1_000_000 -> LinkSizing.format(amount);
             case Long amount when name.endsWith("BitsPerSecond") -> Units.bitRate(amount);
             case Long amount when COPY_TIMES.contains(name) -> Times.roundedUp(amount);
             // The permitted time stands beside a copy time, so it gets the same unit if that is exact.

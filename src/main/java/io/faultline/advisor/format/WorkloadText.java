@@ -29,7 +29,18 @@ final class WorkloadText {
     private WorkloadText() {}
 
     static Workload read(YamlNode node) {
-        node.onlyKeys("name", "kind", "writes", "memory", "vms", "applicationReplication", "match", "needs");
+        node.onlyKeys(
+                "name",
+                "kind",
+                "writes",
+                "memory",
+                "vms",
+                "storage",
+                "vcpus",
+                "averageWrites",
+                "applicationReplication",
+                "match",
+                "needs");
         return new Workload(
                 node.required("name").text(),
                 node.optional("kind")
@@ -42,7 +53,17 @@ final class WorkloadText {
                 ScenarioReader.answer(
                         node.optional("vms"), ScenarioField.VM_COUNT.type().reader()),
                 ScenarioReader.told(node.optional("applicationReplication")),
-                patterns(node.optional("match")));
+                patterns(node.optional("match")),
+                new Workload.Resources(
+                        ScenarioReader.answer(
+                                node.optional("storage"),
+                                ScenarioField.VM_STORAGE.type().reader()),
+                        ScenarioReader.answer(
+                                node.optional("vcpus"),
+                                ScenarioField.VCPUS.type().reader()),
+                        ScenarioReader.answer(
+                                node.optional("averageWrites"),
+                                ScenarioField.AVERAGE_WRITES.type().reader())));
     }
 
     private static Map<Need, Demand> demands(YamlNode needs) {
@@ -112,6 +133,14 @@ final class WorkloadText {
         if (one.vms() instanceof Answer.Known<Integer>(Integer count)) {
             parts.add("vms: " + count);
         }
+        Workload.Resources resources = one.resources();
+        resources.storage().optional().ifPresent(bytes -> parts.add("storage: " + QuantityText.size(bytes)));
+        resources.vcpus().optional().ifPresent(count -> parts.add("vcpus: " + count));
+        resources
+                .averageWrites()
+                .optional()
+                .map(ScenarioField.AVERAGE_WRITES.type().writer())
+                .ifPresent(rate -> parts.add("averageWrites: " + rate));
         if (one.applicationReplication() != Told.UNKNOWN) {
             parts.add("applicationReplication: " + one.applicationReplication().words());
         }

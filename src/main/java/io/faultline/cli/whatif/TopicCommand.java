@@ -81,6 +81,7 @@ final class TopicCommand implements Runnable {
         if (scenarioFile != null) {
             scenario = ScenarioReader.readWithOptionalNeeds(file, text);
             ScenarioReader.warnings(file, text).forEach(Answers::warn);
+            question.omissionsOf(scenario).forEach(omission -> Answers.warn(file + ": " + omission));
         }
         WhatIfValues stated = scenarioFile == null ? WhatIfValues.NONE : question.valuesOf(scenario);
         WhatIfValues entered = options.values();

@@ -1,6 +1,9 @@
 package io.faultline.planning.design;
 
+import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
+import static io.faultline.advisor.ScenarioField.VCPUS;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WRITES;
 
 import io.faultline.advisor.ActualEnvironment.ActualVm;
@@ -10,6 +13,8 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Workload;
 import io.faultline.planning.design.GroupFigure.Basis;
+import io.faultline.planning.design.workload.GroupWorkload;
+import io.faultline.planning.design.workload.TotalDivider;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,8 +23,8 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
-/// The VMs of an inventory in their groups. They keep their own figures, unless the scenario states another total for
-/// a group or a higher one for all: then they are scaled in proportion.
+/// The VMs of an inventory in their groups. They keep their own figures, but their write rates are scaled to a stated
+/// total. More memory than they have is no part of them: it is placed as new VMs, like growth.
 final class ActualVms implements VmFigures {
 
     /// Hyper-V assigns memory in these steps.
@@ -35,6 +40,11 @@ final class ActualVms implements VmFigures {
     private final List<List<ActualVm>> members = new ArrayList<>();
     private final GroupFigure[] memory;
     private final GroupFigure[] writes;
+    private final GroupFigure[] vcpus;
+    private final GroupFigure[] busyCores;
+    private final GroupFigure[] disks;
+    private final GroupFigure[] averages;
+    private final Holdings read;
 
     /// @param linkBytesPerSecond what the stated links carry
     /// @param conflicts          receives each stated total that the groups exceed, with the reason
@@ -48,43 +58,81 @@ final class ActualVms implements VmFigures {
         have = scenario.have();
         groups.forEach(_ -> members.add(new ArrayList<>()));
         scenario.actual().vms().forEach(vm -> members.get(vm.workload()).add(vm));
+        read = scenario.actual().layout().read();
         memory = divide(VM_MEMORY, Workload::memory, ActualVm::memoryBytes, MEMORY_UNIT);
         writes = divide(WRITES, Workload::writes, ActualVm::writeBytesPerSecond, 1);
         current = scenario.actual().layout().current();
         if (!current) {
             limitAssumedWrites(linkBytesPerSecond);
         }
+        var totals = new TotalDivider(groups, have, conflicts);
+        long[] counts = members.stream().mapToLong(List::size).toArray();
+        List<ActualVm> all = scenario.actual().vms();
+        vcpus = all.stream().allMatch(vm -> vm.settings().vcpus() > 0)
+                ? listed(
+                        vm -> vm.settings().vcpus(), InputBounds.of(have, VCPUS).least())
+                : totals.vcpus(counts, all.size());
+        busyCores = totals.busyCores(vcpus, counts);
+        disks = have.has(VM_STORAGE) ? listed(ActualVm::diskBytes, 0) : totals.disks(counts);
+        averages = averages(totals, counts);
+    }
+
+    /// Returns the sums of the VMs, raised in proportion if a total is higher.
+    private GroupFigure[] listed(ToLongFunction<ActualVm> figure, long total) {
+        long[] sums = IntStream.range(0, groups.size())
+                .mapToLong(group -> Arrays.stream(figures(group, figure)).sum())
+                .toArray();
+        return Arrays.stream(
+                        Shares.scaled(sums, Math.max(total, Arrays.stream(sums).sum()), 1))
+                .mapToObj(sum -> new GroupFigure(sum, Basis.MEASURED))
+                .toArray(GroupFigure[]::new);
+    }
+
+    /// A stated average outranks the measured ones, which then only weigh the shares of a total.
+    private GroupFigure[] averages(TotalDivider totals, long[] counts) {
+        GroupFigure[] measured = listed(vm -> vm.settings().averageWrites(), 0);
+        if (read.has(AVERAGE_WRITES) && read.get(AVERAGE_WRITES).equals(have.get(AVERAGE_WRITES))) {
+            groups.forEach(group -> group.workload()
+                    .resources()
+                    .averageWrites()
+                    .optional()
+                    .ifPresent(rate -> measured[group.index()] = new GroupFigure(rate, Basis.STATED)));
+            return measured;
+        }
+        return totals.averageWrites(
+                Arrays.stream(measured).allMatch(figure -> figure.amount() > 0) ? measured : writes, counts);
     }
 
     @Override
-    public int count(int group) {
-        return members.get(group).size();
+    public GroupWorkload workload(int group) {
+        return new GroupWorkload(
+                new GroupFigure(members.get(group).size(), Basis.MEASURED),
+                withOrigin(memory[group], VM_MEMORY),
+                vcpus[group],
+                busyCores[group],
+                disks[group],
+                withOrigin(writes[group], WRITES),
+                averages[group]);
     }
 
-    @Override
-    public boolean isCountStated(int group) {
-        return true;
-    }
-
-    @Override
-    public GroupFigure memory(int group) {
-        return memory[group];
-    }
-
-    @Override
-    public GroupFigure writes(int group) {
-        return writes[group];
+    private GroupFigure withOrigin(GroupFigure figure, ScenarioField<Long> total) {
+        return figure.isExact() && read.has(total) ? new GroupFigure(figure.amount(), Basis.MEASURED) : figure;
     }
 
     @Override
     public List<SizedVm> vms(int group) {
         List<ActualVm> vms = members.get(group);
-        long[] sizes = Shares.scaled(figures(group, ActualVm::memoryBytes), memory[group].amount(), MEMORY_UNIT);
+        long[] listed = figures(group, ActualVm::memoryBytes);
+        long[] sizes =
+                Shares.scaled(listed, Math.min(Arrays.stream(listed).sum(), memory[group].amount()), MEMORY_UNIT);
+        long[] diskSizes = disks[group].isExact()
+                ? Shares.scaled(figures(group, ActualVm::diskBytes), disks[group].amount(), 1)
+                : figures(group, ActualVm::diskBytes);
         long[] rates = Shares.scaled(figures(group, ActualVm::writeBytesPerSecond), writes[group].amount(), 1);
         return IntStream.range(0, vms.size())
                 .mapToObj(index -> {
                     ActualVm vm = vms.get(index);
-                    long disk = current ? vm.diskBytes() : Math.max(SMALLEST_DISK, vm.diskBytes());
+                    long disk = current ? diskSizes[index] : Math.max(SMALLEST_DISK, diskSizes[index]);
                     return new SizedVm(vm.name(), group, vm.host(), sizes[index], disk, rates[index], vm.settings());
                 })
                 .toList();

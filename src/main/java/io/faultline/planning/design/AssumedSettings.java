@@ -13,7 +13,6 @@ import static io.faultline.advisor.ScenarioField.RESTORE_TIME;
 import static io.faultline.advisor.ScenarioField.ROUND_TRIP;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import static io.faultline.advisor.ScenarioField.TO_AZURE;
-import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 import static io.faultline.advisor.ScenarioField.WRITES;
@@ -29,6 +28,7 @@ import io.faultline.advisor.Workload;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.ClusterSettings;
+import io.faultline.planning.design.workload.GroupWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -99,8 +99,9 @@ record AssumedSettings(Assumptions values, ProductLimits limits, Set<Technology>
         if (used.contains(Technology.BACKUP)) {
             values.resolve(BACKUP_INTERVAL, Duration.ofDays(1));
             if (InputBounds.of(values.stated(), RESTORE_RATE).figure() > 0
-                    && InputBounds.of(values.stated(), VM_STORAGE).figure() > 0
-                    && groups.stream().allMatch(VmGroup::usesBackup)) {
+                    && GroupFigure.total(groups, VmGroup::usesBackup, GroupWorkload::disks)
+                                    .figure()
+                            > 0) {
                 return; // The restore time is calculated.
             }
             values.resolve(

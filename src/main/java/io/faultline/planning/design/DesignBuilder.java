@@ -334,9 +334,6 @@ final class DesignBuilder {
                 actual.layout().current()
                         ? CurrentDesign.replicaTarget(actual, index)
                         : replicaTarget(technologies.get(index)),
-                population.count(index),
-                population.isCountStated(index),
-                population.memory(index),
-                population.writes(index));
+                population.workload(index));
     }
 }

@@ -42,4 +42,18 @@ public record DesignVm(
     public long restartBytes() {
         return settings.restartBytes(memoryBytes);
     }
+
+    DesignVm on(int other) {
+        return new DesignVm(
+                name,
+                group,
+                other,
+                volume,
+                memoryBytes,
+                diskBytes,
+                writeBytesPerSecond,
+                running,
+                settings,
+                limitations);
+    }
 }

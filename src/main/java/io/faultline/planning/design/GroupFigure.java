@@ -1,44 +1,85 @@
 package io.faultline.planning.design;
 
+import io.faultline.planning.design.workload.GroupWorkload;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The memory or the write rate of one group of VMs, and how well it is known.
+/// One figure of a group of VMs, and how well it is known.
 ///
-/// @param amount bytes, or bytes per second
+/// @param amount in the unit that [GroupWorkload] gives
 public record GroupFigure(long amount, Basis basis) {
+    public static final GroupFigure UNKNOWN = new GroupFigure(0, Basis.ASSUMED);
 
     /// What a figure is based on.
     public enum Basis {
+        /// An inventory lists it.
+        MEASURED,
         /// The scenario states it, or it is all that a stated total leaves.
         STATED,
-        /// It is a share of a stated total that several groups divide.
+        /// It is estimated as the group's share of a total that several groups divide.
         SHARE,
+        /// It is such a share, but nothing indicates the size of the group.
+        UNSIZED_SHARE,
+        /// It is such a share, and the group is taken to have the other groups' shares too.
+        WHOLE_SHARE,
         ASSUMED
     }
 
     /// The sum of a figure over some of the groups.
     ///
-    /// @param amount   the part that is certain
-    /// @param complete false when more may come on top of it
-    public record Total(long amount, boolean complete) {}
+    /// @param complete  false if more may come on top of the amount
+    /// @param estimated whether the amount includes a share, so that the real figure can be lower or higher
+    public record Total(long amount, boolean complete, boolean estimated) {
+        public Total(long amount, boolean complete) {
+            this(amount, complete, false);
+        }
 
-    /// Adds up the selected groups. Shares of a total are certain only if all of them are selected.
-    static Total total(List<VmGroup> groups, Predicate<VmGroup> selected, Function<VmGroup, GroupFigure> figure) {
-        boolean allShares = groups.stream()
-                .filter(group -> figure.apply(group).basis == Basis.SHARE)
-                .allMatch(selected);
-        long amount = 0;
+        /// Returns the amount as facts carry it: 0 unless it is complete.
+        public long figure() {
+            return complete ? amount : 0;
+        }
+    }
+
+    public boolean isExact() {
+        return basis == Basis.MEASURED || basis == Basis.STATED;
+    }
+
+    public boolean isShare() {
+        return !isExact() && basis != Basis.ASSUMED;
+    }
+
+    /// Returns a share with another basis, and any other figure as it is.
+    public GroupFigure withShareAs(Basis other) {
+        return isShare() ? new GroupFigure(amount, other) : this;
+    }
+
+    /// Adds up the selected groups. All shares of a total together are exact.
+    static Total total(List<VmGroup> groups, Predicate<VmGroup> selected, Function<GroupWorkload, GroupFigure> figure) {
+        long exact = 0;
+        long ownShares = 0;
+        long otherShares = 0;
         boolean complete = true;
+        boolean divided = false;
+        Basis weakest = Basis.STATED;
         for (VmGroup group : groups) {
-            if (selected.test(group)) {
-                GroupFigure part = figure.apply(group);
-                boolean certain = part.basis == Basis.STATED || (part.basis == Basis.SHARE && allShares);
-                amount += certain ? part.amount : 0;
-                complete &= certain;
+            GroupFigure part = figure.apply(group.workload());
+            if (!selected.test(group)) {
+                divided |= part.isShare();
+                otherShares += part.isShare() ? part.amount : 0;
+            } else if (part.isShare()) {
+                ownShares += part.amount;
+                weakest = part.basis.compareTo(weakest) > 0 ? part.basis : weakest;
+            } else {
+                exact += part.isExact() ? part.amount : 0;
+                complete &= part.isExact();
             }
         }
-        return new Total(amount, complete);
+        return switch (divided ? weakest : Basis.STATED) {
+            case SHARE -> new Total(exact + ownShares, complete, true);
+            case UNSIZED_SHARE -> new Total(exact, false);
+            case WHOLE_SHARE -> new Total(exact + ownShares + otherShares, complete);
+            case MEASURED, STATED, ASSUMED -> new Total(exact + ownShares, complete);
+        };
     }
 }

@@ -1,12 +1,7 @@
 package io.faultline.planning.design;
 
-import static io.faultline.advisor.ScenarioField.VM_COUNT;
-import static io.faultline.advisor.ScenarioField.VM_MEMORY;
-import static io.faultline.advisor.ScenarioField.WRITES;
-
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
-import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
@@ -19,12 +14,12 @@ import java.util.Optional;
 /// A group of VMs with its requirements, before it is sized.
 public record GroupOutline(int index, Workload workload, List<Demand> demands) {
 
-    private static final String REMAINDER = "Other VMs";
+    static final String REMAINDER = "Other VMs";
 
     /// Returns one group for each workload, and one for the remaining VMs if the scenario's totals leave any.
     public static List<GroupOutline> of(Scenario scenario) {
         List<Workload> workloads = new ArrayList<>(scenario.workloads());
-        if (workloads.isEmpty() || hasRemainder(scenario)) {
+        if (workloads.isEmpty() || scenario.hasOtherVms()) {
             workloads.add(new Workload(
                     workloads.isEmpty() ? "" : REMAINDER,
                     Workload.Kind.OTHER,
@@ -42,26 +37,6 @@ public record GroupOutline(int index, Workload workload, List<Demand> demands) {
             groups.add(new GroupOutline(groups.size(), workload, demands));
         }
         return groups;
-    }
-
-    private static boolean hasRemainder(Scenario scenario) {
-        if (!scenario.actual().vms().isEmpty()) {
-            return false;
-        }
-        Holdings have = scenario.have();
-        List<Workload> all = scenario.workloads();
-        long vms = all.stream().mapToLong(workload -> workload.vms().or(1)).sum();
-        long memory =
-                all.stream().mapToLong(workload -> workload.memory().or(0L)).sum();
-        long writes =
-                all.stream().mapToLong(workload -> workload.writes().or(0L)).sum();
-        if (have.has(VM_COUNT)) {
-            return InputBounds.of(have, VM_COUNT).least() > vms
-                    && InputBounds.of(have, VM_MEMORY).most() > memory;
-        }
-        return have.has(VM_MEMORY)
-                ? InputBounds.of(have, VM_MEMORY).least() > memory
-                : InputBounds.of(have, WRITES).figure() > writes;
     }
 
     public Optional<Demand> demand(Need need) {

@@ -7,7 +7,6 @@ import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
-import static io.faultline.advisor.ScenarioField.WRITES;
 
 import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.Holdings;
@@ -21,6 +20,7 @@ import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.ClusterSettings;
 import io.faultline.planning.design.host.HostNames;
 import io.faultline.planning.design.replication.ReplicationPlan;
+import io.faultline.planning.design.workload.GroupWorkload;
 import io.faultline.quorum.QuorumPlan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -139,13 +141,46 @@ public record InfrastructureDesign(
         return groups.stream().anyMatch(group -> group.replicaTarget() != ReplicaTarget.NONE);
     }
 
+    /// Adds up one figure of some groups.
+    public GroupFigure.Total total(Function<GroupWorkload, GroupFigure> figure, Predicate<VmGroup> selected) {
+        return GroupFigure.total(groups, selected, figure);
+    }
+
     public GroupFigure.Total memory(Predicate<VmGroup> selected) {
-        return GroupFigure.total(groups, selected, VmGroup::memory);
+        return total(GroupWorkload::memory, selected);
+    }
+
+    /// Returns the average write rate of some groups; 0 if it is not known. That of all VMs bounds an unknown share.
+    public long averageWrites(Predicate<VmGroup> selected) {
+        GroupFigure.Total own = total(GroupWorkload::averageWrites, selected);
+        return own.complete()
+                ? own.amount()
+                : values.bounds(ScenarioField.AVERAGE_WRITES).figure();
+    }
+
+    /// Returns the design with the estimates for which it is sized, if it has whole shares in their place.
+    public InfrastructureDesign asOrdered() {
+        return groups.stream()
+                        .anyMatch(group -> group.workload().disks().basis() == GroupFigure.Basis.WHOLE_SHARE
+                                || group.workload().averageWrites().basis() == GroupFigure.Basis.WHOLE_SHARE
+                                || group.writes().basis() == GroupFigure.Basis.WHOLE_SHARE)
+                ? withWorkloads(workload -> workload.withSharesAs(GroupFigure.Basis.SHARE))
+                : this;
+    }
+
+    /// Returns the design with other figures for its groups. Its VMs and its replication frequencies stay.
+    public InfrastructureDesign withWorkloads(UnaryOperator<GroupWorkload> change) {
+        List<VmGroup> changed = groups.stream()
+                .map(group -> group.withWorkload(change.apply(group.workload())))
+                .toList();
+        var other = new InfrastructureDesign(
+                scenario, architecture, values, topology, hosts, changed, vms, storage, conflicts, replication, limits);
+        return other.withReplication(ReplicationPlan.of(other, replication.longerFrequencies(), limits));
     }
 
     /// Returns the peak write rate of some groups. An unknown peak is at least the sum of the measured averages.
     public GroupFigure.Total writes(Predicate<VmGroup> selected) {
-        GroupFigure.Total peak = GroupFigure.total(groups, selected, VmGroup::writes);
+        GroupFigure.Total peak = total(GroupWorkload::peakWrites, selected);
         if (peak.complete() || !hasActualVms()) {
             return peak;
         }
@@ -156,17 +191,21 @@ public record InfrastructureDesign(
         return new GroupFigure.Total(Math.max(peak.amount(), averages), false);
     }
 
-    /// Returns the lower bound of the peak write rate of some groups. A stated average bounds only all VMs together.
+    /// Returns the lower bound of the peak write rate of some groups, which is their average if the peak is unknown.
     public long leastWrites(Predicate<VmGroup> selected) {
         GroupFigure.Total peak = writes(selected);
-        return peak.complete() || values.isStated(WRITES) || !groups.stream().allMatch(selected)
+        return peak.complete()
                 ? peak.amount()
-                : Math.max(peak.amount(), values.bounds(WRITES).least());
+                : Math.max(
+                        peak.amount(),
+                        total(GroupWorkload::averageWrites, selected).amount());
     }
 
     /// Returns the lower bound of the disk size of some groups. The largest disk bounds only all VMs together.
     public long leastDiskBytes(Predicate<VmGroup> selected) {
-        return groups.stream().allMatch(selected) ? values.bounds(VM_STORAGE).least() : 0;
+        return groups.stream().allMatch(selected)
+                ? values.bounds(VM_STORAGE).least()
+                : total(GroupWorkload::disks, selected).amount();
     }
 
     /// Returns the least bytes of disks and replicas on the fullest host, including growth; 0 unless a stated number of
@@ -302,6 +341,21 @@ public record InfrastructureDesign(
         return group.replicaTarget() == ReplicaTarget.NONE
                 ? Optional.empty()
                 : Optional.of(ExistingReplicas.frequency(this, group));
+    }
+
+    InfrastructureDesign withVms(List<DesignVm> other) {
+        return new InfrastructureDesign(
+                scenario,
+                architecture,
+                values,
+                topology,
+                hosts,
+                groups,
+                other,
+                storage,
+                conflicts,
+                replication,
+                limits);
     }
 
     public InfrastructureDesign withReplication(ReplicationPlan plan) {

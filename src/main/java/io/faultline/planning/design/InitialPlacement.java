@@ -4,13 +4,15 @@ import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.ActualLayout.HostRole;
 import io.faultline.planning.design.VmFigures.SizedVm;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Where the VMs of a design run before any failure: on today's host as far as its memory allows, and otherwise on
@@ -30,19 +32,9 @@ final class InitialPlacement {
 
     InitialPlacement(List<SizedVm> vms, List<DesignHost> hosts, ActualEnvironment actual, long reserveBytes) {
         ActualLayout layout = actual.layout();
-        Map<String, Integer> production = new LinkedHashMap<>();
-        for (int index = 0; index < hosts.size(); index++) {
-            DesignHost host = hosts.get(index);
-            if (layout.current() ? layout.host(host.name()).role() == HostRole.MEMBER : host.runsProduction()) {
-                production.put(host.name(), index);
-            }
-        }
-        if (actual.keepsHostFree() && production.size() > 1) {
-            hosts.reversed().stream()
-                    .filter(DesignHost::primarySite)
-                    .max(Comparator.comparingLong(DesignHost::memoryBytes))
-                    .ifPresent(free -> production.remove(free.name()));
-        }
+        List<Integer> candidates = hostsInUse(hosts, layout, actual.keepsHostFree());
+        Map<String, Integer> production = new HashMap<>();
+        candidates.forEach(host -> production.put(hosts.get(host).name(), host));
         int[] listed = actual.hosts().stream()
                 .mapToInt(host -> production.getOrDefault(host.name(), -1))
                 .toArray();
@@ -51,7 +43,7 @@ final class InitialPlacement {
                 .toArray();
         long[] memory = vms.stream().mapToLong(SizedVm::memoryBytes).toArray();
         long[] free = VmPlacement.memoryOf(hosts, layout);
-        List<Integer> candidates = List.copyOf(production.values());
+
         int largest = Collections.max(candidates, Comparator.comparingLong(host -> free[host]));
         parked = IntStream.range(0, present.length)
                 .map(vm -> present[vm] >= 0
@@ -68,6 +60,23 @@ final class InitialPlacement {
                     Arrays.stream(free).map(bytes -> bytes - reserveBytes).toArray();
             new VmSeparation(vms, present, placed, usable).separate(candidates);
         }
+    }
+
+    /// Returns the hosts on which VMs may run before any failure.
+    static List<Integer> hostsInUse(List<DesignHost> hosts, ActualLayout layout, boolean keepsHostFree) {
+        List<Integer> used = IntStream.range(0, hosts.size())
+                .filter(index -> layout.current()
+                        ? layout.host(hosts.get(index).name()).role() == HostRole.MEMBER
+                        : hosts.get(index).runsProduction())
+                .boxed()
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (keepsHostFree && used.size() > 1) {
+            used.reversed().stream()
+                    .filter(host -> hosts.get(host).primarySite())
+                    .max(Comparator.comparingLong(host -> hosts.get(host).memoryBytes()))
+                    .ifPresent(used::remove);
+        }
+        return used;
     }
 
     /// Places converted VMs so that no node exceeds the load at which VM load balancing would move them at once.

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /// Divides totals exactly, so that the parts always add up to what the scenario states.
-final class Shares {
+public final class Shares {
 
     private Shares() {}
 
@@ -14,16 +14,18 @@ final class Shares {
         long[] parts = new long[weights.length];
         long base = total >= unit * weights.length ? unit : 0;
         long step = Math.max(1, base);
-        long units = (total - base * weights.length) / step;
+        long units = total / step;
+        long least = base / step;
         double allWeights = Arrays.stream(weights).asDoubleStream().sum();
         double cumulative = 0;
         long assigned = 0;
         for (int i = 0; i < weights.length; i++) {
             cumulative += (double) weights[i];
+            long most = units - least * (weights.length - 1 - i);
             long upTo = i == weights.length - 1
                     ? units
-                    : Math.min(units, (long) Math.ceil(units * cumulative / allWeights));
-            parts[i] = base + (upTo - assigned) * step;
+                    : Math.clamp((long) Math.ceil(units * cumulative / allWeights), assigned + least, most);
+            parts[i] = (upTo - assigned) * step;
             assigned = upTo;
         }
         if (parts.length > 0) {
@@ -33,7 +35,7 @@ final class Shares {
     }
 
     /// Returns parts with the given total: the same ones if they have it, and otherwise in the same proportions.
-    static long[] scaled(long[] parts, long total, long unit) {
+    public static long[] scaled(long[] parts, long total, long unit) {
         long present = Arrays.stream(parts).sum();
         if (present == total) {
             return parts;
@@ -41,7 +43,7 @@ final class Shares {
         return present == 0 ? equal(total, parts.length, unit) : proportional(total, parts, unit);
     }
 
-    static long[] equal(long total, int count, long unit) {
+    public static long[] equal(long total, int count, long unit) {
         long[] weights = new long[count];
         Arrays.fill(weights, 1);
         return proportional(total, weights, unit);

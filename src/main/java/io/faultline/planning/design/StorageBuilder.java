@@ -87,9 +87,9 @@ final class StorageBuilder {
         kind = topology.storage();
         poolServers = topology.poolServers();
         campus = topology.campus();
-        disks = actual.layout().current() || vms.getFirst().diskBytes() > 0
+        disks = actual.layout().current() || !actual.vms().isEmpty()
                 ? listedDisks(vms.stream().mapToLong(SizedVm::diskBytes).toArray())
-                : sizeDisks(vms.stream().mapToLong(SizedVm::writeBytesPerSecond).toArray(), conflicts);
+                : sizeDisks(vms, conflicts);
         List<ActualVolume> kept = keptVolumes();
         volumes = vms.stream()
                 .mapToInt(vm -> kept.isEmpty() ? -1 : vm.settings().volume())
@@ -133,35 +133,41 @@ final class StorageBuilder {
         return sizes;
     }
 
-    private long[] sizeDisks(long[] writes, Map<ScenarioField<?>, String> conflicts) {
-        Holdings stated = values.stated();
-        long largest = InputBounds.of(stated, LARGEST_DISK).least();
-        int count = writes.length;
-        if (stated.has(VM_STORAGE)) {
-            long total = InputBounds.of(stated, VM_STORAGE).least();
-            if (largest > 0 && Shares.admitsLargest(total, count, largest, VmPopulation.MB)) {
-                return Shares.withLargest(total, count, largest, VmPopulation.MB);
-            }
-            // A VM may have several disks, so a total above count x largest is no contradiction.
-            if (largest > total) {
-                conflicts.put(
-                        LARGEST_DISK,
-                        "The largest virtual disk (" + Units.storage(largest) + ") exceeds the total size of VM disks ("
-                                + Units.storage(total) + ").");
-            }
-            return Shares.equal(total, count, VmPopulation.MB);
+    /// Assumes the disks of the VMs whose group has no known size.
+    private long[] sizeDisks(List<SizedVm> vms, Map<ScenarioField<?>, String> conflicts) {
+        long largest = InputBounds.of(values.stated(), LARGEST_DISK).least();
+        long total = InputBounds.of(values.stated(), VM_STORAGE).most();
+        // A VM may have several disks, so a total above count x largest is no contradiction.
+        if (largest > total) {
+            conflicts.put(
+                    LARGEST_DISK,
+                    "The largest virtual disk (" + Units.storage(largest) + ") exceeds the total size of VM disks ("
+                            + Units.storage(total) + ").");
         }
-        long most =
-                Math.max(VmPopulation.MB, (statedCapacity() - largest) / 2 / count / VmPopulation.MB * VmPopulation.MB);
-        long seconds = SECONDS_OF_WRITES
-                + BACKLOG_FACTOR * peakSeconds(Arrays.stream(writes).sum());
-        long[] assumed = Arrays.stream(writes)
-                .map(rate -> Math.max(USUAL_DISK, Math.ceilDiv(Math.min(rate, GB) * seconds, GB) * GB))
-                .map(size -> Math.min(size, largest == 0 ? most : Math.min(most, largest)))
-                .toArray();
-        assumed[0] = Math.max(assumed[0], largest);
-        values.resolve(VM_STORAGE, Arrays.stream(assumed).sum());
-        return assumed;
+        long[] sizes = vms.stream().mapToLong(SizedVm::diskBytes).toArray();
+        int[] open =
+                IntStream.range(0, sizes.length).filter(vm -> sizes[vm] == 0).toArray();
+        if (open.length > 0) {
+            long known = Arrays.stream(sizes).sum();
+            long most = Math.max(
+                    VmPopulation.MB,
+                    (statedCapacity() - largest - known) / 2 / open.length / VmPopulation.MB * VmPopulation.MB);
+            long seconds = SECONDS_OF_WRITES
+                    + BACKLOG_FACTOR
+                            * peakSeconds(vms.stream()
+                                    .mapToLong(SizedVm::writeBytesPerSecond)
+                                    .sum());
+            for (int vm : open) {
+                long size = Math.max(
+                        USUAL_DISK, Math.ceilDiv(Math.min(vms.get(vm).writeBytesPerSecond(), GB) * seconds, GB) * GB);
+                sizes[vm] = Math.min(size, largest == 0 ? most : Math.min(most, largest));
+            }
+            if (Arrays.stream(sizes).noneMatch(size -> size >= largest)) {
+                sizes[open[0]] = largest;
+            }
+        }
+        values.resolve(VM_STORAGE, Arrays.stream(sizes).sum());
+        return sizes;
     }
 
     /// Returns how long a peak above the average lasts: as stated, or until it has written a whole day's changes.

@@ -1,6 +1,5 @@
 package io.faultline.planning.design;
 
-import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
 import static io.faultline.advisor.ScenarioField.LOCAL_DRIVES;
 import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
@@ -11,6 +10,7 @@ import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Technology;
+import io.faultline.planning.design.workload.GroupWorkload;
 import java.util.Collection;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -22,17 +22,11 @@ public record StorageDemand(InfrastructureDesign design) {
     /// Keeps sums over all hosts or volumes from overflowing.
     private static final long MOST_BYTES = 1L << 55;
 
-    /// Returns the size of the disks of some groups; 0 if it is not known.
+    /// Returns the size of the disks of some groups; 0 if it is not known. All VMs include those that are off.
     public long diskBytes(Predicate<VmGroup> selected) {
-        if (design.groups().stream().allMatch(selected)) {
-            return design.values().bounds(VM_STORAGE).figure();
-        }
-        return design.hasActualVms() && design.values().isStated(VM_STORAGE)
-                ? design.vms().stream()
-                        .filter(vm -> selected.test(design.group(vm)))
-                        .mapToLong(DesignVm::diskBytes)
-                        .sum()
-                : 0;
+        return design.values().isStated(VM_STORAGE) && design.groups().stream().allMatch(selected)
+                ? design.get(VM_STORAGE)
+                : design.total(GroupWorkload::disks, selected).figure();
     }
 
     /// Returns the part of [#diskBytes] that is replicated. VMs that are off are copied only with a whole volume.
@@ -46,12 +40,11 @@ public record StorageDemand(InfrastructureDesign design) {
                 : disks;
     }
 
-    /// Returns the sustained write rate of some groups: the stated average of all VMs, or their own peak if that is
-    /// lower or no average is stated.
+    /// Returns the sustained write rate of some groups: their average, or their peak if no average is known.
     public GroupFigure.Total sustainedWrites(Predicate<VmGroup> selected) {
         GroupFigure.Total peak = design.writes(selected);
-        long average = design.values().bounds(AVERAGE_WRITES).figure();
-        return !design.values().isStated(AVERAGE_WRITES)
+        long average = design.averageWrites(selected);
+        return average == 0
                         || (peak.complete()
                                 && peak.amount() < average
                                 && !design.groups().stream().allMatch(selected))

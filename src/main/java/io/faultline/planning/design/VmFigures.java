@@ -1,16 +1,17 @@
 package io.faultline.planning.design;
 
 import io.faultline.advisor.VmSettings;
+import io.faultline.planning.design.workload.GroupWorkload;
 import java.util.List;
 
-/// The number and the sizes of the VMs in each group.
+/// Resolves the workload of each group, and divides it among the VMs.
 sealed interface VmFigures permits VmPopulation, ActualVms {
 
     /// A VM that is not yet placed.
     ///
     /// @param name      empty unless it is from an inventory
     /// @param host      where it runs today, as an index into the inventory's hosts; -1 if unknown
-    /// @param diskBytes 0 unless it is from an inventory
+    /// @param diskBytes 0 if it is not known
     record SizedVm(
             String name,
             int group,
@@ -20,14 +21,7 @@ sealed interface VmFigures permits VmPopulation, ActualVms {
             long writeBytesPerSecond,
             VmSettings settings) {}
 
-    int count(int group);
-
-    /// Returns whether the number of VMs in a group is known and not assumed.
-    boolean isCountStated(int group);
-
-    GroupFigure memory(int group);
-
-    GroupFigure writes(int group);
+    GroupWorkload workload(int group);
 
     List<SizedVm> vms(int group);
 }

@@ -4,6 +4,7 @@ import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Workload;
+import io.faultline.planning.design.workload.GroupWorkload;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,7 +14,6 @@ import java.util.stream.Stream;
 /// @param name         empty when the scenario names no workloads
 /// @param demands      what is required of this group, the scenario's own requirements included
 /// @param technologies what covers each of them
-/// @param countStated  false when the number of VMs is assumed
 public record VmGroup(
         int index,
         String name,
@@ -22,10 +22,29 @@ public record VmGroup(
         List<Demand> demands,
         Map<Need, Technology> technologies,
         ReplicaTarget replicaTarget,
-        int vmCount,
-        boolean countStated,
-        GroupFigure memory,
-        GroupFigure writes) {
+        GroupWorkload workload) {
+
+    public int vmCount() {
+        return (int) workload.count().amount();
+    }
+
+    /// Returns whether the number of VMs is listed or stated, or is what a stated total leaves.
+    public boolean countStated() {
+        return workload.count().isExact();
+    }
+
+    public GroupFigure memory() {
+        return workload.memory();
+    }
+
+    /// Returns the peak write rate.
+    public GroupFigure writes() {
+        return workload.peakWrites();
+    }
+
+    VmGroup withWorkload(GroupWorkload other) {
+        return new VmGroup(index, name, kind, applicationReplicated, demands, technologies, replicaTarget, other);
+    }
 
     /// Returns whether these VMs are recovered on hosts at the second site, and so need capacity and bandwidth there.
     public boolean usesSecondSite() {
@@ -33,18 +52,7 @@ public record VmGroup(
     }
 
     VmGroup withReplicaTarget(ReplicaTarget target) {
-        return new VmGroup(
-                index,
-                name,
-                kind,
-                applicationReplicated,
-                demands,
-                technologies,
-                target,
-                vmCount,
-                countStated,
-                memory,
-                writes);
+        return new VmGroup(index, name, kind, applicationReplicated, demands, technologies, target, workload);
     }
 
     static boolean needsSecondSite(Map<Need, Technology> technologies) {
@@ -66,7 +74,7 @@ public record VmGroup(
     public static int statedDomainControllers(List<VmGroup> groups) {
         return groups.stream()
                 .filter(group -> group.kind == Workload.Kind.DOMAIN_CONTROLLER)
-                .mapToInt(group -> group.countStated ? group.vmCount : 1)
+                .mapToInt(group -> group.countStated() ? group.vmCount() : 1)
                 .sum();
     }
 

@@ -4,17 +4,19 @@ import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.Technology;
 import io.faultline.fabric.vm.VmSpec;
+import io.faultline.planning.design.workload.Growth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -25,6 +27,9 @@ public final class VmPlacement {
 
     /// Up to this many hosts, the loss of each is calculated; above it, of the fullest and the largest ones.
     private static final int MOST_LOSSES = 64;
+
+    /// Of so many different hosts, those with the most VMs, the restarts are counted.
+    private static final int MOST_RESTARTS = 8;
 
     private VmPlacement() {}
 
@@ -47,6 +52,22 @@ public final class VmPlacement {
         long[] free = memoryOf(design.hosts(), design.layout());
         design.vms().forEach(vm -> free[vm.host()] -= vm.memoryBytes());
         return free;
+    }
+
+    /// Returns the design with the VMs that growth adds, each on the host in use with the most free memory.
+    public static InfrastructureDesign withGrowth(InfrastructureDesign design) {
+        List<DesignVm> added = Growth.newVms(design);
+        if (added.isEmpty()) {
+            return design;
+        }
+        int[] hosts = InitialPlacement.balance(
+                added.stream().mapToLong(DesignVm::memoryBytes).toArray(),
+                freeMemory(design),
+                InitialPlacement.hostsInUse(
+                        design.hosts(), design.layout(), design.scenario().keepsHostFree()));
+        List<DesignVm> all = new ArrayList<>(design.vms());
+        IntStream.range(0, hosts.length).forEach(vm -> all.add(added.get(vm).on(hosts[vm])));
+        return design.withVms(all);
     }
 
     /// Returns how many VMs of an inventory the design runs on another host than the inventory does.
@@ -108,13 +129,23 @@ public final class VmPlacement {
     }
 
     /// Returns how many of the VMs that are recovered at the second site do not fit on its hosts.
-    public static long unplacedAtSecondSite(InfrastructureDesign design, long reserveBytes) {
+    ///
+    /// @param added the VMs of growth, which are placed after the others
+    public static long unplacedAtSecondSite(InfrastructureDesign design, List<DesignVm> added, long reserveBytes) {
         long[] free = freeMemory(design);
         long[] unplaced = {0};
-        placeAtSecondSite(design, (vm, host) -> {
+        BiConsumer<DesignVm, Integer> start = (vm, host) -> {
             free[host] -= vm.restartBytes();
             unplaced[0] += free[host] < reserveBytes ? 1 : 0;
-        });
+        };
+        placeAtSecondSite(design, start);
+        List<DesignVm> recovered =
+                added.stream().filter(vm -> design.group(vm).usesSecondSite()).toList();
+        int[] hosts = InitialPlacement.balance(
+                recovered.stream().mapToLong(DesignVm::memoryBytes).toArray(),
+                free.clone(),
+                design.hostIndexes(host -> !host.primarySite()));
+        IntStream.range(0, hosts.length).forEach(vm -> start.accept(recovered.get(vm), hosts[vm]));
         return unplaced[0];
     }
 
@@ -126,20 +157,50 @@ public final class VmPlacement {
         return placed;
     }
 
-    /// Returns the most VMs on one second-site host if they were placed by storage, which is uneven; otherwise 0.
-    public static int mostPlacedByStorage(InfrastructureDesign design) {
-        int[] counts = new int[design.hosts().size()];
-        boolean byStorage =
-                ReplicaStorage.of(design).isPresent() && placeAtSecondSite(design, (_, host) -> counts[host]++);
-        return byStorage ? Arrays.stream(counts).max().orElse(0) : 0;
+    /// Returns the most VMs that one host starts after a site failure. A second application instance already runs.
+    public static int mostStartsAfterSiteLoss(InfrastructureDesign design) {
+        if (design.topology().stretched()) {
+            Occupancy occupancy = new Occupancy(design);
+            return Stream.of(true, false)
+                    .mapToInt(primary ->
+                            occupancy.mostStarts(design.hostIndexes(host -> host.primarySite() == primary), _ -> true))
+                    .max()
+                    .orElse(0);
+        }
+        int[] starts = new int[design.hosts().size()];
+        placeAtSecondSite(design, (vm, host) -> {
+            VmGroup group = design.group(vm);
+            boolean excluded = group.replicaTarget() == ReplicaTarget.SECONDARY_SITE && !isReplicable(vm);
+            starts[host] += group.usesSecondSite() && !group.hasOnlySecondInstance() && !excluded ? 1 : 0;
+        });
+        return Arrays.stream(starts).max().orElse(0);
     }
 
-    /// Places the VMs by memory, unless a host then lacks storage that another has. Returns whether storage decided.
-    private static boolean placeAtSecondSite(InfrastructureDesign design, BiConsumer<DesignVm, Integer> placed) {
+    /// Returns the most VMs that one host starts after the failure of one of the hosts with the most VMs.
+    public static int mostStartsAfterHostLoss(InfrastructureDesign design) {
+        Occupancy occupancy = new Occupancy(design);
+        Predicate<DesignVm> restarted = vm -> design.topology().clustered()
+                || design.group(vm).replicaTarget() == ReplicaTarget.LOCAL_HOST
+                || design.group(vm).usesBackup();
+        Set<List<Long>> tried = new HashSet<>();
+        int most = 0;
+        for (int host : occupancy.mostVmsFirst()) {
+            int count = occupancy.residents.get(host).size();
+            if (count > most
+                    && tried.size() < MOST_RESTARTS
+                    && tried.add(List.of((long) count, occupancy.free[host] >> 30))) {
+                most = Math.max(most, occupancy.mostStarts(List.of(host), restarted));
+            }
+        }
+        return most;
+    }
+
+    /// Places the VMs by memory, unless a host then lacks storage that another has.
+    private static void placeAtSecondSite(InfrastructureDesign design, BiConsumer<DesignVm, Integer> placed) {
         Map<DesignVm, Integer> existing = design.hasActualVms() ? ExistingReplicas.hosts(design, false) : Map.of();
         if (design.isCurrent()) {
             existing.forEach(placed);
-            return false;
+            return;
         }
         List<DesignVm> vms = design.vms().stream()
                 .filter(vm -> design.group(vm).usesSecondSite() || ExistingReplicas.isKept(design, vm))
@@ -152,13 +213,12 @@ public final class VmPlacement {
                 memoryOf(design.hosts(), design.layout()),
                 design.hostIndexes(host -> !host.primarySite()),
                 existing.isEmpty() ? 0 : design.values().stated().hostReserveBytes(design.limits()));
-        Optional<int[]> byStorage =
-                ReplicaStorage.of(design).flatMap(storage -> storage.rebalance(vms, byMemory, existing.keySet()));
-        int[] hosts = byStorage.orElse(byMemory);
+        int[] hosts = ReplicaStorage.of(design)
+                .flatMap(storage -> storage.rebalance(vms, byMemory, existing.keySet()))
+                .orElse(byMemory);
         for (int i = 0; i < hosts.length; i++) {
             placed.accept(vms.get(i), hosts[i]);
         }
-        return byStorage.isPresent();
     }
 
     /// Returns the host of each replica that is kept at the primary site. One that fits nowhere is left out.
@@ -194,10 +254,7 @@ public final class VmPlacement {
     /// VMs move freely between production hosts, so each gets the count of the fullest. A replica has one host.
     static List<Integer> vmsAfterFailure(InfrastructureDesign design, int hostsDown) {
         Occupancy occupancy = new Occupancy(design);
-        List<Integer> fullestFirst = occupancy.production.stream()
-                .sorted(Comparator.comparingInt(
-                        host -> -occupancy.residents.get(host).size()))
-                .toList();
+        List<Integer> fullestFirst = occupancy.mostVmsFirst();
         Stream<List<Integer>> losses = design.topology().stretched()
                 ? Stream.of(true, false).map(primary -> design.hostIndexes(host -> host.primarySite() == primary))
                 : fullestFirst.stream()
@@ -263,6 +320,21 @@ public final class VmPlacement {
                     separated.add(vm);
                 }
             }
+        }
+
+        List<Integer> mostVmsFirst() {
+            return production.stream()
+                    .sorted(Comparator.comparingInt(host -> -residents.get(host).size()))
+                    .toList();
+        }
+
+        /// VMs that fit nowhere count as if they were spread evenly.
+        int mostStarts(List<Integer> lost, Predicate<DesignVm> moved) {
+            int[] starts = new int[free.length];
+            long unplaced = evacuate(lost, moved, 0, Map.of(), (_, host) -> starts[host]++);
+            long even =
+                    Math.ceilDiv(Arrays.stream(starts).sum() + unplaced, Math.max(1, production.size() - lost.size()));
+            return Arrays.stream(starts).reduce((int) even, Math::max);
         }
 
         private static void mark(Map<String, BitSet> classHosts, DesignVm vm, int host) {

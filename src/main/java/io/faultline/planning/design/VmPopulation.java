@@ -1,25 +1,26 @@
 package io.faultline.planning.design;
 
-import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
+import static io.faultline.advisor.ScenarioField.LARGEST_DISK;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
 import static io.faultline.advisor.ScenarioField.VM_COUNT;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import static io.faultline.advisor.ScenarioField.WRITES;
 
-import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.VmSettings;
 import io.faultline.advisor.Workload;
+import io.faultline.planning.design.GroupFigure.Basis;
+import io.faultline.planning.design.workload.GroupWorkload;
+import io.faultline.planning.design.workload.TotalDivider;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/// Derives the number, memory and write rate of the VMs in each group from what the scenario states.
+/// Derives the workload in each group from what the scenario states.
 ///
 /// Stated figures are kept exactly. What is missing is assumed small enough that it cannot by itself overload stated
 /// hosts or links: the verdict then asks for the figure instead of failing on an invented one.
@@ -42,10 +43,16 @@ final class VmPopulation implements VmFigures {
     private final List<GroupOutline> groups;
     private final Holdings have;
     private final Bounds bounds;
-    private final Map<ScenarioField<?>, String> conflicts;
+    private final TotalDivider totals;
     private final long[] counts;
     private final GroupFigure[] memory;
+    private final GroupFigure[] vcpus;
+    private final GroupFigure[] busyCores;
+    private final GroupFigure[] disks;
     private final GroupFigure[] writes;
+    private final GroupFigure[] averages;
+    private final int groupOfLargestDisk;
+    private Basis countOfOpenGroups = Basis.ASSUMED;
     private int groupOfLargestVm = -1;
 
     /// @param conflicts receives each stated total that contradicts other figures, with the reason
@@ -53,42 +60,62 @@ final class VmPopulation implements VmFigures {
         this.groups = groups;
         this.have = have;
         this.bounds = bounds;
-        this.conflicts = conflicts;
+        totals = new TotalDivider(groups, have, conflicts);
         counts = provisionalCounts();
-        memory = divide(VM_MEMORY, Workload::memory, MB);
+        memory = totals.divide(VM_MEMORY, Workload::memory, counts, MB);
         refineCounts();
         assumeMemory();
-        writes = divide(WRITES, Workload::writes, 0);
+        vcpus = totals.vcpus(counts, Math.max(InputBounds.of(have, VM_COUNT).least(), statedVms()));
+        busyCores = totals.busyCores(vcpus, counts);
+        disks = totals.disks(counts);
+        groupOfLargestDisk =
+                groupWithLargest(disks, InputBounds.of(have, LARGEST_DISK).least());
+        GroupFigure[] byCount = totals.averageWrites(new GroupFigure[] {GroupFigure.UNKNOWN}, counts);
+        writes = totals.divide(WRITES, Workload::writes, TotalDivider.weights(byCount, counts), 0);
+        averages = totals.averageWrites(writes, counts);
         assumeWrites();
     }
 
     @Override
-    public int count(int group) {
+    public GroupWorkload workload(int group) {
+        var workload = new GroupWorkload(
+                new GroupFigure(counts[group], stated(group).vms().isKnown() ? Basis.STATED : countOfOpenGroups),
+                memory[group],
+                vcpus[group],
+                busyCores[group],
+                disks[group],
+                writes[group],
+                averages[group]);
+        return hasKnownShare(group) ? workload : workload.withSharesAs(Basis.UNSIZED_SHARE);
+    }
+
+    /// A share follows from the size of the group and that of all VMs. A group that states neither its number of VMs
+    /// nor its memory counts as one VM, which says nothing about it, but leaves nearly all to the last group.
+    private boolean hasKnownShare(int group) {
+        IntPredicate sized =
+                one -> stated(one).vms().isKnown() || stated(one).memory().isKnown();
+        return (have.has(VM_COUNT) || have.has(VM_MEMORY))
+                ? (sized.test(group) || stated(group).name().equals(GroupOutline.REMAINDER))
+                : IntStream.range(0, counts.length).allMatch(sized);
+    }
+
+    private int count(int group) {
         return (int) counts[group];
-    }
-
-    /// The scenario states the number directly, or as what its total leaves.
-    @Override
-    public boolean isCountStated(int group) {
-        return workload(group).vms().isKnown() || (have.has(VM_COUNT) && groups.size() == 1);
-    }
-
-    @Override
-    public GroupFigure memory(int group) {
-        return memory[group];
-    }
-
-    @Override
-    public GroupFigure writes(int group) {
-        return writes[group];
     }
 
     @Override
     public List<SizedVm> vms(int group) {
         long[] sizes = vmMemory(group);
         long[] rates = Shares.equal(writes[group].amount(), count(group), 1);
+        long[] diskSizes = group == groupOfLargestDisk
+                ? Shares.withLargest(
+                        disks[group].amount(),
+                        count(group),
+                        InputBounds.of(have, LARGEST_DISK).least(),
+                        MB)
+                : Shares.equal(disks[group].amount(), count(group), MB);
         return IntStream.range(0, sizes.length)
-                .mapToObj(vm -> new SizedVm("", group, -1, sizes[vm], 0, rates[vm], VmSettings.NONE))
+                .mapToObj(vm -> new SizedVm("", group, -1, sizes[vm], diskSizes[vm], rates[vm], VmSettings.NONE))
                 .toList();
     }
 
@@ -102,7 +129,7 @@ final class VmPopulation implements VmFigures {
                 : Shares.equal(memory[group].amount(), count(group), MB);
     }
 
-    private Workload workload(int group) {
+    private Workload stated(int group) {
         return groups.get(group).workload();
     }
 
@@ -115,54 +142,27 @@ final class VmPopulation implements VmFigures {
         long[] provisional =
                 groups.stream().mapToLong(group -> group.workload().vms().or(1)).toArray();
         int last = provisional.length - 1;
-        if (!workload(last).vms().isKnown()) {
+        if (!stated(last).vms().isKnown()) {
             long total = have.get(VM_COUNT).orElse(bounds.usualVms());
             provisional[last] = Math.max(1, total - (Arrays.stream(provisional).sum() - 1));
         }
         return provisional;
     }
 
-    /// Gives each group its own figure, or a share of what the stated total leaves.
-    private GroupFigure[] divide(ScenarioField<Long> total, Function<Workload, Answer<Long>> own, long least) {
-        GroupFigure[] figures = new GroupFigure[groups.size()];
-        long stated = 0;
-        for (int i = 0; i < figures.length; i++) {
-            Answer<Long> figure = own.apply(workload(i));
-            figures[i] = new GroupFigure(
-                    figure.or(0L), figure.isKnown() ? GroupFigure.Basis.STATED : GroupFigure.Basis.ASSUMED);
-            stated += figure.or(0L);
-        }
-        if (!have.has(total)) {
-            return figures;
-        }
-        int[] open = groupsWhere(group -> !own.apply(workload(group)).isKnown());
-        long[] weights = Arrays.stream(open).mapToLong(group -> counts[group]).toArray();
-        long rest = InputBounds.of(have, total).least() - stated;
-        if (rest < least * Arrays.stream(weights).sum() || (open.length == 0 && rest > 0)) {
-            conflict(
-                    total,
-                    "the workloads, which add up to " + total.type().formatter().apply(stated));
-            return figures;
-        }
-        long[] shares = Shares.proportional(rest, weights, Math.max(1, least));
-        for (int i = 0; i < open.length; i++) {
-            figures[open[i]] =
-                    new GroupFigure(shares[i], open.length == 1 ? GroupFigure.Basis.STATED : GroupFigure.Basis.SHARE);
-        }
-        return figures;
+    private long statedVms() {
+        return groups.stream().mapToLong(group -> group.workload().vms().or(0)).sum();
     }
 
     private void refineCounts() {
-        int[] open = groupsWhere(group -> !workload(group).vms().isKnown());
-        long stated =
-                groups.stream().mapToLong(group -> group.workload().vms().or(0)).sum();
+        int[] open = groupsWhere(group -> !stated(group).vms().isKnown());
+        long stated = statedVms();
         if (!have.has(VM_COUNT)) {
             countByMemory(open, stated);
             return;
         }
         long rest = InputBounds.of(have, VM_COUNT).least() - stated;
         if (rest < open.length || (open.length == 0 && rest > 0)) {
-            conflict(VM_COUNT, "the workloads, which have " + (stated + open.length) + " VMs");
+            totals.conflict(VM_COUNT, "the workloads, which have " + (stated + open.length) + " VMs");
             return;
         }
         long[] weights = Arrays.stream(open)
@@ -172,6 +172,7 @@ final class VmPopulation implements VmFigures {
         for (int i = 0; i < open.length; i++) {
             counts[open[i]] = shares[i];
         }
+        countOfOpenGroups = open.length == 1 ? Basis.STATED : Basis.SHARE;
     }
 
     private void countByMemory(int[] open, long statedVms) {
@@ -201,7 +202,7 @@ final class VmPopulation implements VmFigures {
         size = Math.max(SMALLEST_VM_MEMORY, size / SMALLEST_VM_MEMORY * SMALLEST_VM_MEMORY);
         size = largest == 0 ? size : Math.min(size, largest);
         for (int group : open) {
-            memory[group] = new GroupFigure(counts[group] * size, GroupFigure.Basis.ASSUMED);
+            memory[group] = new GroupFigure(counts[group] * size, Basis.ASSUMED);
         }
         if (largest > 0) {
             placeLargestVm(largest, open, size);
@@ -209,31 +210,39 @@ final class VmPopulation implements VmFigures {
     }
 
     private void placeLargestVm(long largest, int[] open, long assumedSize) {
-        groupOfLargestVm = IntStream.range(0, groups.size())
-                .filter(group -> Shares.admitsLargest(memory[group].amount(), count(group), largest, MB))
-                .boxed()
-                .max(Comparator.comparingLong(group -> memory[group].amount()))
-                .orElse(-1);
+        groupOfLargestVm = groupWithLargest(memory, largest);
         if (groupOfLargestVm < 0 && open.length > 0) {
             groupOfLargestVm = open[open.length - 1];
             long amount = largest + (counts[groupOfLargestVm] - 1) * assumedSize;
-            memory[groupOfLargestVm] = new GroupFigure(amount, GroupFigure.Basis.ASSUMED);
+            memory[groupOfLargestVm] = new GroupFigure(amount, Basis.ASSUMED);
         }
-        boolean exceeded = groupsWhere(group -> memory[group].amount() / counts[group] > largest).length > 0;
+        // A share is rounded.
+        boolean exceeded = groupsWhere(group ->
+                                memory[group].amount() / counts[group] > largest + (memory[group].isShare() ? MB : 0))
+                        .length
+                > 0;
         if (groupOfLargestVm < 0 || exceeded) {
-            conflict(LARGEST_VM, "the number of VMs and their memory");
+            totals.conflict(LARGEST_VM, "the number of VMs and their memory");
         }
     }
 
+    /// Returns the largest group whose total admits a largest VM or disk of this size; -1 if there is none.
+    private int groupWithLargest(GroupFigure[] figures, long largest) {
+        return IntStream.range(0, groups.size())
+                .filter(group ->
+                        largest > 0 && Shares.admitsLargest(figures[group].amount(), count(group), largest, MB))
+                .boxed()
+                .max(Comparator.comparingLong(group -> figures[group].amount()))
+                .orElse(-1);
+    }
+
+    /// An assumed peak is at least the group's average.
     private void assumeWrites() {
         int[] open = groupsWhere(group -> isAssumed(writes[group]));
-        long vms = Arrays.stream(open).mapToLong(group -> counts[group]).sum();
-        long belowAverage = InputBounds.of(have, AVERAGE_WRITES).least()
-                - Arrays.stream(writes).mapToLong(GroupFigure::amount).sum();
-        long least = Math.max(1, Math.ceilDiv(belowAverage, Math.max(1, vms)));
-        long rate = Math.max(least, assumedAmountPerVm(writes, open, bounds.writeBytesPerSecond(), USUAL_VM_WRITES));
+        long rate = Math.max(1, assumedAmountPerVm(writes, open, bounds.writeBytesPerSecond(), USUAL_VM_WRITES));
         for (int group : open) {
-            writes[group] = new GroupFigure(counts[group] * rate, GroupFigure.Basis.ASSUMED);
+            long least = Math.ceilDiv(averages[group].amount(), counts[group]);
+            writes[group] = new GroupFigure(counts[group] * Math.max(least, rate), Basis.ASSUMED);
         }
     }
 
@@ -245,11 +254,6 @@ final class VmPopulation implements VmFigures {
     }
 
     private static boolean isAssumed(GroupFigure figure) {
-        return figure.basis() == GroupFigure.Basis.ASSUMED;
-    }
-
-    private void conflict(ScenarioField<?> field, String others) {
-        conflicts.put(
-                field, field.label() + " (" + have.display(field).orElse("") + ") does not match " + others + ".");
+        return figure.basis() == Basis.ASSUMED;
     }
 }

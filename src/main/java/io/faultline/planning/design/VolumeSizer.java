@@ -72,16 +72,21 @@ final class VolumeSizer {
                 && layout.listed().stream().anyMatch(volume -> volume.listedBytes() < volume.sizeBytes());
     }
 
-    /// Returns the listed sizes, extended as far as the disks need after growth. VMs that are off may be anywhere.
+    /// Keeps each listed size that holds its disks after growth, and sizes the others like new volumes. VMs that are
+    /// off may be anywhere, so they count only if all volumes together have no room for them.
     private long[] extended() {
         List<ActualVolume> listed = layout.listed();
-        long[] sizes = eachVolume(index -> Math.max(
-                listed.get(index).listedBytes(), VendorUnits.roundUp(Math.max(GB, demand.grown(used[index])), GB)));
-        long unlisted = design.layout().readings().sharedBytes()
-                - listed.stream().mapToLong(ActualVolume::listedBytes).sum();
-        long missing = demand.grown(layout.totalBytes()) - sum(sizes) - Math.max(0, unlisted);
-        long each = missing > 0 ? Math.ceilDiv(missing, GB * sizes.length) * GB : 0;
-        return eachVolume(index -> sizes[index] + each);
+        long capacity = Math.max(
+                design.layout().readings().sharedBytes(),
+                listed.stream().mapToLong(ActualVolume::listedBytes).sum());
+        boolean fitsAll = demand.grown(layout.totalBytes()) <= capacity;
+        return eachVolume(index -> {
+            long size = listed.get(index).listedBytes();
+            long wanted = wanted(index);
+            return size > 0 && size >= demand.grown(fitsAll ? used[index] : today(index))
+                    ? size
+                    : VendorUnits.roundUp(Math.max(GB, wanted), step(wanted));
+        });
     }
 
     /// Divides the same total equally if the VMs are assumed and still fit with growth and the stated headroom.

@@ -8,6 +8,7 @@
             "units",
             "advisor",
             "advisor :: coverage",
+            "advisor :: writes",
             "fabric",
             "fabric :: *",
             "quorum",

@@ -17,6 +17,7 @@ import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.VmSettings;
+import io.faultline.advisor.writes.GroupSamples;
 import io.faultline.fabric.vm.DynamicMemory;
 import io.faultline.fabric.vm.VmSpec;
 import io.faultline.planning.inventory.InventoryCluster;
@@ -81,7 +82,7 @@ record ActualEnvironmentBuilder(
                 current,
                 esxi,
                 cluster.have().datacenterEdition() == Told.YES,
-                readings());
+                readings(vms.samples(tiers, current)));
         return new ActualEnvironment(
                 all,
                 vms.indexes(current).stream()
@@ -212,7 +213,7 @@ record ActualEnvironmentBuilder(
                 settings);
     }
 
-    private InventoryReadings readings() {
+    private InventoryReadings readings(GroupSamples samples) {
         List<Integer> sockets = hosts.stream()
                 .map(host -> Objects.requireNonNullElse(host.source().sockets(), 0))
                 .distinct()
@@ -221,6 +222,7 @@ record ActualEnvironmentBuilder(
                 volumes.capacityBytes(),
                 new MeasuredCpuLoad(hosts).percent(),
                 sockets.size() == 1 ? sockets.getFirst() : 0,
-                volumes.usedBytes());
+                volumes.usedBytes(),
+                samples);
     }
 }

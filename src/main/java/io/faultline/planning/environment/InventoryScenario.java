@@ -43,7 +43,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -151,8 +150,7 @@ final class InventoryScenario {
             have = have.with(
                     AVERAGE_WRITES, averages.stream().mapToLong(Long::longValue).sum());
         }
-        Optional<Duration> peak = selection.peakDuration(current);
-        have = peak.isPresent() ? have.with(ScenarioField.PEAK_DURATION, peak.get()) : have;
+
         List<ExistingReplica> replicas = indexes.stream()
                 .flatMap(vm -> actual.replicas().of(vm).stream())
                 .toList();
@@ -277,6 +275,7 @@ final class InventoryScenario {
                 selection.memory.totalOf(own),
                 Answer.of(own.size()),
                 tier.applicationReplication(),
-                tier.match());
+                tier.match(),
+                tier.resources());
     }
 }

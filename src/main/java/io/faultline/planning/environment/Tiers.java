@@ -43,7 +43,8 @@ public final class Tiers {
                         before.memory(),
                         before.vms(),
                         before.applicationReplication(),
-                        before.match()));
+                        before.match(),
+                        before.resources()));
         return scenario.withWorkloads(tiers);
     }
 
@@ -102,6 +103,7 @@ public final class Tiers {
                 tier.memory(),
                 tier.vms(),
                 tier.applicationReplication(),
-                match);
+                match,
+                tier.resources());
     }
 }

@@ -4,7 +4,6 @@ import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WRITES;
 
-import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
@@ -13,6 +12,8 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
+import io.faultline.advisor.writes.GroupSamples;
+import io.faultline.advisor.writes.WriteSeries;
 import io.faultline.planning.environment.ClusterMembers.NamedVm;
 import io.faultline.planning.environment.Environment.OmittedVm;
 import io.faultline.planning.inventory.InventorySource;
@@ -20,8 +21,8 @@ import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVm.Status;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -159,28 +161,42 @@ final class VmSelection {
         return (current ? writesToday : writesInScope).rates();
     }
 
-    /// Returns how long the measured peak lasts, unless the scenario states another peak.
-    Optional<Duration> peakDuration(boolean current) {
-        boolean stated = have.has(WRITES)
-                || scenario.workloads().stream().anyMatch(tier -> tier.writes().isKnown());
-        return stated
-                ? Optional.empty()
-                : (current ? writesToday : writesInScope).measured().peakDuration();
+    /// Returns the samples of each tier, unless the scenario describes the peak itself. Today, only the VMs that have a
+    /// replica count, if the tier has any.
+    GroupSamples samples(List<String> tiers, boolean current) {
+        if (have.has(WRITES) || have.has(ScenarioField.PEAK_DURATION)) {
+            return GroupSamples.NONE;
+        }
+        Map<Integer, WriteSeries> byTier = new HashMap<>();
+        indexes(current).stream()
+                .filter(vm -> scenario.workloads().stream()
+                        .noneMatch(tier -> tier.name().equals(tierNames.get(vm))
+                                && tier.writes().isKnown()))
+                .collect(Collectors.groupingBy(vm -> Math.max(0, tiers.indexOf(tierNames.get(vm)))))
+                .forEach((tier, vms) -> {
+                    List<Integer> sent =
+                            vms.stream().filter(vm -> isReplicated(vm, current)).toList();
+                    (current ? writesToday : writesInScope)
+                            .measured()
+                            .seriesOf(current && !sent.isEmpty() ? sent : vms)
+                            .ifPresent(series -> byTier.put(tier, series));
+                });
+        return byTier.isEmpty() ? GroupSamples.NONE : new GroupSamples(byTier);
     }
 
     private boolean isReplicated(int vm, boolean current) {
+        Optional<Workload> tier = scenario.workloads().stream()
+                .filter(one -> one.name().equals(tierNames.get(vm)))
+                .findFirst();
         return !source(vm).settings().replicaServer().isEmpty()
                 || (!current
-                        && (needsSecondSite(scenario.demands())
-                                || scenario.workloads().stream()
-                                        .anyMatch(tier -> tier.name().equals(tierNames.get(vm))
-                                                && needsSecondSite(tier.demands()))));
-    }
-
-    private static boolean needsSecondSite(Map<Need, Demand> demands) {
-        return Stream.of(Need.SITE_DISASTER, Need.PLANNED_SITE_MOVE)
-                .map(demands::get)
-                .anyMatch(demand -> demand != null && demand.wanted() == Told.YES);
+                        && Stream.of(Need.SITE_DISASTER, Need.PLANNED_SITE_MOVE)
+                                .filter(need -> tier.filter(one -> one.isExemptFrom(need))
+                                        .isEmpty())
+                                .flatMap(need -> Stream.concat(
+                                        Stream.of(scenario.demand(need)),
+                                        tier.map(one -> one.demands().get(need)).stream()))
+                                .anyMatch(demand -> demand.wanted() == Told.YES));
     }
 
     /// Earlier releases stored the collector's average in the place of the peak.

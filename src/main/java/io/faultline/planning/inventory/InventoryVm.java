@@ -183,7 +183,7 @@ public record InventoryVm(
                 id,
                 dynamicMemory,
                 replication,
-                WriteLoad.of(List.of(samples)).average(),
+                samples.average(),
                 usedMemoryBytes,
                 devices,
                 samples);

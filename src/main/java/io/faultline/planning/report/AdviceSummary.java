@@ -1,7 +1,5 @@
 package io.faultline.planning.report;
 
-import static io.faultline.advisor.ScenarioField.SECOND_SITE;
-
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
@@ -20,7 +18,6 @@ import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.DesignRisks;
 import io.faultline.planning.result.TopicSummary;
-import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
@@ -31,7 +28,6 @@ import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VerdictText;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -122,21 +118,19 @@ public final class AdviceSummary {
                 design.requirements().stream()
                         .flatMap(verdict -> verdict.reasons().stream())
                         .map(Check::text));
+        list("Buy", Stream.concat(PurchaseSummary.orders(design).stream(), upgradeReasons()));
         list(
                 "Changes",
                 design.changes().stream()
-                        .sorted(Comparator.comparing(change -> !change.values().has(SECOND_SITE)))
-                        .map(this::change));
-        String further = PurchaseSummary.implied(design);
-        if (!further.isEmpty()) {
-            paragraph("Also buy: " + further + ".");
-        }
+                        .filter(change -> !change.isPurchase())
+                        .map(change ->
+                                change.text() + "." + DesignCondition.remarkIfOptional(change, design.requirements())));
         list("Questions", design.questions().stream().map(Check::text));
         list(
                 "Conditions",
                 Stream.concat(
                         design.conditions().stream()
-                                // These are listed under Changes.
+                                // These are listed under Buy and Changes.
                                 .filter(condition -> condition.kind() != DesignCondition.Kind.CHANGE)
                                 .map(condition -> detailed && condition.kind() != DesignCondition.Kind.LIMIT
                                         ? condition.detail()
@@ -183,10 +177,11 @@ public final class AdviceSummary {
     }
 
     /// An upgrade of something that the customer owns needs its reason.
-    private String change(Change change) {
-        boolean upgrade = change.kind() == ChangeKind.LINK || change.kind() == ChangeKind.HOST_PARTS;
-        return change.text() + "." + DesignCondition.remarkIfOptional(change, design.requirements())
-                + (upgrade && !change.reason().isEmpty() ? " Reason: " + change.reason() : "");
+    private Stream<String> upgradeReasons() {
+        return design.changes().stream()
+                .filter(change -> change.kind() == ChangeKind.LINK || change.kind() == ChangeKind.HOST_PARTS)
+                .filter(change -> !change.reason().isEmpty())
+                .map(change -> "Reason for the " + change.piece().title() + ": " + change.reason());
     }
 
     /// Workloads with the same result share a line.

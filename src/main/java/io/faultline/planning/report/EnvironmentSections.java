@@ -1,5 +1,6 @@
 package io.faultline.planning.report;
 
+import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.EnvironmentHost;
@@ -87,19 +88,23 @@ final class EnvironmentSections {
         }
     }
 
-    /// Leaves out the licenses of hosts that are replaced, and pool sizes for hosts that get no pool.
+    /// Leaves out the licenses of hosts that are replaced, pool sizes for hosts that get no pool, and the bandwidth,
+    /// which depends on the replication that the design chooses.
     private static boolean concerns(SizingFigure figure, DesignResult design) {
         boolean replaced = design.scenario().target().is(TargetHardware.Strategy.REPLACE);
         if (figure.isAboutPool()) {
             return !replaced && design.hasPool();
         }
-        return !replaced || figure.kind() != SizingFigure.Kind.LICENSES;
+        return figure.kind() != SizingFigure.Kind.BANDWIDTH
+                && (!replaced || figure.kind() != SizingFigure.Kind.LICENSES);
     }
 
     private static TableRow host(EnvironmentHost host, List<PlacedVm> vms) {
         long placed = vms.stream().filter(vm -> vm.listedHost() < 0).count();
         boolean memoryKnown = vms.stream().allMatch(vm -> vm.source().memoryBytes() != null);
-        String processor = host.source().processor();
+        String processor = host.source().processor().isEmpty()
+                ? host.processor().map(ProcessorName::display).orElse("")
+                : host.source().processor();
         return TableRow.of(
                 host.name() + (host.site().isEmpty() ? "" : " (" + host.site() + ")"),
                 processor.isEmpty() ? DecisionReport.UNKNOWN : processor,

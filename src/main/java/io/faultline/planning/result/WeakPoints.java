@@ -50,12 +50,10 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
     /// The total memory can be bound by the largest VM, long before the hosts are full.
     public String cause(Threshold threshold) {
         if (threshold.key().equals(ScenarioField.VM_MEMORY.key())) {
-            return (design.design().hasActualVms() ? "Each VM grows in proportion and must fit on one host. " : "")
-                    + "Just above this size: " + threshold.reason();
+            return "Just above this size: " + threshold.reason();
         }
         if (threshold.key().equals(ScenarioField.GROWTH_PERCENT.key())) {
-            return "Memory growth counts as new VMs, rebalanced to fill every host. If the existing VMs grow instead,"
-                    + " the limit can be lower.";
+            return "Memory growth counts as new VMs. If the existing VMs grow instead, the limit can be lower.";
         }
         return Stream.of(ScenarioField.BETWEEN_SITES, ScenarioField.TO_AZURE)
                         .anyMatch(link -> link.key().equals(threshold.key()))

@@ -35,7 +35,7 @@ public final class Assessor implements DesignRuleRunner {
 
     /// Assesses a scenario and reports the progress to a listener, which can cancel.
     public Assessment assess(Scenario scenario, PlanningProgress progress) {
-        var evaluator = new DesignEvaluator(advisor, scenario);
+        var evaluator = new DesignEvaluator(advisor, scenario.withGroupTotals());
         var budget = new OperationBudget(scenario, evaluator.limits(), operations);
         try {
             return ArchitecturePlanner.assess(evaluator, budget.charging(progress));
@@ -46,8 +46,8 @@ public final class Assessor implements DesignRuleRunner {
 
     /// Assesses one combination of technologies, with whatever changes it requires within the scenario's budget.
     public DesignResult assess(Scenario scenario, Architecture architecture) {
-        var evaluator = new DesignEvaluator(advisor, scenario);
-        DesignPlanner planner = DesignPlanner.withinBudget(evaluator, scenario);
+        var evaluator = new DesignEvaluator(advisor, scenario.withGroupTotals());
+        DesignPlanner planner = DesignPlanner.withinBudget(evaluator, evaluator.scenario());
         return resultOf(planner.optimize(planner.plan(architecture)), evaluator, false);
     }
 

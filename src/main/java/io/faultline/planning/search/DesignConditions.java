@@ -1,13 +1,8 @@
 package io.faultline.planning.search;
 
-import io.faultline.advisor.ActualEnvironment.ActualVm;
-import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Times;
-import io.faultline.advisor.facts.BackupTransfer;
-import io.faultline.advisor.facts.DesignFact;
 import io.faultline.fabric.Witness;
 import io.faultline.planning.assessment.check.NewSiteHosts;
 import io.faultline.planning.design.InfrastructureDesign;
@@ -22,7 +17,6 @@ import io.faultline.planning.result.verdict.DesignCondition.Kind;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.TopicVerdict;
-import io.faultline.units.Units;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +38,6 @@ final class DesignConditions {
             List<RequirementVerdict> requirements,
             Bill bill,
             TopicVerdict quorum,
-            List<DesignFact> facts,
             List<Check> limits) {
         return Stream.of(
                         limits.stream()
@@ -58,7 +51,6 @@ final class DesignConditions {
                         secondSiteProcessors(design),
                         bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
                         ofChanges(design, changes, requirements, change -> !change.isUncertain()),
-                        facts.stream().flatMap(DesignConditions::assumedBackupLink),
                         longerFrequencies(design),
                         design.activeTransfers().map(DesignConditions::activeTransfers).stream(),
                         design.replication().transferQueueWarning(design).stream()
@@ -75,7 +67,7 @@ final class DesignConditions {
                         unsizedHosts(design, changes),
                         emptySecondSite(design),
                         conversion(design),
-                        temporaryHosts(design),
+                        conversion(design).flatMap(_ -> ConversionHosts.conditions(design)),
                         bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
                 .flatMap(Function.identity())
                 .collect(Collectors.toMap(
@@ -131,23 +123,6 @@ final class DesignConditions {
                         first.detail() + " " + sameText.detail(),
                         first.rule(),
                         first.fields());
-    }
-
-    /// Names the planning value on which an RPO rests if it includes the transfer of a backup.
-    private static Stream<DesignCondition> assumedBackupLink(DesignFact fact) {
-        if (!(fact instanceof BackupTransfer backup)
-                || backup.linkBitsPerSecond() != 0
-                || backup.intervalSeconds() == 0
-                || backup.uncountedSeconds() != 0) {
-            return Stream.empty();
-        }
-        String link = "backup link of " + LinkSizing.format(backup.plannedBitsPerSecond());
-        return Stream.of(new DesignCondition(
-                Kind.EQUIPMENT,
-                "Confirm a " + link + ".",
-                "The RPO includes the transfer of a backup over an assumed " + link + ".",
-                "",
-                List.of(ScenarioField.BACKUP_LINK)));
     }
 
     private static Stream<DesignCondition> longerFrequencies(InfrastructureDesign design) {
@@ -219,31 +194,6 @@ final class DesignConditions {
                         "",
                         List.of(ScenarioField.SECOND_SITE_HOSTS, ScenarioField.SECOND_SITE_HOST_MEMORY)))
                 : Stream.empty();
-    }
-
-    /// The setup rebuilds all reused ESXi hosts before it converts the first VM.
-    private static Stream<DesignCondition> temporaryHosts(InfrastructureDesign design) {
-        if (conversion(design).findAny().isEmpty()) {
-            return Stream.empty();
-        }
-        boolean reused = !design.scenario().target().is(TargetHardware.Strategy.REPLACE);
-        long own = design.scenario().actual().vms().stream()
-                .mapToLong(ActualVm::memoryBytes)
-                .sum();
-        long residents = design.hosts().stream()
-                .mapToLong(host -> design.layout().host(host.name()).residentBytes())
-                .sum();
-        long bytes = (reused ? own : 0) + residents;
-        return bytes == 0
-                ? Stream.empty()
-                : Stream.of(new DesignCondition(
-                        Kind.INTERIM,
-                        "Provide temporary ESXi hosts for the conversion.",
-                        "Provide temporary ESXi hosts for " + Units.memory(bytes) + " of VM memory, with storage that "
-                                + "the rebuild does not erase. The reused hosts are rebuilt before the VMs are "
-                                + "converted. The purchases do not include temporary hosts, so borrow or rent them.",
-                        "",
-                        List.of()));
     }
 
     private static Stream<DesignCondition> conversion(InfrastructureDesign design) {

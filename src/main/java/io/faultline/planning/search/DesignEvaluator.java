@@ -142,7 +142,7 @@ final class DesignEvaluator {
         return WitnessChanges.alternatives(context, this::checkAlone);
     }
 
-    private List<RemediableCheck> checkAlone(DesignFact fact) {
+    List<RemediableCheck> checkAlone(DesignFact fact) {
         return check(List.of(fact), scenario.off()).stream()
                 .filter(result -> result.firing().facts().contains(fact))
                 .map(result -> toCheck(result, List::of))

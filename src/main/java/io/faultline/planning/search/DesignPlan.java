@@ -6,6 +6,7 @@ import io.faultline.advisor.Cost;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.architecture.StandardArchitecture;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.planning.assessment.architecture.ArchitectureRating;
 import io.faultline.planning.assessment.check.CheckContext;
@@ -210,6 +211,35 @@ final class DesignPlan {
                                 design().architecture())
                         .checks,
                 Stream.concat(changes.stream(), Stream.of(change)).toList());
+    }
+
+    /// Returns the plan with a change in place of the one on the same topic. It must set the same values or more.
+    DesignPlan withReplaced(Change change) {
+        return copy(
+                with(change).checks,
+                changes.stream()
+                        .map(other -> other.topic().equals(change.topic()) ? change : other)
+                        .toList());
+    }
+
+    /// Returns the failed checks if the design had to keep the headroom of new hardware.
+    List<RemediableCheck> shortagesAsNewHardware() {
+        return shortagesWithHeadroom(design().scenario().policy().newHardwareHeadroomPercent());
+    }
+
+    /// Returns the failed checks if the design had to keep a headroom. One that the policy states wins.
+    List<RemediableCheck> shortagesWithHeadroom(int percent) {
+        Scenario built = design().scenario();
+        return evaluator
+                .evaluate(
+                        design().values().given(),
+                        built.withPolicy(
+                                built.policy().forNewHardware(percent, context().vcpusPerCore())),
+                        design().architecture())
+                .checks()
+                .stream()
+                .filter(check -> check.is(CheckOutcome.FAILED))
+                .toList();
     }
 
     /// Returns the plan with other causes for its changes, which leaves the design as it is.

@@ -81,7 +81,6 @@ public final class DesignResults {
                         requirements,
                         bill,
                         quorum,
-                        facts,
                         Check.select(
                                 Stream.concat(
                                         requirements.stream().flatMap(verdict -> verdict.limits().stream()),

@@ -17,6 +17,7 @@ import io.faultline.planning.result.DesignAim;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.DesignTitle;
 import io.faultline.planning.result.hardware.ArchitectureName;
+import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -32,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -212,15 +214,21 @@ final class DesignShortlist {
             return Optional.empty();
         }
         DesignPlanner planner = DesignPlanner.withinBudget(evaluator, evaluator.scenario());
-        DesignPlan other = planner.resolve(
-                original.design().architecture(),
-                List.of(),
-                Map.of(),
-                change -> !change.values().has(addsMemory ? HOST_MEMORY : HOSTS));
+        Architecture architecture = original.design().architecture();
+        Predicate<Change> accepted = change -> !change.values().has(addsMemory ? HOST_MEMORY : HOSTS);
+        DesignPlan other = planner.resolve(architecture, List.of(), Map.of(), accepted);
+        List<Change> hosts = other.changes().stream()
+                .filter(change -> change.values().has(HOSTS))
+                .toList();
+        if (!hosts.isEmpty()) {
+            // Cores and drives may have been sized before the last host was added.
+            other = planner.resolve(architecture, hosts, other.needsByTopic(), accepted);
+        }
         if (!sets(other, addsMemory ? HOSTS : HOST_MEMORY) || !other.isAsGoodAs(original)) {
             return Optional.empty();
         }
-        DesignPlan plan = planner.withoutUnnecessaryChanges(other).inPlaceOf(original);
+        DesignPlan plan = PlanCompletion.withHeadroom(
+                planner.withoutUnnecessaryChanges(other).inPlaceOf(original));
         String where = plan.design().topology().secondaryHosts() > 0 ? " at the primary site" : "";
         return Optional.of(variant(
                 plan,

@@ -6,32 +6,41 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.advisor.facts.Remedy;
+import io.faultline.planning.assessment.check.RemediableCheck;
 import io.faultline.planning.assessment.purchase.SurplusHosts;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.Topology;
 import io.faultline.planning.result.bill.PurchaseNote;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.ChangeSite;
 import io.faultline.planning.result.verdict.ChangeSubject;
 import io.faultline.planning.search.remedy.Bisection;
+import io.faultline.planning.search.remedy.RemedyRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/// Tries a plan on only some of the hosts that it reuses, because each of them needs licenses.
+/// Finds the fewest of the reused hosts that a plan needs, because each of them needs licenses. The rules decide, with
+/// the headroom of new hardware.
 final class FewerHosts {
     private static final List<Boolean> PRIMARY_SITE = List.of(true);
 
+    /// Two nodes would have no redundancy while one is patched.
+    private static final int FEWEST_NODES = 3;
+
     private FewerHosts() {}
 
-    /// Returns a cluster of at most half of the ESXi hosts, if every check ends as well as on all of them.
+    /// Returns a cluster that leaves out at least two ESXi hosts, if every check ends as well as on all of them.
     static Optional<DesignPlan> find(DesignPlan plan) {
         InfrastructureDesign design = plan.design();
         if (plan.order().isPresent()
@@ -45,11 +54,7 @@ final class FewerHosts {
                 || design.values().isProposed(ScenarioField.HOST_MEMORY)) {
             return Optional.empty();
         }
-        return surplus(plan).sufficientAt(true).stream()
-                .filter(count -> 2 * count <= design.topology().primaryHosts())
-                .mapToObj(count -> reduce(plan, PRIMARY_SITE, count))
-                .filter(other -> other.isAsGoodAs(plan))
-                .findFirst();
+        return fewest(plan, PRIMARY_SITE).filter(fewer -> hostsAt(fewer, true) <= hostsAt(plan, true) - 2);
     }
 
     /// Returns what a plan would save with only the hosts that it needs. A stretch cluster keeps equal sites, and a
@@ -68,21 +73,48 @@ final class FewerHosts {
                 .toList();
     }
 
-    /// Starts at the estimate, which mostly suffices. The rules may ask for more hosts, such as for a pool's drives.
     private static Optional<DesignPlan> fewest(DesignPlan plan, List<Boolean> sites) {
-        OptionalInt sufficient = surplus(plan).sufficientAt(sites.getFirst());
-        if (sufficient.isEmpty() || hasUnconfirmedPool(plan)) {
+        if (!surplus(plan).licensesReusedHosts(sites.getFirst()) || hasUnconfirmedPool(plan)) {
             return Optional.empty();
         }
-        int estimate = sufficient.getAsInt();
+        Topology topology = plan.design().topology();
+        int least = sites.equals(PRIMARY_SITE) && topology.clustered() && !topology.stretched() ? FEWEST_NODES : 2;
         int present =
                 sites.stream().mapToInt(primary -> hostsAt(plan, primary)).min().orElseThrow();
-        Map<Long, DesignPlan> tried = new HashMap<>();
-        LongFunction<DesignPlan> trial =
-                step -> tried.computeIfAbsent(step, _ -> reduce(plan, sites, estimate - 1 + (int) step));
-        return Bisection.upTo(present - estimate, 1, step -> trial.apply(step).isAsGoodAs(plan)).stream()
+        Map<Long, Optional<DesignPlan>> tried = new HashMap<>();
+        LongFunction<Optional<DesignPlan>> trial =
+                step -> tried.computeIfAbsent(step, _ -> sufficient(plan, sites, least - 1 + (int) step));
+        return Bisection.upTo(
+                        present - least, present, step -> trial.apply(step).isPresent())
+                .stream()
                 .mapToObj(trial)
+                .flatMap(Optional::stream)
                 .findFirst();
+    }
+
+    /// Returns the plan on so many hosts, with one kept free if a large VM needs that; empty if they are too few.
+    private static Optional<DesignPlan> sufficient(DesignPlan plan, List<Boolean> sites, int count) {
+        DesignPlan reduced = reduce(plan, sites, count);
+        Stream<DesignPlan> withFreeHost = reduced.checks().stream()
+                .filter(check -> check.is(CheckOutcome.FAILED) && check.topic() == DesignTopic.MEMORY)
+                .flatMap(check -> check.remedies().stream())
+                .filter(change -> change.kind() == ChangeKind.STANDBY_HOST)
+                .limit(1)
+                .map(reduced::with);
+        return Stream.concat(Stream.of(reduced), withFreeHost)
+                .filter(other -> other.isAsGoodAs(plan))
+                .findFirst()
+                .filter(other ->
+                        other.shortagesAsNewHardware().stream().noneMatch(check -> needsHostsAt(check, sites)));
+    }
+
+    private static boolean needsHostsAt(RemediableCheck check, List<Boolean> sites) {
+        return EnumSet.of(Remedy.ADD_MEMORY, Remedy.ADD_CORES, Remedy.ADD_DRIVES)
+                        .contains(check.remedy())
+                && check.source()
+                        .map(RemedyRequest::isAboutPrimarySite)
+                        .filter(sites::contains)
+                        .isPresent();
     }
 
     /// A shortage or an open question would stay one on fewer hosts, and hide that they have too few drives.
@@ -102,7 +134,7 @@ final class FewerHosts {
                 : plan.context().topology.secondaryHosts();
     }
 
-    /// Returns the plan on the hosts with the most memory at some sites. A smaller pool must keep its headroom.
+    /// Returns the plan on the hosts with the most memory at some sites.
     private static DesignPlan reduce(DesignPlan plan, List<Boolean> sites, int count) {
         Scenario built = plan.design().scenario();
         List<ActualHost> kept = new ArrayList<>(built.actual().hosts());
@@ -117,9 +149,7 @@ final class FewerHosts {
                     .forEach(kept::remove);
             counts = counts.with(primary ? ScenarioField.HOSTS : ScenarioField.SECOND_SITE_HOSTS, count);
         }
-        if (plan.context().isPooled()) {
-            built = built.withPolicy(built.policy().withHeadroom(built.policy().newHardwareHeadroomPercent()));
-        }
+
         var change = new Change(
                 Piece.SETTING,
                 "Use and license only " + count + " of the " + hostsAt(plan, sites.getFirst()) + " hosts",

@@ -7,31 +7,106 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.facts.Remedy;
 import io.faultline.planning.assessment.check.CheckContext;
+import io.faultline.planning.assessment.check.NewSiteHosts;
 import io.faultline.planning.assessment.check.Remedies;
 import io.faultline.planning.assessment.check.ReplicationLink;
 import io.faultline.planning.assessment.check.Requirement;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
+import io.faultline.planning.result.verdict.ChangeSite;
 import io.faultline.planning.result.verdict.ChangeSubject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Adds to a shortlisted plan what no requirement asks for, but every order needs: current processors in added hosts,
-/// a quorum witness, and the replication frequency for which a new link is sized. It runs after the ranking, and
-/// drops an addition that would make a check worse.
+/// headroom in upgrades, a quorum witness, and the replication frequency for which a new link is sized. It runs after
+/// the ranking, and drops an addition that would make a check worse.
 final class PlanCompletion {
+
+    private static final Set<String> UPGRADES = Stream.of(
+                    ScenarioField.HOST_MEMORY,
+                    ScenarioField.SECOND_SITE_HOST_MEMORY,
+                    ScenarioField.HOST_CORES,
+                    ScenarioField.SECOND_SITE_HOST_CORES,
+                    ScenarioField.CAPACITY_DRIVES,
+                    ScenarioField.SECOND_SITE_STORAGE)
+            .map(ScenarioField::key)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private static final int MOST_STEPS = 3;
 
     private PlanCompletion() {}
 
     static DesignPlan complete(DesignPlan plan) {
         return plan.design().technologies().isEmpty()
                 ? plan
-                : withSizingFrequency(withWitness(withCurrentProcessors(plan)));
+                : withSizingFrequency(withWitness(withCurrentProcessors(withFinalHostSizes(withHeadroom(plan)))));
+    }
+
+    /// Enlarges each upgrade, and then the number of added hosts, until the rules would
+    /// accept the result as new hardware, if any size achieves that.
+    static DesignPlan withHeadroom(DesignPlan first) {
+        List<Change> upgrades = Stream.concat(
+                        first.changes().stream().filter(change -> UPGRADES.contains(change.topic())),
+                        first.changes().stream().filter(change -> extendsByHosts(change, first)))
+                .toList();
+        DesignPlan plan = first;
+        for (Change upgrade : upgrades) {
+            // Each check asks only for what it needs itself.
+            for (int step = 0; step < MOST_STEPS; step++) {
+                Optional<DesignPlan> larger = enlarged(plan, upgrade).filter(other -> other.isAsGoodAs(first));
+                if (larger.isEmpty()) {
+                    break;
+                }
+                plan = larger.get();
+            }
+        }
+        return plan;
+    }
+
+    /// A host is a large step and needs licenses, so a further one is added only for less than half the headroom.
+    private static Optional<DesignPlan> enlarged(DesignPlan plan, Change upgrade) {
+        int percent = plan.design().scenario().policy().newHardwareHeadroomPercent();
+        boolean hosts = !UPGRADES.contains(upgrade.topic());
+        return plan.shortagesWithHeadroom(hosts ? percent / 2 : percent).stream()
+                .filter(check -> !hosts || check.topic() == DesignTopic.MEMORY)
+                .flatMap(check -> check.remedies().stream())
+                .filter(larger -> larger.topic().equals(upgrade.topic())
+                        && plan.design().scenario().target().allows(larger.values()))
+                .findFirst()
+                .map(larger -> larger.withCauses(List.of()).replacing(upgrade))
+                .map(plan::withReplaced);
+    }
+
+    /// The hosts of a new site are sized with headroom from the start.
+    private static boolean extendsByHosts(Change change, DesignPlan plan) {
+        return change.topic().equals(ScenarioField.HOSTS.key())
+                || (change.topic().equals(ScenarioField.SECOND_SITE_HOSTS.key())
+                        && !new NewSiteHosts(plan.context()).areProvided());
+    }
+
+    /// Hosts that are added before an upgrade are ordered with the upgraded memory.
+    private static DesignPlan withFinalHostSizes(DesignPlan first) {
+        DesignPlan plan = first;
+        for (Change change : first.changes()) {
+            boolean primary = change.subject().site() == ChangeSite.PRIMARY;
+            ScenarioField<Integer> count = primary ? ScenarioField.HOSTS : ScenarioField.SECOND_SITE_HOSTS;
+            ScenarioField<Long> memory = primary ? ScenarioField.HOST_MEMORY : ScenarioField.SECOND_SITE_HOST_MEMORY;
+            if (change.topic().equals(count.key())
+                    && first.changes().stream().anyMatch(other -> other.topic().equals(memory.key()))
+                    && !change.values().has(memory)) {
+                plan = plan.withReplaced(change.withText(
+                        Remedies.hosts(first.context(), primary, first.design().get(count))
+                                .text()));
+            }
+        }
+        return plan;
     }
 
     private static DesignPlan withSizingFrequency(DesignPlan plan) {

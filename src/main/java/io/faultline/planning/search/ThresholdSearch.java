@@ -58,7 +58,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
-import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /// Finds, for each input of a design, the value at which the design stops meeting a requirement. The design and its
@@ -131,8 +130,9 @@ public final class ThresholdSearch {
     }
 
     private void addAmounts() {
-        // Hundredths of 1 MB/s, rounded down to whole bytes.
+        // Hundredths of 1 MB/s, rounded down to whole bytes. Measured samples have no single peak to raise.
         stated.get(WRITES)
+                .filter(_ -> !design.replication().isMeasured())
                 .ifPresent(rate -> axes.add(new Axis(
                         WRITES.key(),
                         WRITES.label(),
@@ -145,7 +145,7 @@ public final class ThresholdSearch {
                                         .toPlainString() + " MB/s")));
         Stream.of(BETWEEN_SITES, TO_AZURE, STORAGE_NETWORK, BACKUP_LINK)
                 .forEach(field -> addAmount(field, MBIT, false, LinkSizing::format));
-        // The VMs of an inventory grow with the total. No single figure stands for its largest VM or for its hosts.
+        // No single figure stands for the largest VM or the hosts of an inventory.
         Stream.of(VM_MEMORY, LARGEST_VM, USABLE_CAPACITY)
                 .filter(field -> !field.equals(LARGEST_VM) || !design.hasActualVms())
                 .forEach(field ->
@@ -261,9 +261,6 @@ public final class ThresholdSearch {
 
     /// Growth can fill the storage on the bill before a requirement is lost for another reason.
     private String limit(Axis axis, long boundary) {
-        if (axis.key().equals(VCPUS.key()) || axis.key().equals(PEAK_CPU_CORES.key())) {
-            return cpuLimit(axis, boundary);
-        }
         if (!axis.key().equals(GROWTH_PERCENT.key()) || storage.isEmpty()) {
             return axis.limit().apply(boundary);
         }
@@ -273,22 +270,7 @@ public final class ThresholdSearch {
         return axis.limit().apply(safe) + (safe < boundary ? " (" + boundary + "% with more storage)" : "");
     }
 
-    /// The protected VMs' share of a total is an estimate, so exceeding the second site fails no check but opens a
-    /// question.
-    private String cpuLimit(Axis axis, long boundary) {
-        LongUnaryOperator questions = value -> evaluate(axis.scenario().apply(value)).results().stream()
-                .flatMap(result -> result.checks(CheckOutcome.OPEN).stream())
-                .count();
-        long present = questions.applyAsLong(axis.start());
-        if (questions.applyAsLong(boundary) <= present) {
-            return axis.limit().apply(boundary);
-        }
-        long safe = Bisection.between(axis.start(), boundary, value -> questions.applyAsLong(value) > present) - 1;
-        return axis.limit().apply(boundary) + " (not confirmed above " + safe + ")";
-    }
-
-    /// An assumed link grows with the write rate, and no check fails on a share of a total. A rate that
-    /// the search reaches only for these reasons is no limit of this design.
+    /// An assumed link grows with the write rate. A rate that the search reaches only for that reason is no limit.
     private boolean exceedsLinks(Axis axis, long boundary) {
         return axis.key().equals(WRITES.key())
                 && !ReplicationLink.carryWritesOf(

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Turns a plan into verdicts, and finds out which of its changes each requirement depends on.
 final class VerdictBuilder {
@@ -129,6 +130,7 @@ final class VerdictBuilder {
                 .forEach(i ->
                         changedByOtherNeeds.remove(results.get(i).requirement().need()));
         var coverage = new CoverageBuilder(plan.design());
+        var shares = new ShareConditions(evaluator, plan);
         Map<Need, List<Change>> conditions = new EnumMap<>(Need.class);
         Map<Architecture.WorkloadNeed, RequirementVerdict> verdicts = new HashMap<>();
         for (int i = 0; i < results.size(); i++) {
@@ -140,8 +142,7 @@ final class VerdictBuilder {
             List<Change> needed = independent
                     ? List.of()
                     : conditions.computeIfAbsent(requirement.need(), need -> changesFor(need, plan));
-            List<Check> trace = result.all()
-                    .map(RemediableCheck::check)
+            List<Check> trace = Stream.concat(result.all().map(RemediableCheck::check), shares.of(i).stream())
                     .filter(check -> !check.advisesWitness())
                     .toList();
             boolean conditional = !needed.isEmpty() || trace.stream().anyMatch(Check::isLimit);

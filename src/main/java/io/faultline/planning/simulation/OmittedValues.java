@@ -328,9 +328,15 @@ public final class OmittedValues {
                 ScenarioField.FAILOVER_TIME);
         omit(
                 design.replication().loads().values().stream()
-                        .noneMatch(load -> load.hasBacklog() || !load.traffic().peakKnown()),
+                        .noneMatch(load -> load.hasBacklog()
+                                || load.isMeasured()
+                                || !load.traffic().peakKnown()),
                 "This value is checked by calculation, not simulated.",
                 ScenarioField.AVERAGE_WRITES);
+        omit(
+                design.replication().isMeasured(),
+                "The RPO is calculated by replaying the measured writes. The VMs are simulated at their average.",
+                ScenarioField.WRITES);
         omit(
                 values.isStated(ScenarioField.WRITES)
                         && design.replication().loads().values().stream()

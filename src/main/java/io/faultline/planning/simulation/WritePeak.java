@@ -91,7 +91,7 @@ final class WritePeak {
     }
 
     private static boolean isSimulated(ReplicationLoad load) {
-        return load.hasBacklog() && load.traffic().peakKnown();
+        return load.hasBacklog() && load.traffic().peakKnown() && !load.isMeasured();
     }
 
     /// Simulates up to the next moment, and returns whether there is more to do.

@@ -21,6 +21,16 @@ public interface WhatIfQuestion<A extends WhatIfAnswer> {
     /// Returns the values that a scenario states.
     WhatIfValues valuesOf(Scenario scenario);
 
+    /// Returns a sentence for each part of a scenario that its values leave out.
+    default List<String> omissionsOf(Scenario scenario) {
+        return List.of();
+    }
+
+    /// Returns the rules for a page that was opened from a design, with what its values cannot express.
+    default WhatIfRules rulesFor(DesignResult design, WhatIfRules rules) {
+        return rules;
+    }
+
     /// Returns the values of a design, including its required changes.
     WhatIfValues valuesOf(DesignResult design);
 

@@ -27,15 +27,14 @@ public record WhatIfChange(WhatIfSelection page, WhatIfValues before, DesignEdit
         return edits.edits().isEmpty() && edits.skipped().isEmpty();
     }
 
-    /// Returns what a recalculated design has instead of the changed values. The advisor adds what a requirement
+    /// Returns what a recalculated design has instead of the page's values. The advisor adds what a requirement
     /// needs, such as a witness that the page has removed.
     public List<DesignEdits.Edit> overriddenBy(DesignResult recalculated) {
         WhatIfQuestion<?> question = page.topic().question();
         WhatIfValues now = question.valuesOf(recalculated);
         WhatIfValues result = page.values();
         for (WhatIfOption option : question.options()) {
-            List<String> entered = page.values().all(option);
-            if (!entered.equals(before.all(option)) && !edits.skipped().contains(option.label())) {
+            if (!edits.skipped().contains(option.label())) {
                 result = result.with(option, now.all(option));
             }
         }

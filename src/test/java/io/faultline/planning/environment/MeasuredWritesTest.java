@@ -11,9 +11,7 @@ import io.faultline.advisor.Holdings;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
-import io.faultline.planning.inventory.WriteLoad;
 import io.faultline.planning.inventory.WriteSamples;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -53,20 +51,20 @@ class MeasuredWritesTest {
 
         assertThat(have.get(AVERAGE_WRITES)).contains(10 * MB);
         assertThat(have.get(WRITES)).contains(42 * MB);
-        assertThat(have.get(PEAK_DURATION)).contains(Duration.ofMinutes(5));
+        assertThat(have.has(PEAK_DURATION)).isFalse();
         assertThat(environment.assumptions())
-                .contains("Disk writes were measured for 40 min. 3 VMs wrote 10 MB/s on average, with a combined peak "
-                        + "of 42 MB/s for 5 min.")
+                .contains(
+                        "Disk writes were measured for 40 min. 3 VMs wrote 10 MB/s on average, and 42 MB/s in the highest sample.")
                 .noneMatch(text -> text.contains("lower bound"));
         assertThat(environment.warnings()).anyMatch(text -> text.contains("only 40 min"));
     }
 
     @Test
-    void replicatedVmsGetTheirOwnPeakAndItsDuration() {
+    void replicatedVmsGetTheirOwnPeak() {
         var scenario = environment(VMS, SQL_ONLY).scenario();
 
         assertThat(scenario.workloads().getFirst().writes().optional()).contains(10 * MB);
-        assertThat(scenario.have().get(PEAK_DURATION)).contains(Duration.ofMinutes(10));
+
         assertThat(scenario.have().get(WRITES)).contains(42 * MB);
     }
 
@@ -94,13 +92,13 @@ class MeasuredWritesTest {
     }
 
     @Test
-    void aDipDoesNotEndAPeakAndPeaksOfDifferentRunsAddUp() {
-        WriteSamples dip = samples(0, 0, 0, 10, 0, 10, 0, 0, 0, 0);
+    void theHighestSamplesOfDifferentRunsAreTakenToCoincide() {
+        WriteSamples first = samples(0, 0, 0, 10, 0, 10, 0, 0, 0, 0);
         var later = new WriteSamples(
-                Instant.EPOCH.plusSeconds(1), 3_000, dip.kilobytesPerSecond().reversed());
+                Instant.EPOCH.plusSeconds(1), 3_000, first.kilobytesPerSecond().reversed());
+        List<InventoryVm> vms =
+                List.of(vm("A", "a", 8).withWriteSamples(first), vm("B", "b", 8).withWriteSamples(later));
 
-        assertThat(WriteLoad.of(List.of(dip))).isEqualTo(new WriteLoad(2 * MB, 10 * MB, Duration.ofSeconds(525)));
-        assertThat(WriteLoad.of(List.of(dip, later)).peak()).isEqualTo(20 * MB);
-        assertThat(WriteLoad.of(List.of(samples(3, 3)))).isEqualTo(new WriteLoad(3 * MB, 3 * MB, Duration.ZERO));
+        assertThat(environment(vms, ALL).scenario().have().get(WRITES)).contains(20 * MB);
     }
 }

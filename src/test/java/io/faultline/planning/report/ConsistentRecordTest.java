@@ -107,7 +107,7 @@ class ConsistentRecordTest {
 
         assertThat(TWO_SITES.summary().toString()).doesNotContain("After growth");
         assertThat(report(constant).summary().toString())
-                .contains("it needs 200 Mbit/s", "reserve it for replication", "media to seed 20 TiB");
+                .contains("it needs 197 Mbit/s", "reserve it for replication", "media to seed 20 TiB");
         assertThat(report(constant.replace("200Mbit", "180Mbit")).summary().toString())
                 .contains("is upgraded as the VMs grow");
         assertThat(report(SITES.replace("200Mbit", "900Mbit")).summary().toString())

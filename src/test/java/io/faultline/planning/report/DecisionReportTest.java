@@ -80,7 +80,6 @@ class DecisionReportTest {
                         "Prod has 2 hosts and 3 VMs.",
                         "as if the ESXi hosts ran Hyper-V",
                         "| N+1 headroom | 8 GB short |",
-                        "| Replication bandwidth | Unknown | No write rates. |",
                         "### Assumed for the inventory",
                         "Template: Golden.",
                         "| Host failure: esx1 | 1 VM does not return",

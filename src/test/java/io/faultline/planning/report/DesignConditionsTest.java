@@ -41,7 +41,7 @@ class DesignConditionsTest {
         String needs = HOST + ", siteDisaster: {rpo: 0s, rto: 10m}";
 
         assertThat(summary(needs, SITES + ", buy: nothing"))
-                .contains("start the failover manually within 8 min", "at any hour")
+                .contains("start the failover manually within 7 min", "at any hour")
                 .doesNotContain("Third location");
         assertThat(summary(needs, SITES + ", stretched: yes"))
                 .contains("Third location")

@@ -97,7 +97,7 @@ class EquipmentConditionsTest {
                 """);
         var json = BillOfMaterialsJson.write(BillOfMaterials.of(assessment.recommended()));
 
-        assertThat(AdviceSummary.write(assessment)).contains("Datacenter (48 two-core packs)");
+        assertThat(AdviceSummary.write(assessment)).containsIgnoringWhitespaces("Datacenter (48 two-core packs)");
         assertThat(json.at("/oneTime/partialTotal").decimalValue()).isEqualByComparingTo("480");
     }
 

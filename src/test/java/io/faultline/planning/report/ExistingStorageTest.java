@@ -37,14 +37,15 @@ class ExistingStorageTest {
                 .containsExactly(
                         "VM disks today: 10 TiB",
                         "+ Growth (20%): 12 TiB",
-                        "2 volumes, extended: 12 TiB",
+                        "+ Headroom (20% free): 15 TiB",
+                        "2 volumes, extended: 15 TiB",
                         "Existing volumes: 8 TiB");
         assertThat(design.conditions())
-                .filteredOn(condition -> condition.text().equals("Extend the shared volumes from 8 TiB to 12 TiB."))
+                .filteredOn(condition -> condition.text().equals("Extend the shared volumes from 8 TiB to 15 TiB."))
                 .singleElement()
                 .extracting(DesignCondition::detail)
                 .asString()
-                .contains("ds0 from 4 TiB to 6 TiB", "The VMs use 5 TiB today");
+                .contains("ds0 from 4 TiB to 7.5 TiB", "The VMs use 5 TiB today");
         assertThat(conditions(design).contains(PROTOCOL)).isEqualTo(source.isVmware());
     }
 

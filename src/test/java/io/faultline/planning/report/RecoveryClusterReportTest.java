@@ -29,7 +29,7 @@ class RecoveryClusterReportTest {
                                 .toList()))
                 .environment(new EnvironmentOptions("A", false, "B"), TestReports.scenario("""
                         needs: {unplannedHostFailure: {rto: 3m}, siteDisaster: {rpo: 15m, rto: 1h}}
-                        have: {writes: 1MB/s, betweenSites: 1Gbit/s, initialReplicationWindow: 7d, azure: no%s}
+                        have: {resiliencyPeriod: 110s, writes: 1MB/s, betweenSites: 1Gbit/s, initialReplicationWindow: 7d, azure: no%s}
                         target: {strategy: replace, storage: s2d, hosts: 3, hostMemory: 512GB}
                         """.formatted(have)));
         var assessor = new Assessor(Advisor.shipped());

@@ -79,8 +79,9 @@ class ReusedHostsReportTest {
     }
 
     @Test
-    void aSurplusOfLessThanHalfIsStatedWithItsSaving() {
-        assertThat(conditions(cluster(70, LOCAL))).startsWith(SAVING.formatted(4, 192));
+    void aSurplusOfLessThanHalfIsLeftOutUnlessTheHostsAreKept() {
+        assertThat(conditions(cluster(70, LOCAL))).startsWith("Use and license only 4 of the 7 hosts.");
+        assertThat(conditions(cluster(70, LOCAL + "\ntarget: keep"))).startsWith(SAVING.formatted(4, 192));
     }
 
     @Test
@@ -118,7 +119,8 @@ class ReusedHostsReportTest {
         var design = summary(cluster(3, LOCAL));
         var weakPoints = new WeakPoints(design, ASSESSOR.thresholds(design).finish());
         assertThat(weakPoints.inputs().map(weakPoints::cause))
-                .anySatisfy(note -> assertThat(note).contains("must fit on one host", "Just above this size"));
+                .anySatisfy(note ->
+                        assertThat(note).contains("Just above this size", "496 GB of memory remains for 497 GB"));
     }
 
     @Test

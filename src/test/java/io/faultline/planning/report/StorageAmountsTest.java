@@ -33,9 +33,10 @@ class StorageAmountsTest {
             + "|#,? (SSD|HDD)|capacity drives of #|drive size \\| #|# is 0\\.91 TiB|# of memory|# \\(decimal\\)");
 
     /// Binary amounts that are a part of a step, or a capacity beside the chain.
-    private static final Pattern OTHER = Pattern.compile("# (growth|headroom|copies|recovery points)"
-            + "|# (of data per host|on each|on DR|in use|raw|of reserve|usable|of volumes|in total|in \\d+ volume)"
-            + "|(host stores up to|host has|each host needs at least|pool holds|would take|1 TB is) #|TB \\(#\\)");
+    private static final Pattern OTHER = Pattern.compile(
+            "# (growth|headroom|copies|recovery points)"
+                    + "|# (of data per host|on each|on DR|in use|raw|of reserve|usable|of volumes|in total|in \\d+ volume)"
+                    + "|(host stores up to|host has|each host needs at least|would require: Provide at least|pool holds|would take|1 TB is) #|TB \\(#\\)");
 
     private static final String SITE =
             "needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }\n";

@@ -114,8 +114,8 @@ class DomainControllerDesignTest {
     @CsvSource(delimiter = '|', textBlock = """
             3h   |                           | PT3H    |
             179m |                           | PT15M   | -ReplicationFrequencyInMinutes 15
-            15m  |                           | PT15M   | -ReplicationFrequencyInMinutes 15
-            14m  |                           | PT30S   | -bor 1
+            17m  |                           | PT15M   | -ReplicationFrequencyInMinutes 15
+            16m  |                           | PT30S   | -bor 1
             1h   | siteLinkInterval: 20m     | PT30M   |
             5m   | siteLinkNotification: yes | PT30S   |
             """)

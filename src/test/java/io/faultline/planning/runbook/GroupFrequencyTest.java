@@ -49,9 +49,10 @@ class GroupFrequencyTest {
                 .toList();
     }
 
-    /// Behind 5 min of 7 MB/s and 30 s of 1 MB/s, a log arrives within 30 s from 604 Mbit/s.
+    /// Behind 5 min of 7 MB/s and 30 s of 1 MB/s, a log arrives within 24 s from 753 Mbit/s, which leaves 10% of the
+    /// RPO.
     @ParameterizedTest
-    @CsvSource({"200Mbit/s, 30", "603Mbit/s, 30", "604Mbit/s, 300"})
+    @CsvSource({"200Mbit/s, 30", "752Mbit/s, 30", "753Mbit/s, 300"})
     void theLinkDecidesWhetherTheOthersKeepTheDefault(String link, long others) {
         DesignResult design = assess("betweenSites: " + link);
 

@@ -64,7 +64,7 @@ class RehearsalFiguresTest {
         assertThat(ScriptedRehearsal.of(ExampleRunbook.SAN, "Failover after a host")
                         .run(_ -> true)
                         .verdict())
-                .startsWith("Passed: 3 of 3 running after 1 min 55 s; target 2 min. No data lost. "
+                .startsWith("Passed: 3 of 3 running after 1 min 45 s; target 2 min. No data lost. "
                         + "3 other VMs kept running.");
     }
 

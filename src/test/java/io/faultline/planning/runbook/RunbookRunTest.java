@@ -25,9 +25,9 @@ import io.faultline.rehearsal.Stage;
 import io.faultline.simulation.FabricSimulation;
 import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,27 +70,30 @@ class RunbookRunTest {
     void seededDesignsPassAndMeetTheTargetsThatAreCalledMet() {
         Assessor assessor = new Assessor(Advisor.shipped());
         int measured = 0;
-        // Seed 15 has replica volumes that are more than half full, seed 19 a new cluster with a disk witness, and
-        // seed 59 a pool with both Replica and storage migration.
-        for (long seed : LongStream.concat(LongStream.of(15, 19, 59), LongStream.rangeClosed(1, Sweep.of(10, 60)))
-                .distinct()
-                .toArray()) {
-            for (Scenario scenario : List.of(
+        List<Scenario> scenarios = new ArrayList<>();
+        for (String name : List.of(
+                "full-replica-volumes", "new-cluster-with-disk-witness", "pool-with-replica-and-storage-migration")) {
+            scenarios.add(Scenario.of(name, RandomScenarios.kept(name)));
+        }
+        for (long seed = 1; seed <= Sweep.of(10, 60); seed++) {
+            scenarios.addAll(List.of(
                     Scenario.of("test.yaml", RandomScenarios.small(seed)),
                     RandomInventories.scenario(seed),
-                    TwoSiteScenarios.random(seed))) {
-                for (DesignResult design : assessor.assess(scenario).designs()) {
-                    if (design.state().compareTo(VerdictState.UNKNOWN) < 0) {
-                        Runbook runbook = RunbookRun.complete(scenario, design, ProductLimits.shipped());
-                        assertPassed(runbook, "seed " + seed);
-                        assertThat(runbook.procedures())
-                                .flatMap(RunbookProcedure::targets)
-                                .as("seed %d", seed)
-                                .allMatch(target -> target.met());
-                        measured += runbook.procedures().stream()
-                                .mapToInt(procedure -> procedure.targets().size())
-                                .sum();
-                    }
+                    TwoSiteScenarios.random(seed)));
+        }
+        for (Scenario scenario : scenarios) {
+            String label = "scenario " + scenarios.indexOf(scenario);
+            for (DesignResult design : assessor.assess(scenario).designs()) {
+                if (design.state().compareTo(VerdictState.UNKNOWN) < 0) {
+                    Runbook runbook = RunbookRun.complete(scenario, design, ProductLimits.shipped());
+                    assertPassed(runbook, label);
+                    assertThat(runbook.procedures())
+                            .flatMap(RunbookProcedure::targets)
+                            .as(label)
+                            .allMatch(target -> target.met());
+                    measured += runbook.procedures().stream()
+                            .mapToInt(procedure -> procedure.targets().size())
+                            .sum();
                 }
             }
         }

@@ -21,6 +21,7 @@ import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.planning.assessment.purchase.Purchases;
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.json.AssessmentJson;
+import io.faultline.planning.report.summary.PurchaseSummary;
 import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
@@ -86,7 +87,10 @@ class ArchitectureChoiceTest {
         assertThat(summary.lines()).hasSizeLessThanOrEqualTo(40).allMatch(line -> line.length() <= 100);
         assertThat(summary.replaceAll("\\s+", " "))
                 .contains("Recommendation: " + design.architecture().text(), "Why: ", "RTO ")
-                .satisfies(text -> assertThat(changes(design)).allMatch(text::contains));
+                .satisfies(text -> assertThat(design.changes())
+                        .filteredOn(change -> !change.isPurchase())
+                        .allMatch(change -> text.contains(change.text())))
+                .satisfies(text -> assertThat(PurchaseSummary.orders(design)).allMatch(text::contains));
         assertThat(summary.contains("\nQuorum: "))
                 .isEqualTo(design.design().topology().clustered());
         boolean migrates =

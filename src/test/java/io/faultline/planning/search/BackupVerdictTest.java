@@ -97,7 +97,7 @@ class BackupVerdictTest {
         assertThat(design.requirements().getFirst().rpo().orElseThrow().value()).isEqualTo(Duration.ofMinutes(722));
         assertThat(design.conditions())
                 .map(DesignCondition::text)
-                .filteredOn("Confirm a backup link of 1 Gbit/s."::equals)
+                .filteredOn("Confirm that the backup link has at least 1 Gbit/s."::equals)
                 .hasSize(stated ? 0 : 1);
     }
 }

@@ -40,8 +40,8 @@ class CapacityVerdictTest {
         # 3 x (512 - 8) GB, and with 4 x 8 TB of cache 3 x (512 - 8 - 128) GB
         cluster | DCU-001 | hostCoreReserve: 2, vcpus: ?                           | 360     | 361
         cluster | DME-002 | hostMemoryReserve: 32GB, vmMemory: ?GB                 | 1440    | 1441
-        cluster | DME-002 | growthPercent: 50, growthYears: 2, vmMemory: ?GB       | 672     | 673
-        cluster | DME-002 | growthPercent: 50, vmMemory: ?GB                       | 1008    | 1009
+        cluster | DME-002 | growthPercent: 50, growthYears: 2, vmMemory: ?GB       | 671 | 673
+        cluster | DME-002 | growthPercent: 50, vmMemory: ?GB                       | 1007 | 1009
         pool    | DME-002 | cacheDrives: 4, cacheDriveSize: 8TB, vmMemory: ?GB     | 1125    | 1129
         # 20 x 3.84 TB / 3 are 25.6 TB as binary and 23.28 TB as decimal
         pool    | DST-006 | capacityDriveSize: 3.84TB, vmStorage: ?TB              | 25.5    | 25.7
@@ -270,7 +270,7 @@ class CapacityVerdictTest {
         DCU-001 | secondSiteHostCores: 10, vcpus: ?        | 240  | 241
         DCU-002 | secondSiteHostCores: 10, peakCpuCores: ? | 54   | 55
         """)
-    void aTierWhoseShareDoesNotFitAtTheSecondSiteIsUnknown(String rule, String have, String enough, String tooLittle) {
+    void aTierIsCheckedWithItsShareAtTheSecondSite(String rule, String have, String enough, String tooLittle) {
         Function<String, DesignResult> with = value -> ASSESSOR.assess(
                 SoundScenario.of(
                         "",
@@ -278,8 +278,8 @@ class CapacityVerdictTest {
                         "workloads: [{ name: A, kind: other, vms: 30, memory: 240GB, writes: 5MB/s, needs: { siteDisaster: yes } }]"),
                 new Architecture(Map.of(Need.SITE_DISASTER, Technology.HYPER_V_REPLICA), false));
 
-        assertThat(with.apply(enough).state()).isEqualTo(VerdictState.MET);
-        assertThat(with.apply(tooLittle).state()).isEqualTo(VerdictState.UNKNOWN);
+        assertThat(objections(with.apply(enough))).isEmpty();
+        assertThat(with.apply(enough).limits()).extracting(Check::rule).containsExactly("DWL-001");
         assertThat(objections(with.apply(tooLittle))).containsExactly(rule);
     }
 

@@ -69,14 +69,14 @@ class ClusterDesignTest {
     void aShortRtoGetsAResiliencyPeriodThatTheRunsUse() {
         DesignResult design = assess("unplannedHostFailure: { rto: 2m }", SOUND).recommended();
 
-        assertThat(changes(design)).containsExactly("Set ResiliencyDefaultPeriod to 50 s");
+        assertThat(changes(design)).containsExactly("Set ResiliencyDefaultPeriod to 40 s");
         assertThat(design.design().values().origin(ScenarioField.RESILIENCY_PERIOD))
                 .contains(Origin.PROPOSED);
         assertThat(design.design().values().origin(ScenarioField.HOSTS)).contains(Origin.GIVEN);
         assertThat(design.design().values().origin(ScenarioField.GUEST_BOOT)).contains(Origin.ASSUMED);
         RequirementVerdict verdict = simulate(design).design().requirements().getFirst();
         assertThat(verdict.state()).isEqualTo(VerdictState.MET_IF);
-        assertThat(verdict.simulated().orElseThrow().worstRto()).contains(Duration.ofSeconds(20 + 50 + 45));
+        assertThat(verdict.simulated().orElseThrow().worstRto()).contains(Duration.ofSeconds(20 + 40 + 45));
     }
 
     @Test

@@ -58,10 +58,10 @@ class ComparedArchitecturesTest {
         assertThat(AssessmentSummary.of(open.designs()).headline())
                 .endsWith("; no answer yet for “Upload bandwidth to Azure”.");
         assertThat(AdviceSummary.write(open))
-                .contains("Cluster with Replica has no open question: 2 requirements met.");
+                .contains("Cluster with Replica has no open question: All 2 met, 1 with conditions.");
         assertThat(new DecisionReasons(AssessmentSummary.of(open.designs()), 0).rejected())
                 .anyMatch(option -> option.name().equals("Cluster with Replica")
-                        && option.reason().startsWith("2 requirements met."));
+                        && option.reason().startsWith("All 2 met, 1 with conditions."));
         assertThat(ConfirmedAlternative.of(assess(ANSWERED, "target: replace").designs()))
                 .isEmpty();
     }

@@ -150,7 +150,15 @@ class CustomerSummaryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3420, 57 min", "86400, 24 h", "86401, 25 h", "172800, 48 h", "172801, 3 days", "4250340, 50 days"})
+    @CsvSource({
+        "3420, 57 min",
+        "86400, 24 h",
+        "86401, 25 h",
+        "172800, 48 h",
+        "345600, 96 h",
+        "345601, 5 days",
+        "4250340, 50 days"
+    })
     void longEstimatesAreRoundedUp(long seconds, String text) {
         assertThat(Times.roundedUp(seconds)).isEqualTo(text);
     }
@@ -168,9 +176,9 @@ class CustomerSummaryTest {
     @Test
     void aFasterLinkHasItsReasonAndUncheckedSubjectsAreNamed() {
         assertThat(flatSummary(scenario(SITE, SECOND_SITE.replace("500Mbit/s", "50Mbit/s"), "")))
-                .containsPattern("Provide a WAN link of [^.]+[.] Reason: .*50 Mbit/s")
+                .containsPattern("WAN link [(]200 Mbit/s.*Reason for the WAN bandwidth: .*50 Mbit/s")
                 .contains("Not checked: ");
-        assertThat(flatSummary(scenario(SITE, SECOND_SITE, ""))).doesNotContain("Provide a WAN link");
+        assertThat(flatSummary(scenario(SITE, SECOND_SITE, ""))).doesNotContain("between the sites)");
     }
 
     private static String flatSummary(String yaml) {
@@ -181,26 +189,26 @@ class CustomerSummaryTest {
     @Test
     void aRefreshToAnotherVendorNamesTheHostsThatItBuys() {
         assertThat(flatSummary(scenario("noExternalSan: no", "newHosts: EPYC 9354", "")))
-                .contains("Order 2 hosts", "40 VMs can be shut down for the move from Intel to AMD")
+                .contains("Buy: 2 hosts", "40 VMs can be shut down for the move from Intel to AMD")
                 .doesNotContain("new hosts copy")
                 .isEqualTo(flatSummary(scenario("noExternalSan: no", "newHosts: EPYC 9354", "target: replace")));
         assertThat(flatSummary(scenario("noExternalSan: no", "newHosts: Xeon Gold 6430", "")))
-                .doesNotContain("Order 2 hosts");
+                .doesNotContain("Buy: 2 hosts");
         assertThat(flatSummary(scenario("noExternalSan: no", "azure: no", "")))
-                .doesNotContain("Also buy", "new hosts copy");
+                .doesNotContain("Buy:", "new hosts copy");
         assertThat(flatSummary(scenario("noExternalSan: no", "azure: no", "target: replace")))
-                .contains("Order ")
-                .doesNotContainPattern("Also buy: \\d+ hosts");
+                .containsOnlyOnce(" hosts (2 sockets");
     }
 
     @Test
     void aLinkBelowThePeakSaysThatPeaksMustBeShort() {
         String thin = SECOND_SITE.replace("500Mbit/s", "10Mbit/s") + ", averageWrites: 3MB/s";
 
-        assertThat(flatSummary(scenario(SITE, thin, ""))).contains("if write peaks are short, and otherwise");
+        assertThat(flatSummary(scenario(SITE, thin, "")))
+                .contains("WAN link (50 Mbit/s", "Confirm that write peaks of 10 MB/s last at most 6 min");
         assertThat(flatSummary(scenario(SITE, thin + ", peakDuration: 10m", "")))
-                .contains("Provide a WAN link")
-                .doesNotContain("peaks are short");
+                .contains("WAN link (")
+                .doesNotContain("Confirm that write peaks");
     }
 
     @Test

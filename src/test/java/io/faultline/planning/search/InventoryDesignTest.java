@@ -72,10 +72,10 @@ class InventoryDesignTest {
     void aMemoryUpgradeRaisesOnlySmallerHosts() {
         DesignResult assessed = recommend(UNEQUAL, HOST_FAILURE, CLUSTER + ", buy: [memory]");
 
-        assertThat(changes(assessed)).containsExactly("Upgrade the 1 host with less than 256 GB to 256 GB of memory");
+        assertThat(changes(assessed)).containsExactly("Upgrade the 2 hosts with less than 384 GB to 384 GB of memory");
         assertThat(assessed.design().hosts())
                 .extracting(host -> host.memoryBytes() / GB)
-                .containsExactly(768L, 256L, 256L);
+                .containsExactly(768L, 384L, 384L);
     }
 
     @Test
@@ -163,7 +163,7 @@ class InventoryDesignTest {
 
         assertThat(List.of(" }", ", writes: 5MB/s }", ", writes: 20MB/s }"))
                 .extracting(rest -> recommend(inventory, "", have, tier + rest).state())
-                .containsExactly(VerdictState.UNKNOWN, VerdictState.MET, VerdictState.NOT_MET);
+                .containsExactly(VerdictState.MET_IF, VerdictState.MET, VerdictState.NOT_MET);
     }
 
     @Test
@@ -174,7 +174,7 @@ class InventoryDesignTest {
                 CLUSTER + ", secondSite: no, buy: [secondSite], azure: no, writes: 10MB/s",
                 "{ name: SQL, match: 'SQL*', needs: { siteDisaster: { rpo: 15m, rto: 1h } } }");
 
-        assertThat(changes(design)).contains("Provide 1 host of 128 GB and 64 cores at the second site");
+        assertThat(changes(design)).contains("Provide 1 host of 128 GB and 16 cores at the second site");
     }
 
     @Test
@@ -193,10 +193,10 @@ class InventoryDesignTest {
                 .finish();
 
         assertThat(thresholds).extracting(Threshold::key).doesNotContain("hostMemory", "largestVm");
-        // A survivor takes up to four VMs beside its ten: 14 of them fill 248 GB at a total of 708 GB.
+        // Three hosts offer 744 GB, and the added memory is placed as further VMs.
         assertThat(thresholds)
                 .extracting(Threshold::key, Threshold::limit)
-                .contains(tuple("vmMemory", "at most 708 GB"), tuple("hosts", "at least 3"));
+                .contains(tuple("vmMemory", "at most 737 GB"), tuple("hosts", "at least 3"));
     }
 
     @Test
@@ -211,7 +211,7 @@ class InventoryDesignTest {
         // A tenth of the VMs is protected by 8 cores, which take 32 vCPUs or a load of 7.2 cores.
         assertThat(ASSESSOR.thresholds(design).finish())
                 .extracting(Threshold::key, Threshold::limit)
-                .contains(tuple("vcpus", "at most 320"), tuple("peakCpuCores", "at most 172 (not confirmed above 72)"));
+                .contains(tuple("vcpus", "at most 320"), tuple("peakCpuCores", "at most 72"));
     }
 
     @Test
@@ -226,7 +226,7 @@ class InventoryDesignTest {
         DesignResult design = recommend(
                 TestInventories.cluster(4, 40),
                 "unplannedHostFailure: { rto: 5m }",
-                CLUSTER + ", guestBoot: 50s, peakCpuCores: 172");
+                CLUSTER + ", guestBoot: 40s, peakCpuCores: 172");
 
         assertThat(new WeakPoints(design, ASSESSOR.thresholds(design).finish()).ofDesign())
                 .filteredOn(risk -> risk.startsWith("Smallest margin"))

@@ -47,6 +47,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LeastCostSearchTest {
 
     private static final long GB = 1L << 30;
+
+    /// The rules accept a purchase without headroom, but the advisor orders it.
+    private static final String NO_HEADROOM = "policy: { headroomPercent: 0 }";
+
     private static final String SITE_FAILURE = "siteDisaster: { rpo: 1h, rto: 8h }";
     private static final Map<Need, Technology> CLUSTER =
             Map.of(Need.UNPLANNED_HOST_FAILURE, Technology.FAILOVER_CLUSTERING);
@@ -67,7 +71,8 @@ class LeastCostSearchTest {
                 SoundScenario.HOST_FAILURE,
                 "hosts: " + hosts + ", hostMemory: " + memory + "GB, vmMemory: "
                         + random.nextInt(memory * (hosts - 1), 2 * memory * hosts) + "GB, vcpus: "
-                        + random.nextInt(60, 128 * (hosts + 2)));
+                        + random.nextInt(60, 128 * (hosts + 2)),
+                NO_HEADROOM);
 
         compare(
                 scenario,
@@ -87,7 +92,8 @@ class LeastCostSearchTest {
                 SoundScenario.HOST_FAILURE,
                 SoundScenario.POOL + ", hosts: " + hosts + ", vmMemory: " + random.nextInt(500, 600 * hosts)
                         + "GB, vmStorage: " + random.nextInt(6 * hosts, 24 * hosts) + "TB, writes: "
-                        + random.nextInt(10, 3000) + "MB/s");
+                        + random.nextInt(10, 3000) + "MB/s",
+                NO_HEADROOM);
 
         compare(
                 scenario,
@@ -109,7 +115,8 @@ class LeastCostSearchTest {
                 SITE_FAILURE,
                 "secondSiteHosts: " + hosts + ", secondSiteHostMemory: 256GB, vmMemory: " + random.nextInt(200, 1900)
                         + "GB, replicasSeeded: yes, secondSiteStorage: 8TB, betweenSites: 100Mbit/s, writes: "
-                        + random.nextInt(7, 14) + "MB/s");
+                        + random.nextInt(7, 14) + "MB/s",
+                NO_HEADROOM);
 
         compare(
                 scenario,
@@ -136,7 +143,7 @@ class LeastCostSearchTest {
                 "secondSite: no, secondSiteHosts: unknown, secondSiteHostMemory: unknown, secondSiteHostCores: 32, buy: [secondSite], "
                         + "vmCount: " + random.nextInt(8, 30) + ", vmMemory: " + random.nextInt(40, 1400)
                         + "GB, vcpus: " + random.nextInt(30, 500),
-                "policy: { headroomPercent: 0 }");
+                NO_HEADROOM);
 
         compare(
                 scenario,

@@ -12,7 +12,6 @@ import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.WriteSamples;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +29,7 @@ class MeasuredWritesDesignTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', 5", "', averageWrites: 7MB/s', 7"})
+    @CsvSource({"'', 5", "', averageWrites: 14MB/s', 7"})
     void theLinkCarriesWhatTheReplicatedVmsWroteTogether(String stated, long average) {
         var inventory = new Inventory(
                 InventorySource.COLLECTOR,
@@ -58,7 +57,7 @@ class MeasuredWritesDesignTest {
                 .orElseThrow();
 
         assertThat(load.traffic().average()).isEqualTo(average * MB);
-        assertThat(load.traffic().peak()).isEqualTo(10 * MB);
-        assertThat(load.peakDuration()).isEqualTo(Duration.ofMinutes(10));
+        assertThat(load.traffic().peak()).isEqualTo(2 * average * MB);
+        assertThat(load.isMeasured()).isTrue();
     }
 }

@@ -48,7 +48,7 @@ class MissingFigureTest {
             site | writes               | vmCount: 61                                 | UNKNOWN | peak write rate
             site | writes               | averageWrites: 91MB/s                       | MET_IF  | below 119 MB/s
             site | writes               | averageWrites: 92MB/s                       | NOT_MET | Average writes
-            site | betweenSites         | writes: 3MB/s                               | MET_IF  | at least 33 Mbit/s
+            site | betweenSites         | writes: 3MB/s                               | MET_IF  | at least 32.8 Mbit/s
             site | betweenSites         | writes: 4MB/s                               | UNKNOWN | How fast
             site | vmStorage            | secondSiteStorage: 20TB, largestDisk: 10TB  | MET     | up to 20 TiB fits
             site | vmStorage            | secondSiteStorage: 20TB, largestDisk: 20TB  | UNKNOWN | holds up to 20 TiB
@@ -157,7 +157,7 @@ class MissingFigureTest {
         assertThat(assess("siteDisaster: { rpo: 13h, rto: 24h }", have)
                         .recommended()
                         .state())
-                .isEqualTo(VerdictState.MET);
+                .isEqualTo(link.isEmpty() ? VerdictState.MET_IF : VerdictState.MET);
     }
 
     @ParameterizedTest

@@ -14,8 +14,8 @@ class NewSiteChangesTest {
     @CsvSource({
         "no, 128, 32, memory, HOSTS, Order each host for the second site with 192 GB of memory",
         "yes, 128, 32, memory, HOST_PARTS, Upgrade each host at the second site to 192 GB of memory",
-        "no, 256, 8, processors, HOSTS, Order each host for the second site with 24 cores",
-        "yes, 256, 8, processors, HOST_PARTS, Equip each host at the second site with 24 cores",
+        "no, 256, 8, processors, HOSTS, Order each host for the second site with 32 cores",
+        "yes, 256, 8, processors, HOST_PARTS, Equip each host at the second site with 32 cores",
         "no, 128, 32, hosts, HOSTS, Provide 2 hosts of 128 GB at the second site",
         "yes, 128, 32, hosts, HOSTS, Add 1 host of 128 GB at the second site (2 in total)"
     })

@@ -21,18 +21,18 @@ class OwnedEquipmentTest {
 
     @Test
     void aStretchClusterBuysOnlyTheStorageThatTheSecondSiteLacks() {
-        assertThat(summary(STRETCH + "}")).contains("13 TB of shared storage at the second site");
+        assertThat(summary(STRETCH + "}")).contains("Second site: 13 TB of shared storage");
         assertThat(summary(STRETCH + ", secondSiteStorage: 10TB}"))
-                .contains(" 2 TB of shared storage at the second site", "The bill counts on the 10 TiB");
+                .contains("Second site: 2 TB of shared storage", "The bill counts on the 10 TiB");
         assertThat(summary(STRETCH + ", secondSiteStorage: 20TB}"))
                 .contains("Recommendation: Stretch cluster", "The bill counts on the 20 TiB")
-                .doesNotContain("TB of shared storage at the second site");
+                .doesNotContain("TB of shared storage");
     }
 
     @Test
     void aSecondSiteWithoutStatedHardwareIsSized() {
         assertThat(summary(REPLICA + "roundTrip: 20ms}"))
-                .contains("Site failure: Met if", "cores at the second site", "is assumed to have no hosts")
+                .contains("Site failure: Met if", "Second site: 2 hosts", "is assumed to have no hosts")
                 .doesNotContain("Questions:");
     }
 

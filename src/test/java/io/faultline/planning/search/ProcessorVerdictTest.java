@@ -131,7 +131,9 @@ class ProcessorVerdictTest {
         DesignResult design =
                 assess(SKYLAKE + ", newHosts: 'EPYC 9354'", target).recommended();
 
-        assertThat(orderedHosts(design)).singleElement().asString().contains("EPYC 9354");
+        assertThat(orderedHosts(design)).singleElement().asString().contains("8 cores, AMD Genoa");
+        assertThat(design.conditions())
+                .anyMatch(condition -> condition.text().equals("Order EPYC 9354 only if it has at least 8 cores."));
         assertThat(design.design().hosts())
                 .allMatch(host -> host.processor().generation().equals("Genoa"));
         assertThat(design.cpuCompatibility().text()).contains("only while it is shut down", "separate clusters");
@@ -153,7 +155,7 @@ class ProcessorVerdictTest {
                         .orElseThrow()
                         .state())
                 .isEqualTo(VerdictState.NOT_MET);
-        assertThat(orderedHosts(extended)).singleElement().asString().contains("EPYC 9354");
+        assertThat(orderedHosts(extended)).singleElement().asString().contains("AMD Genoa");
         assertThat(kept.finalState()).isEqualTo(VerdictState.MET);
         assertThat(kept.cpuCompatibility().hasDirection(Migration.SHUT_DOWN)).isTrue();
     }
@@ -171,7 +173,8 @@ class ProcessorVerdictTest {
         DesignResult design =
                 assess(FULL_CLUSTER + ", buy: [hosts]" + have, target).recommended();
 
-        assertThat(orderedHosts(design)).singleElement().asString().contains(model);
+        assertThat(orderedHosts(design)).singleElement().asString().contains(generation);
+        assertThat(orderedHosts(design) + design.conditions().toString()).contains(model);
         assertThat(design.design().hosts())
                 .map(host -> host.processor().generation())
                 .containsExactly("Skylake", "Skylake", "Skylake", generation);

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("long")
 class PurchaseRankingTest {
@@ -56,16 +56,20 @@ class PurchaseRankingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"hosts: 2, hostMemory: 4TB, vmMemory: 4200GB", "hosts: 12, vmCount: 350, vmMemory: 5600GB"})
-    void aHostBeatsMemoryThatCannotBeOrderedOrIsNeededInBulk(String have) {
-        assertThat(purchases(cheapest(HOST_FAILURE, have))).containsExactly("1 HOST", "16 DATACENTER_LICENSE");
+    @CsvSource(delimiter = '|', textBlock = """
+            hosts: 2, hostMemory: 4TB, vmMemory: 4200GB | 1
+            hosts: 12, vmCount: 350, vmMemory: 5600GB   | 2
+            """)
+    void aHostBeatsMemoryThatCannotBeOrderedOrIsNeededInBulk(String have, int hosts) {
+        assertThat(purchases(cheapest(HOST_FAILURE, have)))
+                .containsExactly(hosts + " HOST", 16 * hosts + " DATACENTER_LICENSE");
     }
 
     @Test
     void hostsAndMemoryAreCombined() {
         DesignResult design = cheapest(HOST_FAILURE, "hosts: 2, hostMemory: 128GB, vmMemory: 480GB, vcpus: 200");
 
-        assertThat(purchases(design)).containsExactly("1 HOST", "256 MEMORY", "16 DATACENTER_LICENSE");
+        assertThat(purchases(design)).containsExactly("1 HOST", "512 MEMORY", "16 DATACENTER_LICENSE");
     }
 
     @Test
@@ -121,7 +125,9 @@ class PurchaseRankingTest {
         String needs = "siteDisaster: { rpo: 24h, rto: 72h }, unplannedHostFailure: { rpo: 24h, rto: ";
         DesignResult design = assess(needs + "48h }", ONE_HOST + "yes").recommended();
 
-        assertThat(design.recommendation()).isEqualTo("Use off-site backup, which meets both requirements.");
+        assertThat(design.recommendation())
+                .isEqualTo(
+                        "Use off-site backup, which meets both requirements as long as the backup link has at least 1 Gbit/s.");
         assertThat(purchases(assess(needs + "4h }", ONE_HOST + "yes").recommended()))
                 .contains("1 HOST");
         assertThat(purchases(assess(needs + "48h }", ONE_HOST + "no").recommended()))

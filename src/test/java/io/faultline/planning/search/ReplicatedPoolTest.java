@@ -33,11 +33,11 @@ class ReplicatedPoolTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"236", "469"})
+    @CsvSource({"replicated-pool", "replicated-pool-2"})
     @Tag("long")
-    void theDesignIsStillOfferedAfterItsChanges(long seed) {
+    void theDesignIsStillOfferedAfterItsChanges(String name) {
         var properties = new VerdictProperties();
-        properties.check(seed, RandomScenarios.small(seed));
+        properties.check(0, RandomScenarios.kept(name));
 
         assertThat(properties.applied()).isEqualTo(2);
         assertThat(properties.displaced()).isEmpty();

@@ -137,7 +137,7 @@ class ReplicationBacklogTest {
         assertThat(assess("8h", FIXED).facts())
                 .filteredOn(LinkLoad.class::isInstance)
                 .extracting(fact -> ((LinkLoad) fact).requiredBitsPerSecond())
-                .containsExactly(170_000_000L);
+                .containsExactly(163_577_856L);
     }
 
     @Test

@@ -293,7 +293,7 @@ class SiteDesignTest {
         Assessment tooSmall = assess("siteDisaster: yes", primary + ", secondSiteHostMemory: 256GB");
         assertThat(tooSmall.withoutPurchases().state()).isEqualTo(VerdictState.NOT_MET);
         assertThat(changes(tooSmall.recommended()))
-                .containsExactly("Upgrade each host at the second site to 768 GB of memory");
+                .containsExactly("Upgrade each host at the second site to 1 TB of memory");
     }
 
     @Test

@@ -177,6 +177,9 @@ public final class VerdictProperties {
         if (ready.stream().noneMatch(other -> DesignTitle.of(other.design()).equals(DesignTitle.of(design.design())))) {
             boolean asGood = ready.stream()
                     .anyMatch(other -> other.count(VerdictState.NOT_MET) <= design.count(VerdictState.NOT_MET));
+            if (asGood && design.aims().isEmpty()) {
+                return; // It was shown only for comparison.
+            }
             (asGood ? displaced : violations)
                     .add(context + "is replaced by "
                             + after.allDesigns().stream()

@@ -35,15 +35,19 @@ class VerdictPropertiesTest {
         assertThat(properties.applied()).isGreaterThan(Sweep.of(6, 20));
     }
 
-    /// Seed 163 extends a single-node cluster with a pool. In seed 300, a cheaper design needs one more setting.
-    /// In seed 402, more drives would exceed the raw capacity that Windows Server 2016 supports.
-    /// Seed 135 has a stretch cluster that needs both a planned move and protection from a site failure.
-    /// Seeds 16 and 44 replace their hosts, and seed 16 also its SAN.
     @ParameterizedTest
-    @ValueSource(longs = {16, 44, 135, 163, 300, 402})
-    void aDesignIsStillOfferedAfterItsChanges(long seed) {
+    @ValueSource(
+            strings = {
+                "replaced-hosts-and-san",
+                "replaced-hosts",
+                "stretch-cluster-with-planned-move",
+                "single-node-pool",
+                "one-more-setting",
+                "raw-capacity-limit"
+            })
+    void aDesignIsStillOfferedAfterItsChanges(String name) {
         VerdictProperties properties = new VerdictProperties();
-        properties.check(seed, RandomScenarios.small(seed));
+        properties.check(0, RandomScenarios.kept(name));
 
         assertThat(properties.applied()).isPositive();
         assertThat(properties.violations()).isEmpty();
@@ -70,7 +74,7 @@ class VerdictPropertiesTest {
                     perHost,
                     running);
             String needs = HOST_FAILURE + ", plannedHostMaintenance: yes, siteDisaster: { rpo: 10m, rto: 1h }";
-            String policy = "policy: { spareHosts: " + spare + " }";
+            String policy = "policy: { headroomPercent: 0, spareHosts: " + spare + " }";
             DesignResult sound = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare), policy))
                     .recommended();
             DesignResult reduced = ASSESSOR.assess(SoundScenario.of(needs, have + (running + spare - 1), policy))

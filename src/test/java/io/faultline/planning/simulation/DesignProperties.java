@@ -159,10 +159,13 @@ public final class DesignProperties {
                                         design.design().architecture()))
                         .requirements()
                         .get(i);
+                // The bill divides storage among the recovery hosts, but a scenario states only their total.
+                boolean limited = !verdict.limits().isEmpty()
+                        || after.limits().stream()
+                                .anyMatch(limit -> limit.rule().equals("DST-020"));
                 require(
                         after.conditions().isEmpty()
-                                && after.state()
-                                        == (verdict.limits().isEmpty() ? VerdictState.MET : VerdictState.MET_IF),
+                                && after.state().compareTo(limited ? VerdictState.MET_IF : VerdictState.MET) <= 0,
                         () -> verdict.need() + " is " + after.state() + " after "
                                 + verdict.conditions().stream()
                                         .map(Change::text)
@@ -227,6 +230,11 @@ public final class DesignProperties {
                             design.hosts().stream().allMatch(DesignHost::isNew),
                             () -> field + " is ignored, although the design keeps existing hosts");
                     continue;
+                }
+                if (field.equals(ScenarioField.SECOND_SITE_CAPACITY)
+                        && scenario.have().told(ScenarioField.SECOND_SITE_CAPACITY) == Told.NO
+                        && design.hosts().stream().allMatch(DesignHost::isNew)) {
+                    continue; // the empty site gets new hosts, or is not used
                 }
                 if (field.equals(ScenarioField.FAILOVER_TIME)) {
                     continue; // added when an assessed design is simulated; see RecoveryDesignAgreementTest

@@ -82,7 +82,7 @@ public final class RandomInventories {
     public static Environment environment(long seed) {
         String answers = RandomScenarios.small(seed)
                 .replace("format: faultline/scenario/1\n", "")
-                .replaceAll("name: Workload (\\d)", "$0, match: ['*$1*', '*a']");
+                .replaceAll("name: Group (\\d)", "$0, match: ['*$1*', '*a']");
         RandomInventories draw = new RandomInventories(seed);
         List<InventoryHost> hosts = draw.hosts();
         return TestInventories.environment(TestInventories.of(hosts, draw.vms(hosts)), answers);

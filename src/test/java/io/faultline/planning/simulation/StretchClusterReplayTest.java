@@ -19,8 +19,8 @@ class StretchClusterReplayTest {
 
     @Test
     void redirectedIoLeavesRoomForLiveMigrationBetweenTheSites() {
-        assertThat(violations(101)).isEmpty();
-        assertThat(designs(RandomScenarios.small(101)))
+        assertThat(violations(101, "redirected-io")).isEmpty();
+        assertThat(designs(RandomScenarios.kept("redirected-io")))
                 .filteredOn(design -> design.design().storage().kind().isArray())
                 .flatExtracting(DesignResult::changes)
                 .anyMatch(change -> change.text().startsWith("Use NTFS"));
@@ -28,17 +28,17 @@ class StretchClusterReplayTest {
 
     @Test
     void aReplacementIncludesTheSecondSiteOnlyIfItsHostsAreNodesOfTheOldCluster() {
-        String stretched = RandomScenarios.small(145);
+        String stretched = RandomScenarios.kept("replaced-stretch-cluster");
 
-        assertThat(violations(145)).isEmpty();
+        assertThat(violations(145, "replaced-stretch-cluster")).isEmpty();
         assertThat(replicaHosts(stretched)).isNotEmpty().allMatch(DesignHost::isNew);
         assertThat(replicaHosts(stretched.replace("stretched: yes", "stretched: no")))
                 .anyMatch(host -> !host.isNew() && host.memoryBytes() == 2087L << 30);
     }
 
-    private static List<String> violations(long seed) {
+    private static List<String> violations(long seed, String name) {
         DesignProperties properties = new DesignProperties(1);
-        properties.check(seed, RandomScenarios.small(seed));
+        properties.check(seed, RandomScenarios.kept(name));
         return properties.violations();
     }
 

@@ -3,7 +3,6 @@ package io.faultline.planning.assessment.check;
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
 import static io.faultline.advisor.ScenarioField.BACKUP_LINK;
 import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
-import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ProductLimit;
@@ -20,13 +19,20 @@ public final class BackupLoad {
 
     private BackupLoad() {}
 
-    /// Without a link of their own, backups share the WAN link with replication. None is larger than the disks.
+    /// Without a link of their own, backups share the WAN link with replication.
+    public static boolean usesWanLink(CheckContext context) {
+        return !context.values.isStated(BACKUP_LINK) && context.values.isStated(BETWEEN_SITES);
+    }
+
+    /// No backup is larger than the disks.
     public static BackupTransfer of(CheckContext context) {
-        boolean onWan = !context.values.isStated(BACKUP_LINK) && context.values.isStated(BETWEEN_SITES);
+        boolean onWan = usesWanLink(context);
         Predicate<VmGroup> sent = group -> group.usesBackup() || (onWan && group.usesSecondSite());
         GroupFigure.Total writes = context.sustainedWrites(sent);
         long interval = context.values.time(BACKUP_INTERVAL, TimeUnit.SECONDS);
-        long disks = context.design.groups().stream().allMatch(VmGroup::usesBackup) ? context.stated(VM_STORAGE) : 0;
+        long disks = context.design.groups().stream().filter(sent).allMatch(VmGroup::usesBackup)
+                ? context.diskBytes(VmGroup::usesBackup)
+                : 0;
         long fullBackupRate = disks > 0 && interval > 0 ? Math.ceilDiv(disks, interval) : Long.MAX_VALUE;
         long rate = Math.min(writes.amount(), fullBackupRate);
         String basis = rate < writes.amount()
@@ -44,15 +50,14 @@ public final class BackupLoad {
                 basis,
                 rate,
                 writes.complete(),
-                interval == 0 ? 0 : LinkSizing.requiredBitsPerSecond(rate, context.limits),
+                interval == 0 ? 0 : LinkSizing.withHeadroom(rate, context.limits),
                 transferSeconds((double) rate * (double) interval, link),
                 context.values.given().has(BACKUP_INTERVAL)
                         ? 0
                         : transferSeconds((double) context.diskBytes(VmGroup::usesBackup), link),
                 writes.complete() ? 0 : ReplicationLink.supportedWrites(link, context.limits),
                 oneSideMissing && interval > 0
-                        ? PlanningValues.ratio(
-                                LinkSizing.requiredBitsPerSecond(plannedRate, context.limits), plannedLink)
+                        ? PlanningValues.ratio(LinkSizing.withHeadroom(plannedRate, context.limits), plannedLink)
                         : 0,
                 plannedLink,
                 isNightly(context) ? arrivalSeconds(rate, writes.complete(), link, context) : 0);

@@ -1,7 +1,6 @@
 package io.faultline.planning.assessment.check;
 
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
-import static io.faultline.advisor.ScenarioField.VM_COUNT;
 
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
@@ -19,6 +18,7 @@ import io.faultline.planning.design.StorageDemand;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.Topology;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.design.workload.GroupWorkload;
 import io.faultline.planning.result.verdict.Change;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,21 +125,18 @@ public final class CheckContext {
         return new StorageDemand(design).sustainedWrites(selected);
     }
 
-    /// Returns the number of VMs in some groups as far as it is stated.
+    /// Returns the number of VMs in some groups as far as it is known.
     public int statedVms(Predicate<VmGroup> selected) {
-        return values.isStated(VM_COUNT) && design.groups().stream().allMatch(selected)
-                ? design.vms().size()
-                : design.groups().stream()
-                        .filter(selected)
-                        .filter(VmGroup::countStated)
-                        .mapToInt(VmGroup::vmCount)
-                        .sum();
+        return (int) design.total(GroupWorkload::count, selected).amount();
     }
 
-    /// Returns the part of a total, after growth, that some groups have if all VMs are alike; 0 if the counts are not
-    /// known.
-    public double shareOf(long total, Predicate<VmGroup> selected) {
-        int all = statedVms(_ -> true);
-        return all == design.vms().size() && all > 0 ? (double) grown(total) * statedVms(selected) / all : 0;
+    /// Returns the vCPUs of some groups after growth; 0 if they are not known.
+    public long grownVcpus(Predicate<VmGroup> selected) {
+        return grown(design.total(GroupWorkload::vcpus, selected).figure());
+    }
+
+    /// Returns the physical cores that some groups keep busy after growth; 0 if they are not known.
+    public double grownBusyCores(Predicate<VmGroup> selected) {
+        return (double) grown(design.total(GroupWorkload::busyCores, selected).figure()) / 100;
     }
 }

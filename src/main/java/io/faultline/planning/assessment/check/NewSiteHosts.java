@@ -1,13 +1,12 @@
 package io.faultline.planning.assessment.check;
 
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
+import static io.faultline.advisor.ScenarioField.HOST_CORE_RESERVE;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import static io.faultline.advisor.ScenarioField.PEAK_CPU_CORES;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
-import static io.faultline.advisor.ScenarioField.VCPUS;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
@@ -29,6 +28,9 @@ import java.util.stream.Stream;
 public record NewSiteHosts(CheckContext context) {
 
     private static final long USUAL_LARGEST_HOST = 512L << 30;
+
+    private static final int FEWEST_LICENSED_CORES = 16;
+    private static final int CORE_STEP = 8;
 
     /// Returns whether a scenario describes its hosts and VMs, and a second site without any sign of hardware there.
     public static boolean isSiteEmpty(InfrastructureDesign design) {
@@ -89,29 +91,42 @@ public record NewSiteHosts(CheckContext context) {
     }
 
     public Change provide(int hosts, long memoryBytes) {
-        boolean withCores = cores() > 0 && !context.topology.stretched();
+        int cores = coresOfEach(hosts);
+        boolean withCores = cores > 0 && !context.topology.stretched();
         Change change = Change.of(
                         context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS,
                         "Provide " + Plural.of(hosts, "host") + " of " + Phrases.size(memoryBytes)
-                                + (withCores ? " and " + cores() + " cores" : "") + " at the second site",
+                                + (withCores ? " and " + cores + " cores" : "") + " at the second site",
                         SECOND_SITE_HOSTS,
                         hosts)
                 .and(SECOND_SITE_HOST_MEMORY, memoryBytes)
                 .and(SECOND_SITE_CAPACITY, true);
-        return withCores ? change.and(SECOND_SITE_HOST_CORES, cores()) : change;
+        return withCores ? change.and(SECOND_SITE_HOST_CORES, cores) : change;
     }
 
     private long hostsForLoad() {
         long forVms = Math.ceilDiv(context.statedVms(this::isRecovered), context.limit(ProductLimit.HOST_VMS));
-        double ratio = context.vcpusPerCore();
-        double needed = Math.max(
-                share(VCPUS) / ratio, share(PEAK_CPU_CORES) * 100 / context.limit(ProductLimit.CPU_LOAD_PERCENT));
-        int each = cores() == 0 ? context.planning.hostCores(false) : cores();
-        return Math.max(forVms, (long) Math.ceil(needed / each));
+
+        int each = cores() == 0
+                ? context.planning.hostCores(false)
+                : Math.max(1, cores() - context.values.count(HOST_CORE_RESERVE));
+        return Math.max(forVms, (long) Math.ceil(neededCores() / each));
     }
 
-    private double share(ScenarioField<Integer> total) {
-        return context.shareOf(context.values.count(total), this::isRecovered);
+    private double neededCores() {
+        return Math.max(
+                (double) context.grownVcpus(this::isRecovered) / context.vcpusPerCore(),
+                context.grownBusyCores(this::isRecovered) * 100 / context.limit(ProductLimit.CPU_LOAD_PERCENT));
+    }
+
+    /// Every core needs a license, so hosts that would leave half of them idle get only what they need with headroom.
+    private int coresOfEach(int hosts) {
+        double needed = neededCores() / hosts * 100 / (100 - context.policy().newHardwareHeadroomPercent())
+                + context.values.count(HOST_CORE_RESERVE);
+        boolean known = context.grownVcpus(this::isRecovered) > 0;
+        return known && 2 * needed <= cores() && !context.values.isStated(SECOND_SITE_HOST_CORES)
+                ? Math.min(cores(), Math.max(FEWEST_LICENSED_CORES, CORE_STEP * (int) Math.ceil(needed / CORE_STEP)))
+                : cores();
     }
 
     /// Returns the cores per host, by default as at the primary site; 0 if they are not known.

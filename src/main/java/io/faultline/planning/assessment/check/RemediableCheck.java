@@ -72,6 +72,11 @@ public final class RemediableCheck {
         return check;
     }
 
+    /// Returns the result of the design rule; empty for any other check.
+    public Optional<RuleResult> source() {
+        return source;
+    }
+
     /// Returns the fact of a type that the design rule matched.
     <T extends DesignFact> Optional<T> matched(Class<T> type) {
         return source.flatMap(result -> result.matched(type));

@@ -24,9 +24,6 @@ import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.design.replication.ReplicationLoad;
 import io.faultline.planning.design.replication.ReplicationTraffic;
 import io.faultline.planning.result.verdict.Change;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +80,7 @@ public record ReplicationLink(
                 values.isStated(field) || (target == ReplicaTarget.AZURE_REGION && values.isStated(BETWEEN_SITES)),
                 writes,
                 minimum,
-                Math.max(minimum, LinkSizing.requiredBitsPerSecond(design.leastWrites(sent), limits)),
+                Math.max(minimum, LinkSizing.withHeadroom(design.leastWrites(sent), limits)),
                 design.replication().load(target).filter(load -> load.traffic().toleratesBacklog())));
     }
 
@@ -101,10 +98,7 @@ public record ReplicationLink(
 
     /// Returns the highest write rate that a link supports with headroom, rounded down.
     public static long supportedWrites(long bitsPerSecond, ProductLimits limits) {
-        long usableBits = BigDecimal.valueOf(bitsPerSecond)
-                .round(new MathContext(2, RoundingMode.FLOOR))
-                .longValue();
-        long bytes = usableBits / Byte.SIZE * 100 / (100 + limits.get(ProductLimit.LINK_HEADROOM_PERCENT));
+        long bytes = bitsPerSecond / Byte.SIZE * 100 / (100 + limits.get(ProductLimit.LINK_HEADROOM_PERCENT));
         long step = bytes >= 1 << 20 ? (1 << 20) / 10 : 1 << 10;
         return bytes / step * step;
     }
@@ -121,7 +115,7 @@ public record ReplicationLink(
                     && !(link.get().stated
                             && link.get().averaged.isPresent()
                             && link.get().writes.complete())
-                    && link.get().bitsPerSecond < LinkSizing.requiredBitsPerSecond(load, limits)) {
+                    && link.get().bitsPerSecond < LinkSizing.withHeadroom(load, limits)) {
                 return false;
             }
         }
@@ -145,7 +139,7 @@ public record ReplicationLink(
     /// shortest frequency unless one is stated, since a setting costs less than bandwidth.
     public long requiredAfterGrowth(CheckContext context) {
         return averaged.map(load -> load.requiredBitsPerSecond(sizingFrequency(context), growth(load, context)))
-                .orElseGet(() -> LinkSizing.requiredBitsPerSecond(context.grown(writes.amount()), context.limits));
+                .orElseGet(() -> LinkSizing.withHeadroom(context.grown(writes.amount()), context.limits));
     }
 
     /// Returns the bits per second that are required after growth if the design keeps its frequencies.

@@ -8,6 +8,7 @@ import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Workload;
+import io.faultline.planning.design.replication.TargetMargin;
 import io.faultline.planning.result.verdict.Change;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,7 @@ public record SiteLink(CheckContext context) {
         }
 
         return List.of(
-                rpo.compareTo(step()) < 0
+                TargetMargin.aimFor(rpo).compareTo(step()) < 0
                         ? Change.of(
                                 Piece.SETTING,
                                 "Enable change notification on the Active Directory site link",

@@ -7,32 +7,38 @@ import io.faultline.advisor.Technology;
 import io.faultline.planning.design.Topology;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.design.VmPlacement;
-import java.util.Arrays;
+import io.faultline.planning.design.workload.GroupWorkload;
+import java.util.function.Predicate;
 
 /// How many VMs each remaining host starts after a failure; 0 where the number of VMs or hosts is not stated.
 record VmStarts(int afterHostFailure, int afterSiteFailure) {
 
+    /// Reads the placement of the design. If only some VMs are counted, those are spread evenly.
     static VmStarts of(CheckContext context) {
         Topology topology = context.topology;
-        int hosts = Math.max(topology.nodes(), topology.primaryHosts());
-        int vms = context.values.isStated(HOSTS) ? context.statedVms(_ -> true) : 0;
-        int fullest = Math.ceilDiv(vms, hosts);
-        if (vms > 0 && context.design.hasActualVms()) {
-            int[] counts = new int[context.design.hosts().size()];
-            context.design.vms().forEach(vm -> counts[vm.host()]++);
-            fullest = Arrays.stream(counts).max().orElse(0);
+        Predicate<VmGroup> recovered = group -> topology.stretched() || group.usesSecondSite();
+        int afterHost = 0;
+        if (context.values.isStated(HOSTS) && context.any(requirement -> !requirement.usesSecondSite())) {
+            int hosts = Math.max(topology.nodes(), topology.primaryHosts());
+            afterHost = isCounted(context, _ -> true)
+                    ? VmPlacement.mostStartsAfterHostLoss(context.design)
+                    : Math.ceilDiv(context.statedVms(_ -> true), hosts * Math.max(1, hosts - 1));
         }
         int afterSite = 0;
-        if (topology.secondaryHosts() > 0 && context.values.isStated(SECOND_SITE_HOSTS)) {
-            int smaller = Math.min(topology.primaryHosts(), topology.secondaryHosts());
-            afterSite = topology.stretched()
-                    ? Math.ceilDiv(Math.ceilDiv(vms * (hosts - smaller), hosts), smaller)
-                    : Math.ceilDiv(context.statedVms(VmGroup::usesSecondSite), topology.secondaryHosts());
-            if (afterSite > 0) {
-                afterSite = Math.max(afterSite, VmPlacement.mostPlacedByStorage(context.design));
-            }
+        if (topology.secondaryHosts() > 0
+                && context.values.isStated(SECOND_SITE_HOSTS)
+                && (!topology.stretched() || context.values.isStated(HOSTS))) {
+            afterSite = isCounted(context, recovered)
+                    ? VmPlacement.mostStartsAfterSiteLoss(context.design)
+                    : Math.ceilDiv(
+                            context.statedVms(recovered),
+                            topology.stretched() ? topology.nodes() : topology.secondaryHosts());
         }
-        return new VmStarts(Math.ceilDiv(fullest, Math.max(1, hosts - 1)), afterSite);
+        return new VmStarts(afterHost, afterSite);
+    }
+
+    private static boolean isCounted(CheckContext context, Predicate<VmGroup> groups) {
+        return context.design.total(GroupWorkload::count, groups).complete();
     }
 
     int vmsPerHost(Requirement requirement) {

@@ -21,6 +21,7 @@ import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.advisor.facts.LinkLoad;
@@ -29,14 +30,12 @@ import io.faultline.advisor.facts.QuorumVotes;
 import io.faultline.planning.assessment.check.DesignRuleRunner;
 import io.faultline.planning.assessment.purchase.CoreLicenses;
 import io.faultline.planning.design.Architecture;
-import io.faultline.planning.design.GroupFigure;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.EnvironmentHost;
 import io.faultline.planning.result.current.SizingFigure;
 import io.faultline.planning.result.current.SizingFigure.Kind;
-import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
@@ -192,10 +191,7 @@ public final class SizingFigures {
                 .toList();
         boolean allVms = protectedTiers.isEmpty()
                 || protectedTiers.size() == design.groups().size();
-        GroupFigure.Total peak = design.writes(group -> allVms || protectedTiers.contains(group));
-        if (!peak.complete() && !(allVms && have.has(ScenarioField.AVERAGE_WRITES))) {
-            return allVms ? unknown(topic, List.of(WRITES), "") : bandwidthAtMost(topic, protectedTiers);
-        }
+
         JudgedFacts replicated = replicated(allVms);
         Optional<LinkLoad> load = replicated.find(LinkLoad.class);
         return load.filter(link -> link.complete() || link.neededBitsPerSecond() > 0)
@@ -204,7 +200,7 @@ public final class SizingFigures {
                         link,
                         bandwidth(link),
                         (allVms ? "All VMs write " : "The tiers that must survive a site failure write ") + writes(link)
-                                + ". " + bandwidthBasis(link)))
+                                + ". " + bandwidthBasis(link, replicated.design())))
                 .orElseGet(() -> unknown(topic, List.of(WRITES), ""));
     }
 
@@ -233,24 +229,6 @@ public final class SizingFigures {
                         design.architecture().pooled()));
     }
 
-    /// The total of all VMs bounds what the tiers without a rate of their own write.
-    private SizingFigure bandwidthAtMost(Kind topic, List<VmGroup> protectedTiers) {
-        String tiers = Phrases.list(protectedTiers.stream()
-                .filter(tier -> tier.writes().basis() != GroupFigure.Basis.STATED)
-                .map(VmGroup::name)
-                .toList());
-        if (!have.has(WRITES)) {
-            return unknown(topic, List.of(WRITES), "The peak write rate of " + tiers + " would be enough.");
-        }
-        LinkLoad link = replicated(true).find(LinkLoad.class).orElseThrow();
-        return new SizingFigure(
-                topic,
-                Optional.of("At most " + bandwidth(link)),
-                "All VMs write " + writes(link) + ", but only some must survive a site failure. " + bandwidthBasis(link)
-                        + " The peak write rate of " + tiers + " would narrow the figure.",
-                false);
-    }
-
     private static String bandwidth(LinkLoad link) {
         return LinkSizing.format(
                 link.neededBitsPerSecond() > 0 ? link.neededBitsPerSecond() : link.requiredBitsPerSecond());
@@ -264,9 +242,11 @@ public final class SizingFigures {
                         + (link.complete() ? " and " + peak + " at peak" : "");
     }
 
-    private String bandwidthBasis(LinkLoad link) {
+    private String bandwidthBasis(LinkLoad link, InfrastructureDesign replicated) {
         return (link.neededBitsPerSecond() > link.leastBitsPerSecond()
-                        ? "The figure keeps the backlog of a peak within the RPO and counts no compression."
+                        ? "The figure keeps the backlog of a peak within the RPO with replication every "
+                                + Times.words(replicated.get(ScenarioField.REPLICATION_FREQUENCY))
+                                + ", and counts no compression."
                         : link.requiredBitsPerSecond() == link.minimumBitsPerSecond()
                                 ? "The figure is the minimum for this replication."
                                 : "The figure adds " + rules.limits().get(ProductLimit.LINK_HEADROOM_PERCENT)

@@ -12,9 +12,11 @@ import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 
 import io.faultline.advisor.ActualLayout.HostDetails;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.BackupRestore;
+import io.faultline.advisor.facts.PrerequisiteFact;
 import io.faultline.advisor.facts.RestoreHosts;
 import io.faultline.planning.assessment.check.BackupLoad;
 import io.faultline.planning.assessment.check.CheckContext;
@@ -43,6 +45,11 @@ final class BackupFigures {
             figures.add(hosts(), scope);
             figures.add(BackupLoad.of(context), scope);
             figures.add(restore(figures.estimator().restore()), scope);
+            if (BackupLoad.usesWanLink(context) && context.any(Requirement::usesSecondSite)) {
+                figures.add(
+                        new PrerequisiteFact.SharedBackupLink(context.values.get(ScenarioField.BETWEEN_SITES)),
+                        Requirement::usesSecondSite);
+            }
         }
     }
 

@@ -12,15 +12,16 @@ import io.faultline.advisor.ActualEnvironment.ActualVm;
 import io.faultline.advisor.ActualLayout.HostRole;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CapacityCase;
 import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.assessment.check.Requirement;
 import io.faultline.planning.design.DesignHost;
+import io.faultline.planning.design.GroupFigure;
 import io.faultline.planning.design.LogicalProcessors;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.design.workload.GroupWorkload;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -62,28 +63,16 @@ final class CpuFigures {
         }
     }
 
-    /// Without an inventory, CPU figures are totals, so a part of the VMs has the lower bound of one vCPU each.
+    /// VMs whose vCPUs are not known have the lower bound of one each.
     private CpuCapacity capacity(RemainingHosts remaining) {
         long cores =
                 remaining.hosts().stream().allMatch(host -> cores(host) > 0) ? remaining.total(this::coresForVms) : 0;
-        boolean allVms = context.design.groups().stream().allMatch(remaining.groups());
-        int lowerBound = context.statedVms(remaining.groups());
-        boolean stated = allVms && context.values.isStated(VCPUS) && context.values.get(VCPUS) >= lowerBound;
-        long existing = stated ? context.values.get(VCPUS) : lowerBound;
-        if (!allVms
-                && context.design.vms().stream().allMatch(vm -> vm.settings().vcpus() > 0)) {
-            stated = true;
-            existing = listedVcpus(remaining.groups());
-            // The listed VMs grow in proportion to a higher total, as they do for memory.
-            long listed = Math.max(1, listedVcpus(_ -> true));
-            existing = Math.ceilDiv(existing * Math.max(listed, context.values.count(VCPUS)), listed);
-        }
+        GroupFigure.Total own = context.design.total(GroupWorkload::vcpus, remaining.groups());
+        GroupFigure.Total busy = context.design.total(GroupWorkload::busyCores, remaining.groups());
+        boolean stated = own.complete();
         List<ActualVm> residents = remaining.residents(context);
         stated &= residents.stream().allMatch(vm -> vm.settings().vcpus() > 0);
-        Predicate<VmGroup> duplicated = remaining.duplicated(context);
-        long secondInstances =
-                context.design.groups().stream().allMatch(duplicated) ? existing : context.statedVms(duplicated);
-        long vcpus = context.grown(existing + secondInstances)
+        long vcpus = context.grown(vcpus(remaining.groups()) + vcpus(remaining.duplicated(context)))
                 + residents.stream()
                         .mapToLong(vm -> Math.max(1, vm.settings().vcpus()))
                         .sum();
@@ -91,10 +80,10 @@ final class CpuFigures {
             // The load moves to the other hosts, but the vCPUs of the failed host do not.
             vcpus = vcpus * cores / RemainingHosts.allUp(context).total(this::coresForVms);
         }
-        long busyHundredths = allVms ? context.grown(100L * context.values.count(PEAK_CPU_CORES)) : 0;
+        long busyHundredths = context.grown(busy.figure());
         if (busyHundredths > 0 && !residents.isEmpty()) {
-            Optional<Integer> own = context.design.layout().second().values().get(PEAK_CPU_CORES);
-            busyHundredths = own.isPresent() ? busyHundredths + 100L * own.get() : 0;
+            Optional<Integer> local = context.design.layout().second().values().get(PEAK_CPU_CORES);
+            busyHundredths = local.isPresent() ? busyHundredths + 100L * local.get() : 0;
         }
         double load = cores == 0 ? 0 : (double) busyHundredths / (double) cores;
         boolean secondSite = remaining.situation() == CapacityCase.PRIMARY_SITE_DOWN;
@@ -116,8 +105,8 @@ final class CpuFigures {
                 (double) busyHundredths / 100,
                 load,
                 100 - load,
-                allVms || stated ? 0 : sharePerCore(VCPUS, remaining, cores),
-                allVms ? 0 : 100 * sharePerCore(PEAK_CPU_CORES, remaining, cores),
+                own.estimated() && cores > 0 ? (double) vcpus / (double) cores : 0,
+                busy.estimated() ? load : 0,
                 secondSite,
                 stated ? 0 : (long) ((double) cores * context.vcpusPerCore()),
                 busyHundredths > 0 ? 0 : cores * loadLimit / 100,
@@ -132,11 +121,13 @@ final class CpuFigures {
                 largestVm == 0 ? 0 : hostCores * LogicalProcessors.PER_CORE);
     }
 
-    private long listedVcpus(Predicate<VmGroup> groups) {
-        return context.design.vms().stream()
-                .filter(vm -> groups.test(context.design.group(vm)))
-                .mapToLong(vm -> vm.settings().vcpus())
-                .sum();
+    private long vcpus(Predicate<VmGroup> groups) {
+        GroupFigure.Total known = context.design.total(GroupWorkload::vcpus, groups);
+        return known.amount()
+                + (known.complete()
+                        ? 0
+                        : context.statedVms(
+                                groups.and(group -> !group.workload().vcpus().isExact())));
     }
 
     /// Returns the cores that each host needs, including its reserve; 0 without a demand or without hosts.
@@ -144,10 +135,6 @@ final class CpuFigures {
         return hosts == 0 || totalCores == 0
                 ? 0
                 : (long) Math.ceil(totalCores / hosts) + context.values.count(HOST_CORE_RESERVE);
-    }
-
-    private double sharePerCore(ScenarioField<Integer> total, RemainingHosts remaining, long cores) {
-        return cores == 0 ? 0 : context.shareOf(context.values.count(total), remaining.groups()) / (double) cores;
     }
 
     /// Leaves at least one core, because 0 stands for an unknown number.

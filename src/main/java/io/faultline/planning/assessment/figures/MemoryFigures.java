@@ -22,6 +22,7 @@ import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.GroupFigure;
 import io.faultline.planning.design.HostMemoryReserve;
+import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.PlanningValues;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.VmPlacement;
@@ -33,8 +34,11 @@ final class MemoryFigures {
 
     private final CheckContext context;
 
+    private final InfrastructureDesign grown;
+
     private MemoryFigures(CheckContext context) {
         this.context = context;
+        grown = VmPlacement.withGrowth(context.design);
     }
 
     static void addTo(DesignFigures figures) {
@@ -174,12 +178,12 @@ final class MemoryFigures {
         if (context.design.isCurrent() && remaining.hosts().getFirst().runsProduction() && !isSized(remaining)) {
             return 0; // The current state assumes a likely size, not an ample one.
         }
+        // Assumed hosts are sized for today's VMs.
+        InfrastructureDesign placed = isSized(remaining) ? grown : context.design;
         boolean listed = context.design.scenario().actual().hasHostsAt(true);
         return switch (remaining.situation()) {
             case ALL_HOSTS_UP ->
-                listed || context.values.isStated(HOST_MEMORY)
-                        ? VmPlacement.unplacedAsBuilt(context.design, reserve)
-                        : 0;
+                listed || context.values.isStated(HOST_MEMORY) ? VmPlacement.unplacedAsBuilt(placed, reserve) : 0;
             case SPARE_HOSTS_DOWN -> {
                 boolean reliable = remaining.down() == 1
                         ? listed || isSized(true)
@@ -189,7 +193,7 @@ final class MemoryFigures {
                         || context.policy().spareHosts().isPresent();
                 yield reliable
                         ? VmPlacement.unplacedAfterHostLoss(
-                                context.design,
+                                placed,
                                 remaining.down(),
                                 vm -> allMove || context.design.group(vm).replicaTarget() == ReplicaTarget.LOCAL_HOST,
                                 reserve)
@@ -197,12 +201,18 @@ final class MemoryFigures {
             }
             case PRIMARY_SITE_DOWN ->
                 context.topology.stretched()
-                        ? VmPlacement.unplacedAfterSiteLoss(context.design, true, reserve)
-                        : VmPlacement.unplacedAtSecondSite(context.design, reserve);
-            case SECOND_SITE_DOWN -> VmPlacement.unplacedAfterSiteLoss(context.design, false, reserve);
+                        ? VmPlacement.unplacedAfterSiteLoss(placed, true, reserve)
+                        : VmPlacement.unplacedAtSecondSite(
+                                context.design,
+                                placed.vms()
+                                        .subList(
+                                                context.design.vms().size(),
+                                                placed.vms().size()),
+                                reserve);
+            case SECOND_SITE_DOWN -> VmPlacement.unplacedAfterSiteLoss(placed, false, reserve);
             case BESIDE_REPLICAS ->
-                (long) context.design.vms().size()
-                        - VmPlacement.maintenanceHosts(context.design).size();
+                (long) placed.vms().size()
+                        - VmPlacement.maintenanceHosts(placed).size();
             case WITHIN_PRIMARY_SITE, WITHIN_SECOND_SITE, ALL_AT_PRIMARY_SITE, APPLICATION_FAILOVER -> 0;
         };
     }
@@ -258,7 +268,8 @@ final class MemoryFigures {
         String growth = largest.isEmpty() ? " including growth" : " with growth as new VMs";
         return required == 0
                 ? "VMs" + largest
-                : (memory.complete() ? "" : "at least ") + Sizes.precise(required) + " of VMs"
+                : (memory.complete() ? memory.estimated() ? "an estimated " : "" : "at least ")
+                        + Sizes.precise(required) + " of VMs"
                         + (secondInstances > 0 ? " and second instances" : "")
                         + (required > memory.amount() + secondInstances ? growth : "") + largest;
     }

@@ -56,7 +56,7 @@ final class MigrationFigures {
                         && context.values.get(WINDOWS).hasMigrationPerformance(),
                 context.values.isYes(REFS),
                 context.values.isYes(OWN_MIGRATION_NETWORK)));
-        long single = LinkSizing.requiredBitsPerSecond(context.stated(MEMORY_WRITES), context.limits);
+        long single = LinkSizing.withHeadroom(context.stated(MEMORY_WRITES), context.limits);
         figures.add(new MigrationLoad(
                 context.values.get(STORAGE_NETWORK),
                 context.values.isStated(STORAGE_NETWORK),

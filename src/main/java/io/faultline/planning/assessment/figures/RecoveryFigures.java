@@ -98,7 +98,9 @@ final class RecoveryFigures {
         if (requirement.replicatesVms()) {
             return "Replication every " + Times.words(ExistingReplicas.frequency(context.design, requirement.group()))
                     + backlog(estimator, requirement, estimate)
-                            .map(load -> ", in a write peak of " + Times.words(load.peakDuration()) + ",")
+                            .map(load -> load.isMeasured()
+                                    ? ", with the measured writes,"
+                                    : ", in a write peak of " + Times.words(load.peakDuration()) + ",")
                             .orElse("");
         }
         if (SiteLink.carries(requirement)) {

@@ -12,11 +12,13 @@ import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ProductLimit;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.AzureChurn;
 import io.faultline.advisor.facts.InitialReplication;
 import io.faultline.advisor.facts.LinkLoad;
+import io.faultline.advisor.facts.PrerequisiteFact;
 import io.faultline.advisor.facts.ReplicationSetup;
 import io.faultline.advisor.facts.VolumeReplication;
 import io.faultline.planning.assessment.check.CheckContext;
@@ -31,6 +33,7 @@ import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.design.replication.ReplicationEstimate;
 import io.faultline.planning.design.replication.ReplicationLoad;
 import io.faultline.planning.design.replication.ReplicationTraffic;
+import io.faultline.planning.design.workload.GroupWorkload;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -84,6 +87,12 @@ final class ReplicationFigures {
         }
         if (context.design.replicatesTo(ReplicaTarget.AZURE_REGION)) {
             addChurn(figures);
+            if (!context.values.isStated(ScenarioField.TO_AZURE)
+                    && context.values.isStated(ScenarioField.BETWEEN_SITES)) {
+                figures.add(
+                        new PrerequisiteFact.AssumedAzureLink(context.values.get(ScenarioField.TO_AZURE)),
+                        requirement -> requirement.uses(Technology.AZURE_SITE_RECOVERY));
+            }
         }
     }
 
@@ -126,17 +135,17 @@ final class ReplicationFigures {
                         .map(Duration::toSeconds)
                         .orElse(0L),
                 steady.map(load -> load.traffic().peak()).orElse(0L),
-                steady.map(load -> highestPeak(load, target)).orElse(0L));
+                steady.map(load -> highestPeak(load, target)).orElse(0L),
+                averaged.flatMap(load -> load.traffic().samples())
+                        .map(samples -> samples.length().toSeconds())
+                        .orElse(0L));
     }
 
-    /// Returns the highest peak that needs no backlog and meets every RPO; 0 if the known writes already exceed it,
-    /// or the replicated VMs' share of a stated peak does.
+    /// Returns the highest peak that needs no backlog and meets every RPO; 0 if the known writes already exceed it.
     private long highestPeak(ReplicationLoad load, ReplicaTarget target) {
         long limit = withinOtherLimits(load.highestSteadyWrites(), target);
         long known = load.traffic().peak();
-        return limit < Math.max(known, ReplicationTraffic.shareOfStatedPeak(target, context.design))
-                ? 0
-                : Math.max(known, roundDown(limit));
+        return limit < known ? 0 : Math.max(known, roundDown(limit));
     }
 
     private long plannedSpeed(ReplicationLink link, ReplicaTarget target) {
@@ -174,10 +183,13 @@ final class ReplicationFigures {
     private InitialReplication initialCopy(ReplicationLink link, ReplicaTarget target) {
         Predicate<VmGroup> crossing = ReplicationTraffic.crossing(target, context.topology);
         var demand = new StorageDemand(context.design);
-        long copied = target == ReplicaTarget.SECONDARY_SITE && !context.topology.stretched()
-                ? demand.replicatedBytes(crossing.and(group -> !group.hasOnlySecondInstance()))
+        Predicate<VmGroup> replicas = crossing.and(group -> !group.hasOnlySecondInstance());
+        // A second instance needs no copy, but an estimate of its disks is no reason to plan for less.
+        long copied = target == ReplicaTarget.SECONDARY_SITE
+                        && !context.topology.stretched()
+                        && !context.design.total(GroupWorkload::disks, replicas).estimated()
+                ? demand.replicatedBytes(replicas)
                 : 0;
-        // Without an inventory, the disks of a workload are not known, so the total is the upper bound.
         long bytes = copied > 0 ? copied : demand.replicatedBytes(crossing);
         GroupFigure.Total writes = context.sustainedWrites(crossing);
         long spare = link.bitsPerSecond() / Byte.SIZE - writes.amount();
@@ -232,7 +244,7 @@ final class ReplicationFigures {
                 context.values.get(RECOVERY_POINTS),
                 context.design.replicatesTo(ReplicaTarget.AZURE_REGION),
                 logPercent,
-                LinkSizing.requiredBitsPerSecond(writes, context.limits),
+                LinkSizing.withHeadroom(writes, context.limits),
                 context.values.get(STORAGE_NETWORK),
                 context.design
                                 .replication()
@@ -280,7 +292,7 @@ final class ReplicationFigures {
                                 context.design.hasActualVms()
                                         ? busiest[group.index()]
                                         : group.writes().amount() / group.vmCount(),
-                                group.countStated() && group.writes().basis() == GroupFigure.Basis.STATED,
+                                group.countStated() && group.writes().isExact(),
                                 churnLimit(frequency),
                                 frequency.toSeconds()));
             }

@@ -21,9 +21,11 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.PoolCapacity;
 import io.faultline.advisor.facts.PoolLayout;
 import io.faultline.advisor.facts.PoolTraffic;
+import io.faultline.advisor.facts.PrerequisiteFact;
 import io.faultline.advisor.facts.SecondSiteStorage;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.assessment.check.Requirement;
+import io.faultline.planning.design.DesignVolume;
 import io.faultline.planning.design.GroupFigure;
 import io.faultline.planning.design.HostMemoryReserve;
 import io.faultline.planning.design.InputBounds;
@@ -32,6 +34,7 @@ import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.StorageDemand;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.design.workload.GroupWorkload;
 import io.faultline.pool.VolumeLimits;
 import io.faultline.spaces.MediaType;
 import io.faultline.spaces.Resiliency;
@@ -83,6 +86,19 @@ final class StorageFigures {
                             || (restoredThere && group.usesBackup())),
                     scope);
         }
+        if (copiesVolumes()) {
+            figures.add(
+                    new PrerequisiteFact.ReplicatedVolumes(
+                            new StorageDemand(context.design).sharedBytes(),
+                            context.stated(SECOND_SITE_STORAGE),
+                            !context.design.groups().stream().allMatch(VmGroup::usesSecondSite)),
+                    requirement -> requirement.uses(Technology.STORAGE_REPLICA));
+        }
+    }
+
+    /// A stretch cluster has its second set of volumes on the bill.
+    private boolean copiesVolumes() {
+        return !context.topology.stretched() && context.design.technologies().contains(Technology.STORAGE_REPLICA);
     }
 
     private PoolCapacity capacity(PoolSize pool) {
@@ -143,11 +159,17 @@ final class StorageFigures {
                 : disks + new StorageDemand(context.design).recoveryPointBytes(ReplicaTarget.SECONDARY_SITE);
         long stated = context.stated(SECOND_SITE_STORAGE);
         long available = stated > 0 || required == 0 ? stated : orderedBytes(required);
+        // A planned volume can be made smaller, but an existing one is copied as it is.
+        long volumes = copiesVolumes() && context.design.groups().stream().allMatch(stored)
+                ? context.design.volumes().stream()
+                        .mapToLong(DesignVolume::existingBytes)
+                        .sum()
+                : 0;
         return new SecondSiteStorage(
                 available,
-                required,
+                required == 0 ? 0 : Math.max(required, volumes),
                 DesignFigures.freePercent(available, required),
-                disks == 0 ? Math.round(context.shareOf(context.stated(VM_STORAGE), stored)) : 0,
+                context.design.total(GroupWorkload::disks, stored).estimated() ? required : 0,
                 disks == 0 ? context.grown(context.design.leastDiskBytes(stored)) : 0,
                 PlanningValues.ratio(context.grown(context.planning.diskBytes(stored)), stated));
     }
@@ -160,7 +182,7 @@ final class StorageFigures {
                                 .least()
                         == 0;
         long ordered = context.values.isProposed(ScenarioField.SECOND_SITE) || firstHosts
-                ? new StorageDemand(context.design).secondSiteBytes()
+                ? new StorageDemand(context.design.asOrdered()).secondSiteBytes()
                 : 0;
         int headroom = context.design.scenario().policy().headroomPercent().orElse(0);
         return ordered >= required && DesignFigures.freePercent(ordered, required) >= headroom ? ordered : 0;

@@ -43,9 +43,7 @@ record ExistingStorageNotes(InfrastructureDesign design) {
         if (required - existing >= GB) {
             String summary = "Extend the shared volumes from " + Units.storage(existing) + " to "
                     + Units.storage(required) + ".";
-            return note(
-                    summary,
-                    summary + " The bill does not include this capacity, or free space beyond it." + sizes + thin());
+            return note(summary, summary + " The bill does not include this capacity." + sizes + thin());
         }
         return extended.isEmpty()
                 ? Optional.empty()

@@ -22,7 +22,10 @@ public final class HostPurchaseNotes {
     private HostPurchaseNotes() {}
 
     public static List<PurchaseNote> of(InfrastructureDesign design, List<Change> changes) {
-        return Stream.of(mixedGenerations(design, changes), planningRatio(design, changes).stream())
+        return Stream.of(
+                        mixedGenerations(design, changes),
+                        planningRatio(design, changes).stream(),
+                        unconfirmedModels(design, changes))
                 .flatMap(notes -> notes)
                 .toList();
     }
@@ -42,6 +45,22 @@ public final class HostPurchaseNotes {
                                 generation + " is no longer sold: consider Hardware > Replace.",
                                 generation
                                         + " is no longer sold, so the added hosts have current processors. Live migration between the generations needs compatibility mode. Before ordering, compare with replacing all hosts."));
+    }
+
+    /// The bill gives the generation and the cores in place of a model whose cores it cannot confirm.
+    private static Stream<PurchaseNote> unconfirmedModels(InfrastructureDesign design, List<Change> changes) {
+        return SiteHosts.both(design, changes).stream()
+                .flatMap(site -> site.bought().stream().map(host -> new HostSpecification(site, host)))
+                .flatMap(host -> host.unconfirmedModel().stream()
+                        .map(name -> "Order " + name.text() + " only if it has at least "
+                                + host.sizes().cores() / host.sizes().sockets() + " cores."))
+                .limit(1)
+                .map(
+                        text -> new PurchaseNote(
+                                PurchaseNote.Kind.HOSTS,
+                                text,
+                                text
+                                        + " To size the hosts for this model, add its cores to the name, such as 16C, and replace or extend them."));
     }
 
     private static Optional<PurchaseNote> planningRatio(InfrastructureDesign design, List<Change> changes) {

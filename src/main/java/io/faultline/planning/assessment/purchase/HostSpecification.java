@@ -31,7 +31,14 @@ record HostSpecification(SiteHosts site, DesignHost host) {
     }
 
     private Optional<Integer> sockets() {
-        return site.sockets(host).or(this::listedSockets);
+        int cores = site.cores(host);
+        return processor()
+                .filter(_ -> !isStated(ScenarioField.HOST_SOCKETS))
+                .flatMap(name -> name.cores()
+                        .filter(each -> cores > 0 && cores % each == 0 && cores / each <= name.mostSockets())
+                        .map(each -> cores / each))
+                .or(() -> site.sockets(host))
+                .or(this::listedSockets);
     }
 
     String text() {
@@ -50,24 +57,42 @@ record HostSpecification(SiteHosts site, DesignHost host) {
                 && host.sizedLike().filter(old -> !old.equals(host.processor())).isPresent();
     }
 
-    /// Returns whether the processor to order can have more cores than were sized. A model name does not set them.
+    /// Returns whether the processor to order can have more cores than were sized.
     boolean mayHaveMoreCores() {
-        return hasSuccessorProcessor()
-                || (site.ordered(host, NEW_HOSTS)
-                                .filter(name -> !name.text().isEmpty())
-                                .isPresent()
-                        && !site.design().values().chosen().contains(ScenarioField.HOST_CORES));
+        return hasSuccessorProcessor() || unconfirmedModel().isPresent();
     }
 
-    /// A model has a fixed number of cores, so that of the owned hosts suits only a host with as many per socket.
+    /// Returns the model that the user named for new hosts, if it is not known to have the cores of this host.
+    Optional<ProcessorName> unconfirmedModel() {
+        return processor()
+                .filter(name -> isNamedForNewHosts(name) && !name.text().isEmpty() && !fits(name, sizes().sockets()));
+    }
+
+    private boolean isNamedForNewHosts(ProcessorName name) {
+        return Stream.of(
+                        site.design().values().given(),
+                        site.design().scenario().target().values())
+                .anyMatch(values -> values.get(NEW_HOSTS).equals(Optional.of(name)));
+    }
+
+    /// Returns whether the user stated a part of the new hosts, which then wins over the name of their processor.
+    private boolean isStated(ScenarioField<?> field) {
+        return site.design().values().chosen().contains(field);
+    }
+
+    /// A model has a fixed number of cores: those in its name, or else those of the owned hosts that have it.
     private boolean fits(ProcessorName name, int sockets) {
         InfrastructureDesign design = site.design();
         Holdings given = design.values().given();
-        Optional<ProcessorName> chosen = design.scenario().target().values().get(NEW_HOSTS);
         if (site.cores(host) == 0
-                || given.get(NEW_HOSTS).equals(Optional.of(name))
-                || (site.primary() && chosen.equals(Optional.of(name)))) {
+                || (isNamedForNewHosts(name)
+                        && isStated(
+                                site.primary() ? ScenarioField.HOST_CORES : ScenarioField.SECOND_SITE_HOST_CORES))) {
             return true;
+        }
+        if (name.cores().isPresent() || isNamedForNewHosts(name)) {
+            return name.cores().equals(Optional.of(site.cores(host) / sockets))
+                    && (sockets <= name.mostSockets() || isStated(ScenarioField.HOST_SOCKETS));
         }
         Optional<Integer> ownedSockets = given.get(ScenarioField.HOST_SOCKETS)
                 .or(() -> Optional.of(design.layout().readings().sockets()).filter(count -> count > 0));

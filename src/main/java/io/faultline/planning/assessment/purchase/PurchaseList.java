@@ -1,7 +1,6 @@
 package io.faultline.planning.assessment.purchase;
 
 import io.faultline.advisor.LinkSizing;
-import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.DesignFact;
@@ -15,7 +14,6 @@ import io.faultline.planning.result.bill.BillLine.Sizes;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.bill.PurchaseNote;
 import io.faultline.planning.result.verdict.Change;
-import io.faultline.planning.result.verdict.ChangeSite;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,29 +36,11 @@ public final class PurchaseList {
     /// @param savings what the design would save on fewer hosts
     public static Bill bill(
             InfrastructureDesign design, List<Change> changes, List<DesignFact> facts, List<PurchaseNote> savings) {
-        List<BillLine> lines = of(design, changes).stream()
-                .map(line -> isImplied(line, design, changes) ? line.with(BillLine.Flag.IMPLIED) : line)
-                .toList();
+        List<BillLine> lines = of(design, changes);
         return new Bill(
                 lines,
                 Stream.concat(savings.stream(), PurchaseNotes.of(design, changes, facts, lines).stream())
                         .toList());
-    }
-
-    private static boolean isImplied(BillLine line, InfrastructureDesign design, List<Change> changes) {
-        boolean named = !line.primarySite() && design.values().isProposed(ScenarioField.SECOND_SITE_STORAGE);
-        return switch (line.kind()) {
-            case DATACENTER_LICENSE, STANDARD_LICENSE, AZURE_PROTECTION, SWITCH, CONVERSION_STORAGE -> true;
-            // Hosts of another vendor are ordered by a change of their processor.
-            case HOST ->
-                line.primarySite()
-                        && changes.stream()
-                                .noneMatch(change -> change.piece() == Piece.HOSTS
-                                        && change.subject().site() == ChangeSite.PRIMARY);
-            case STORAGE -> line.isQuantified() && !named;
-            case SHARED_STORAGE -> !line.primarySite() && !named;
-            default -> false;
-        };
     }
 
     /// Returns everything that must be bought, by site and kind.

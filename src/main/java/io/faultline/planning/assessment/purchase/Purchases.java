@@ -31,6 +31,7 @@ import io.faultline.planning.design.StorageDemand;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VendorUnits;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.design.workload.GroupWorkload;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.BillLine.Site;
 import io.faultline.planning.result.bill.BillLine.Sizes;
@@ -183,11 +184,10 @@ public final class Purchases {
                 .filter(group -> group.replicaTarget() == ReplicaTarget.AZURE_REGION)
                 .toList();
         if (!inAzure.isEmpty()) {
-            boolean counted = inAzure.stream().allMatch(VmGroup::countStated);
             add(
                     PurchaseKind.AZURE_PROTECTION,
                     true,
-                    counted ? inAzure.stream().mapToLong(VmGroup::vmCount).sum() : 0,
+                    design.total(GroupWorkload::count, inAzure::contains).figure(),
                     "Fee for one month, without storage and compute");
         }
         if (values.isProposed(BACKUP_INTERVAL) && !values.given().has(BACKUP_INTERVAL)) {

@@ -80,7 +80,7 @@ final class GroupFrequencies {
         for (LogSender candidate : candidates) {
             int place = senders.indexOf(candidate);
             senders.set(place, candidate.every(usual));
-            if (!meetsTargets(senders)) {
+            if (!meetsTargets(senders.stream().map(LogSender::withMargin).toList())) {
                 senders.set(place, candidate);
             }
         }

@@ -74,6 +74,10 @@ record LogSender(int group, Duration frequency, long writes, Optional<Duration> 
         return new LogSender(group, other, writes, rpo);
     }
 
+    LogSender withMargin() {
+        return new LogSender(group, frequency, writes, rpo.map(TargetMargin::aimFor));
+    }
+
     boolean accepts(Duration dataLoss) {
         return rpo.filter(target -> dataLoss.compareTo(target) > 0).isEmpty();
     }

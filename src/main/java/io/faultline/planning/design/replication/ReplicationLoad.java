@@ -8,6 +8,7 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.design.workload.GroupWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ public final class ReplicationLoad {
         this.speed = speed;
         this.limits = limits;
         Duration shortest = limits.get(ProductLimit.SHORTEST_WRITE_PEAK);
-        longestPeak = hasBacklog() && statedPeak.isEmpty()
+        longestPeak = hasBacklog() && statedPeak.isEmpty() && !isMeasured()
                 ? Optional.of(longer(shortest, tolerablePeak()))
                 : Optional.empty();
         peakDuration = statedPeak.orElseGet(() -> longestPeak
@@ -56,11 +57,12 @@ public final class ReplicationLoad {
             ProductLimits limits) {
         return ReplicationTraffic.to(target, design).flatMap(traffic -> {
             long stated = ReplicationPlan.statedSpeed(target, design);
-            boolean carried = stated >= LinkSizing.requiredBitsPerSecond(traffic.average(), limits);
+            boolean carried = stated >= LinkSizing.withHeadroom(traffic.average(), limits);
             // The average of all VMs only bounds that of some, so it can show that a link suffices, but nothing else.
             if (!carried
                     && !traffic.peakKnown()
-                    && !design.groups().stream().allMatch(ReplicationTraffic.senders(target, design))) {
+                    && !design.total(GroupWorkload::averageWrites, ReplicationTraffic.senders(target, design))
+                            .complete()) {
                 return Optional.empty();
             }
             List<LogSender> senders = design.groups().stream()
@@ -94,6 +96,11 @@ public final class ReplicationLoad {
         return traffic;
     }
 
+    /// Returns whether measured samples are replayed, in place of one peak.
+    public boolean isMeasured() {
+        return traffic.samples().isPresent();
+    }
+
     boolean isSentBy(VmGroup group) {
         return senders.stream().anyMatch(sender -> sender.group() == group.index());
     }
@@ -109,11 +116,11 @@ public final class ReplicationLoad {
     }
 
     boolean lacksHeadroomForPeak() {
-        return isCarried() && speed < LinkSizing.requiredBitsPerSecond(traffic.peak(), limits);
+        return isCarried() && speed < LinkSizing.withHeadroom(traffic.peak(), limits);
     }
 
     public long backlogBytes() {
-        return hasBacklog() ? traffic.estimate(speed, peakDuration, frequency()).backlogBytes() : 0;
+        return hasBacklog() ? traffic.backlogBytes(speed, peakDuration, frequency()) : 0;
     }
 
     /// Returns the duration of the peak that is calculated and simulated. Unless it is stated, that is the longest
@@ -150,13 +157,14 @@ public final class ReplicationLoad {
 
     /// Returns for how long a VM writes at its peak to fill the logs that a backlog leaves on its volume; zero without.
     public Duration unsent() {
-        return hasBacklog() ? traffic.unsent(dataLoss(), peakDuration) : Duration.ZERO;
+        return hasBacklog() ? traffic.unsent(dataLoss(), peakDuration, speed, frequency()) : Duration.ZERO;
     }
 
     /// Returns the highest constant write rate that builds no backlog and meets every RPO, in bytes per second.
     public long highestSteadyWrites() {
         return ReplicationEstimate.first(1, speed / Byte.SIZE + 1, rate -> {
-                    var steady = new ReplicationTraffic(rate, rate, true, 0, traffic.vms(), traffic.fullLog());
+                    var steady = new ReplicationTraffic(
+                            rate, rate, true, 0, traffic.vms(), traffic.fullLog(), Optional.empty());
                     return !meets(steady, senders, speed, Duration.ZERO);
                 })
                 - 1;
@@ -164,7 +172,7 @@ public final class ReplicationLoad {
 
     /// Returns the bits per second that the average needs with headroom.
     public long sustainedBitsPerSecond() {
-        return LinkSizing.requiredBitsPerSecond(traffic.average(), limits);
+        return LinkSizing.withHeadroom(traffic.average(), limits);
     }
 
     /// Returns the slowest link that carries the average with headroom and meets every RPO, but no more than the peak
@@ -191,8 +199,8 @@ public final class ReplicationLoad {
     }
 
     private long required(ReplicationTraffic writes, List<LogSender> groups) {
-        long least = LinkSizing.requiredBitsPerSecond(writes.average(), limits);
-        long most = LinkSizing.requiredBitsPerSecond(writes.peak(), limits);
+        long least = LinkSizing.withHeadroom(writes.average(), limits);
+        long most = LinkSizing.withHeadroom(writes.peak(), limits);
         if (least == most || meets(writes, groups, least, sizingPeak())) {
             return least;
         }
@@ -250,7 +258,9 @@ public final class ReplicationLoad {
                 .allMatch(group -> dataLoss(writes, groups, group.frequency(), link, peak)
                         .filter(group::accepts)
                         .filter(loss -> !writes.exceeds(link)
-                                || writes.unsent(loss, peak).compareTo(writes.fullLog()) <= 0)
+                                || writes.unsent(loss, peak, link, LogSender.longestFrequency(groups))
+                                                .compareTo(writes.fullLog())
+                                        <= 0)
                         .isPresent());
     }
 

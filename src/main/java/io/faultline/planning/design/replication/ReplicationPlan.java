@@ -65,6 +65,11 @@ public record ReplicationPlan(Map<Integer, Duration> longerFrequencies, Map<Repl
                 .figure();
     }
 
+    /// Returns whether any RPO comes from replaying measured samples.
+    public boolean isMeasured() {
+        return loads.values().stream().anyMatch(ReplicationLoad::isMeasured);
+    }
+
     public Optional<ReplicationLoad> load(ReplicaTarget target) {
         return Optional.ofNullable(loads.get(target));
     }
@@ -75,7 +80,7 @@ public record ReplicationPlan(Map<Integer, Duration> longerFrequencies, Map<Repl
     }
 
     /// Returns what a VM writes outside a simulated peak, in bytes per second. That is its peak if the link carries it,
-    /// and its part of the average if the peak builds a backlog or is unknown.
+    /// and its part of the average if the peak builds a backlog, is unknown or is measured.
     public long steadyWrites(InfrastructureDesign design, DesignVm vm) {
         ReplicaTarget target = targetOf(design, vm);
         ReplicationLoad load = loads.get(target);
@@ -84,7 +89,7 @@ public record ReplicationPlan(Map<Integer, Duration> longerFrequencies, Map<Repl
         }
         ReplicationTraffic traffic = load.traffic();
         Predicate<VmGroup> averaged = load::isSentBy;
-        if (!load.hasBacklog()) {
+        if (!load.hasBacklog() && !load.isMeasured()) {
             if (traffic.peakKnown() || ReplicationTraffic.statesPeak(design.group(vm))) {
                 return vm.writeBytesPerSecond();
             }

@@ -1,10 +1,7 @@
 package io.faultline.planning.design.replication;
 
-import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
-import static io.faultline.advisor.ScenarioField.VM_STORAGE;
-import static io.faultline.advisor.ScenarioField.WRITES;
-
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.writes.WriteSeries;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.ExistingReplicas;
 import io.faultline.planning.design.GroupFigure;
@@ -12,6 +9,7 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.Topology;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.design.workload.GroupWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,54 +21,70 @@ import java.util.function.Predicate;
 /// @param peak     if it is not known, the average on top of the peaks that workloads state
 /// @param reserved the part of both rates that applications replicate themselves, which cannot wait in a backlog
 /// @param fullLog  how long the most constrained VM takes at its peak to write half the size of its disks
+/// @param samples  the measured course of the writes, which is replayed in place of one peak; scaled to the average
 public record ReplicationTraffic(
-        long average, long peak, boolean peakKnown, long reserved, UnevenWrites vms, Duration fullLog) {
+        long average,
+        long peak,
+        boolean peakKnown,
+        long reserved,
+        UnevenWrites vms,
+        Duration fullLog,
+        Optional<WriteSeries> samples) {
 
     /// Returns the traffic to a target; empty if no VM replicates there, or neither rate is known.
-    static Optional<ReplicationTraffic> to(ReplicaTarget target, InfrastructureDesign design) {
+    public static Optional<ReplicationTraffic> to(ReplicaTarget target, InfrastructureDesign design) {
         Predicate<VmGroup> sent = senders(target, design);
         GroupFigure.Total writes = design.writes(sent);
         boolean replicatesVolumes = target == ReplicaTarget.SECONDARY_SITE
                 && (design.topology().stretched() || design.technologies().contains(Technology.STORAGE_REPLICA));
-        long average = replicatesVolumes ? 0 : averageOf(design, sent);
+        long average = replicatesVolumes ? 0 : design.averageWrites(sent);
         if (!design.replicatesTo(target) || (!writes.complete() && average == 0)) {
             return Optional.empty();
         }
         Predicate<VmGroup> periodic = periodic(target, design);
         long peak = writes.complete()
                 ? Math.max(1, writes.amount())
-                : average + writesOf(design, sent.and(ReplicationTraffic::statesPeak));
+                : Math.max(
+                        average,
+                        design.averageWrites(sent.and(group -> !statesPeak(group)))
+                                + writesOf(design, sent.and(ReplicationTraffic::statesPeak)));
         long reserved = writes.complete() ? Math.min(peak - 1, writesOf(design, sent.and(periodic.negate()))) : 0;
         long sustained = average == 0 || average >= peak
                 ? peak
-                : reserved + (long) Math.ceil((double) average * ((double) (peak - reserved) / (double) peak));
+                : reserved + Math.max(1, reserved == 0 ? average : design.averageWrites(periodic));
         List<DesignVm> peaking = writes.complete() && sustained < peak
                 ? design.vms().stream()
                         .filter(vm -> periodic.test(design.group(vm)))
                         .toList()
                 : List.of();
-        return Optional.of(new ReplicationTraffic(
-                Math.min(peak, sustained),
-                peak,
-                writes.complete(),
-                reserved,
-                UnevenWrites.of(peaking.stream().mapToLong(DesignVm::writeBytesPerSecond)),
-                fullLog(design.values().isStated(VM_STORAGE) ? peaking : List.of())));
+        Duration fullLog = fullLog(design.total(GroupWorkload::disks, periodic).complete() ? peaking : List.of());
+        Optional<WriteSeries> samples = design.layout()
+                .readings()
+                .writes()
+                .of(design.groups().stream().filter(sent).map(VmGroup::index).toList())
+                .filter(series -> average > 0 && series.average() > 0);
+        return Optional.of(samples.map(series ->
+                        measured(series, design.isCurrent() ? Math.round(series.average()) : average, fullLog))
+                .orElseGet(() -> new ReplicationTraffic(
+                        Math.min(peak, sustained),
+                        peak,
+                        writes.complete(),
+                        reserved,
+                        UnevenWrites.of(peaking.stream().mapToLong(DesignVm::writeBytesPerSecond)),
+                        fullLog,
+                        Optional.empty())));
     }
 
-    /// Returns the average of some groups if the inventory has one for each VM, and otherwise that of all VMs.
-    private static long averageOf(InfrastructureDesign design, Predicate<VmGroup> selected) {
-        long all = design.values().bounds(AVERAGE_WRITES).figure();
-        if (all == 0 || !design.values().read().has(AVERAGE_WRITES)) {
-            return all;
-        }
-        double own = 0;
-        double total = 0;
-        for (DesignVm vm : design.vms()) {
-            total += (double) vm.settings().averageWrites();
-            own += selected.test(design.group(vm)) ? (double) vm.settings().averageWrites() : 0;
-        }
-        return own == total ? all : Math.max(1, Math.round((double) all * own / total));
+    private static ReplicationTraffic measured(WriteSeries samples, long average, Duration fullLog) {
+        long peak = Math.round((double) samples.peak() * (double) average / samples.average());
+        return new ReplicationTraffic(
+                Math.max(1, average),
+                Math.max(1, peak),
+                true,
+                0,
+                new UnevenWrites(List.of()),
+                fullLog,
+                Optional.of(samples));
     }
 
     /// Selects the groups that the design replicates to a target, by any technology.
@@ -92,14 +106,8 @@ public record ReplicationTraffic(
         return target == ReplicaTarget.SECONDARY_SITE ? own.or(ExistingReplicas.keptGroups(design)) : own;
     }
 
-    /// Returns the senders' part of the peak of all VMs, which is an estimate for a group without a rate of its own;
-    /// 0 if that peak is not stated.
-    public static long shareOfStatedPeak(ReplicaTarget target, InfrastructureDesign design) {
-        return design.values().isStated(WRITES) ? writesOf(design, senders(target, design)) : 0;
-    }
-
     static boolean statesPeak(VmGroup group) {
-        return group.writes().basis() == GroupFigure.Basis.STATED;
+        return group.writes().isExact();
     }
 
     /// Adds up the rates that the design gives some groups, whether they are stated or not.
@@ -135,28 +143,54 @@ public record ReplicationTraffic(
                 new UnevenWrites(vms.rates().stream()
                         .map(rate -> Math.round((double) rate * factor))
                         .toList()),
-                fullLog);
+                fullLog,
+                samples);
+    }
+
+    /// Returns the bytes per second of a link on which the samples, as measured, behave like this traffic on another.
+    public double equivalentLink(WriteSeries series, long linkBitsPerSecond) {
+        return (double) linkBitsPerSecond / Byte.SIZE * series.average() / (double) average;
+    }
+
+    /// Returns the most by which the writes get ahead of a link that carries their average.
+    long backlogBytes(long linkBitsPerSecond, Duration peakDuration, Duration frequency) {
+        return samples.map(series -> Math.round((double) series.backlogBytes(equivalentLink(series, linkBitsPerSecond))
+                        * (double) average
+                        / series.average()))
+                .orElseGet(() ->
+                        estimate(linkBitsPerSecond, peakDuration, frequency).backlogBytes());
     }
 
     /// Returns the worst data loss if all VMs have one frequency; empty if replication never catches up.
+    ///
+    /// @param peakDuration zero for the loss without a backlog; any other length is ignored if there are samples
     Optional<Duration> dataLoss(long linkBitsPerSecond, Duration peakDuration, Duration frequency) {
         if (average * Byte.SIZE >= linkBitsPerSecond) {
             return Optional.empty();
+        }
+        if (samples.isPresent() && !peakDuration.isZero()) {
+            return samples.map(series ->
+                    ReplicationEstimate.roundUp(series.replay(equivalentLink(series, linkBitsPerSecond), frequency)
+                            .ageSeconds()));
         }
         ReplicationEstimate total = estimate(linkBitsPerSecond, peakDuration, frequency);
         Duration busiest = peakDuration.isZero() ? Duration.ZERO : vms.dataLoss(total);
         return total.rpo().map(loss -> loss.compareTo(busiest) >= 0 ? loss : busiest);
     }
 
-    ReplicationEstimate estimate(long linkBitsPerSecond, Duration peakDuration, Duration frequency) {
+    private ReplicationEstimate estimate(long linkBitsPerSecond, Duration peakDuration, Duration frequency) {
         long taken = exceeds(linkBitsPerSecond) ? reserved : 0;
         return new ReplicationEstimate(
                 0, average - taken, peak - taken, peakDuration, linkBitsPerSecond - taken * Byte.SIZE, frequency);
     }
 
     /// Returns for how long a VM would write at its peak to fill the logs that it has not sent at the worst moment.
-    Duration unsent(Duration dataLoss, Duration peakDuration) {
+    Duration unsent(Duration dataLoss, Duration peakDuration, long linkBitsPerSecond, Duration frequency) {
         double beyondPeak = (double) Math.max(0, dataLoss.minus(peakDuration).toSeconds());
-        return dataLoss.minusSeconds((long) (beyondPeak * (1 - (double) average / (double) peak)));
+        return samples.map(series ->
+                        ReplicationEstimate.roundUp(series.replay(equivalentLink(series, linkBitsPerSecond), frequency)
+                                        .unsentBytes()
+                                / (double) series.peak()))
+                .orElseGet(() -> dataLoss.minusSeconds((long) (beyondPeak * (1 - (double) average / (double) peak))));
     }
 }

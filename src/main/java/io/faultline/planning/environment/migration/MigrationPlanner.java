@@ -145,7 +145,7 @@ final class MigrationPlanner {
             add(
                     Kind.HOSTS,
                     "Rebuild " + hosts() + " with Windows Server " + windows,
-                    "Rebuilding erases a host, so its VMs run on temporary ESXi hosts until they are converted. Ask "
+                    "Rebuilding erases a host, so its VMs run on other ESXi hosts until they are converted. Ask "
                             + "the vendor whether the hardware is certified for this version.");
         }
         add(

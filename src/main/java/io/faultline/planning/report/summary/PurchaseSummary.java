@@ -5,17 +5,24 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.BillLine.Sizes;
 import io.faultline.planning.result.bill.PurchaseKind;
+import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the purchases of a design in one line.
+/// Writes the bill of a design in one line, or in one for each site.
 public final class PurchaseSummary {
+
+    private static final Set<PurchaseKind> WORK =
+            Set.of(PurchaseKind.WITNESS, PurchaseKind.PROJECT, PurchaseKind.APPLICATION_INSTANCE);
 
     private PurchaseSummary() {}
 
@@ -44,31 +51,53 @@ public final class PurchaseSummary {
                 .toList();
     }
 
-    /// Names the purchases that no required change names; empty if there are none.
-    public static String implied(DesignResult design) {
-        return design.bill().lines().stream()
-                .filter(line -> line.flags().contains(BillLine.Flag.IMPLIED))
-                .map(PurchaseSummary::implied)
-                .collect(Collectors.joining("; "));
+    /// Returns what the bill orders for each site. Work, such as configuring a witness, is a change and left out.
+    public static List<String> orders(DesignResult design) {
+        Map<BillLine.Site, String> bySite = design.bill().lines().stream()
+                .filter(line -> !WORK.contains(line.kind()))
+                .collect(Collectors.groupingBy(
+                        line -> line.kind() == PurchaseKind.AZURE_PROTECTION
+                                        || line.kind() == PurchaseKind.AZURE_ADOPTION
+                                ? BillLine.Site.AZURE
+                                : line.site(),
+                        TreeMap::new,
+                        Collectors.mapping(PurchaseSummary::order, Collectors.joining("; "))));
+        boolean onlyPrimary = bySite.keySet().equals(Set.of(BillLine.Site.PRIMARY));
+        return bySite.entrySet().stream()
+                .map(site -> (onlyPrimary ? "" : site.getKey().title() + ": ") + site.getValue() + ".")
+                .toList();
     }
 
-    private static String implied(BillLine line) {
-        String where = line.primarySite() ? "" : " at the second site";
+    /// Lowers the first letter, unless it starts an abbreviation such as SAN.
+    private static String inSentence(String text) {
+        return text.length() > 1 && Character.isLowerCase(text.charAt(1)) ? Phrases.lowerFirst(text) : text;
+    }
+
+    private static String order(BillLine line) {
         long count = line.quantity();
+        String amount = line.kind().measure(count).orElse(Units.count(count));
+        String item = line.kind().isLicense()
+                ? line.kind().title()
+                : inSentence(line.kind().title());
+        String details = " (" + inSentence(line.specification()) + ")";
+        if (!line.isQuantified()) {
+            return item + details + ", quantity unknown";
+        }
         return switch (line.kind()) {
-            case AZURE_PROTECTION ->
-                "Site Recovery" + (count > 0 ? " for " + Plural.of(count, "VM") : "")
-                        + ", monthly, with its Azure storage and the Azure VMs during a failover";
-            case STORAGE -> line.ranked() == 0 ? line.specification() : count + " TB of storage" + where;
-            case HOST -> describe(line, List.of(line), true) + where;
-            case SWITCH -> (count > 0 ? Plural.of(count, "switch", "switches") : "switches") + where;
-            case CONVERSION_STORAGE -> (count > 0 ? count + " TB of " : "") + "temporary storage for the conversion";
-            case SHARED_STORAGE -> (count > 0 ? count + " TB of " : "") + "shared storage" + where;
-            default ->
-                line.kind().title()
-                        + (count > 0 ? " (" + line.kind().measure(count).orElseThrow() + ")" : "")
-                        + where
+            case DATACENTER_LICENSE, STANDARD_LICENSE ->
+                item + " (" + amount + ")"
                         + (line.disputed() ? ", if your reseller confirms that the replica hosts need licenses" : "");
+            case AZURE_PROTECTION -> "Site Recovery for " + Plural.of(count, "VM") + ", monthly";
+            case AZURE_RESOURCES, AZURE_ADOPTION -> line.kind().title();
+            case SECOND_SITE, BACKUP -> inSentence(line.specification());
+            case BOOT_DRIVE -> Plural.of(count, item);
+            case SWITCH ->
+                Plural.of(count, "switch", "switches") + " ("
+                        + LinkSizing.format(line.sizes().bitsPerSecond()) + ")";
+            case WAN_LINK -> item + details;
+            // The storage of a host starts with its size.
+            case STORAGE -> line.ranked() == 0 ? line.specification() : amount + " of " + item + details;
+            default -> (line.kind().isCapacity() ? amount + " of " + item : Plural.of(count, item)) + details;
         };
     }
 

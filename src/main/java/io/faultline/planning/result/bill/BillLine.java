@@ -51,9 +51,7 @@ public record BillLine(
         /// It is charged monthly.
         RECURRING,
         /// It costs little although its kind is a main item, such as a second domain controller.
-        MINOR,
-        /// No required change names it.
-        IMPLIED
+        MINOR
     }
 
     /// The sizes of one unit. Those that are unknown or do not apply are 0 or empty.

@@ -79,6 +79,14 @@ public record FailureFigures(
         return "RPO: " + dataLossGroup + "; RTO: " + downtimeGroup;
     }
 
+    /// Returns the figures of a failure without a requirement, with the most that its replicas can lose.
+    FailureFigures withWorstDataLoss(Optional<RecoveryFigure> worst) {
+        return dataLoss.result()
+                .map(time -> figure(Measurement.of(time, dataLoss.text()), worst, Optional.empty()))
+                .map(loss -> new FailureFigures(loss, downtime, dataLossGroup, downtimeGroup, state))
+                .orElse(this);
+    }
+
     /// Returns the figures of the requirement alone, for a failure that has no result.
     ///
     /// @param groups the result of each group with a requirement, starting with the worst

@@ -121,6 +121,10 @@ public record Change(
         return new Change(piece, text, causes, subject, values.with(field, value), replicatedWorkloads);
     }
 
+    public Change withText(String other) {
+        return new Change(piece, other, causes, subject, values, replicatedWorkloads);
+    }
+
     public Change withCauses(List<Check> checks) {
         return new Change(piece, text, checks, subject, values, replicatedWorkloads);
     }
@@ -168,14 +172,23 @@ public record Change(
     }
 
     /// Returns whether the user asked for the change: a listed purchase, or a part of ordering and setting up hosts.
+    /// A site that does not exist is always a condition.
     public boolean isRequested(Scenario scenario) {
         TargetHardware target = scenario.target();
+        boolean ordered = subject.site() != ChangeSite.SECOND || target.values().has(ScenarioField.SECOND_SITE_HOSTS);
+        boolean replacesHosts = target.is(TargetHardware.Strategy.REPLACE)
+                && !EnumSet.of(
+                                ChangeKind.LINK,
+                                ChangeKind.AZURE_SUBSCRIPTION,
+                                ChangeKind.BACKUP,
+                                ChangeKind.SECOND_INSTANCE)
+                        .contains(kind());
         boolean addsHosts = target.is(TargetHardware.Strategy.EXTEND)
                 && EnumSet.of(ChangeKind.HOSTS, ChangeKind.HOST_PARTS, ChangeKind.STORAGE, ChangeKind.LICENSE)
                         .contains(kind());
         boolean listed = isPurchase()
                 && scenario.have().get(ScenarioField.BUY).orElse(List.of()).contains(piece);
-        return !isUncertain() && (target.is(TargetHardware.Strategy.REPLACE) || addsHosts || listed);
+        return !isUncertain() && kind() != ChangeKind.SITE && (listed || (ordered && (replacesHosts || addsHosts)));
     }
 
     /// Returns whether the change may turn out to be impossible, whatever is bought.

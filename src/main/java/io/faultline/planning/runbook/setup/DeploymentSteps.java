@@ -125,7 +125,7 @@ record DeploymentSteps(RunbookContext context, BlueprintTree start) {
                         "Rebuild the ESXi hosts" + site,
                         rebuilt,
                         "Rebuilding erases a host. First back up all its VMs, also those that are off or out of scope, and move them to "
-                                + "the temporary ESXi hosts (see the preconditions). Hyper-V cannot use VMFS or vSAN datastores. "
+                                + "other ESXi hosts (see the preconditions). If you convert a few hosts at a time, leave the remaining ones out of the following commands, and add them later with Add-ClusterNode. Hyper-V cannot use VMFS or vSAN datastores. "
                                 + (today.renamedHosts().explanation() + " ").stripLeading(),
                         "Each host runs Hyper-V, and the VMs are available for conversion."));
             }

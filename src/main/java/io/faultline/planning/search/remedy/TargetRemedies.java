@@ -20,6 +20,7 @@ import io.faultline.planning.assessment.check.ReplicationLink;
 import io.faultline.planning.assessment.check.Requirement;
 import io.faultline.planning.assessment.check.SiteLink;
 import io.faultline.planning.design.replication.ReplicationLoad;
+import io.faultline.planning.design.replication.TargetMargin;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
 import io.faultline.planning.result.verdict.RecoveryEstimate.Part;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Finds the setting or the link that closes the gap to an RPO or RTO.
 final class TargetRemedies {
@@ -59,13 +61,14 @@ final class TargetRemedies {
 
     private List<Change> forRpo(Requirement requirement, Duration target) {
         if (requirement.uses(Technology.BACKUP)) {
-            return ProtectionRemedies.backupIntervals(target, context)
-                    .map(ProtectionRemedies::backUpEvery)
-                    .filter(change -> new RecoveryEstimator(context.after(change))
-                                    .estimate(requirement)
-                                    .rpo()
-                                    .compareTo(target)
-                            <= 0)
+            return Stream.of(TargetMargin.aimFor(target), target)
+                    .flatMap(limit -> ProtectionRemedies.backupIntervals(target, context)
+                            .map(ProtectionRemedies::backUpEvery)
+                            .filter(change -> new RecoveryEstimator(context.after(change))
+                                            .estimate(requirement)
+                                            .rpo()
+                                            .compareTo(limit)
+                                    <= 0))
                     .limit(1)
                     .toList();
         }
@@ -79,7 +82,8 @@ final class TargetRemedies {
         if (!shorter.isEmpty()) {
             return List.of(Remedies.frequency(shorter.stream()
                     .filter(other ->
-                            estimator.dataLossIfAll(requirement, other, true).compareTo(target) <= 0)
+                            estimator.dataLossIfAll(requirement, other, true).compareTo(TargetMargin.aimFor(target))
+                                    <= 0)
                     .findFirst()
                     .orElse(shorter.getLast())));
         }
@@ -136,9 +140,9 @@ final class TargetRemedies {
                     .flatMap(part -> purchase(requirement, part, floor.minus(target)).stream())
                     .findFirst();
         }
-        // A rule may demand a margin. The planner then repeats the smallest step.
-        Duration excess =
-                Duration.ofMillis(Math.max(1, estimate.rto().minus(target).toMillis()));
+        // A rule may demand a wider margin. The planner then repeats the smallest step.
+        Duration excess = Duration.ofMillis(
+                Math.max(1, estimate.rto().minus(TargetMargin.aimFor(target)).toMillis()));
         return estimate.phases().stream()
                 .filter(part -> shortest(requirement, part).compareTo(part.length()) < 0)
                 .min(Comparator.comparing(part ->

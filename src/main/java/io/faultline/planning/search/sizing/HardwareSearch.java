@@ -7,16 +7,17 @@ import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.HOST_SOCKETS;
+import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
 import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware.Strategy;
@@ -218,13 +219,7 @@ public final class HardwareSearch {
                     .from(least));
         }
         if (isNew || (!keeps && present.has(HOST_CORES))) {
-            ScenarioField<Integer> cores = primary ? HOST_CORES : SECOND_SITE_HOST_CORES;
-            parts.add(fixed.get(HOST_SOCKETS)
-                    .map(sockets -> SizeOptions.cores(cores, sockets))
-                    .orElseGet(() -> context.topology.clustered()
-                            ? SizeOptions.cores(cores, 2)
-                            : SizeOptions.standaloneCores(cores))
-                    .from(least));
+            parts.add(cores(primary ? HOST_CORES : SECOND_SITE_HOST_CORES, least));
         }
         if (primary && trial.ordersDrives() && HostReplacement.hasStorageDemand(have)) {
             parts.add(SizeOptions.driveSizes(trial.order(fixed.with(HOSTS, fewestHosts()))
@@ -236,17 +231,27 @@ public final class HardwareSearch {
         if (primary && isNew) {
             parts.add(SizeOptions.network(context.isPooled() ? hosts : 0));
         }
-        boolean disksKnown =
-                trial.outline.hasActualVms() || trial.outline.groups().stream().allMatch(VmGroup::usesSecondSite);
         if (!primary
-                && disksKnown
-                && have.has(VM_STORAGE)
+                && context.diskBytes(VmGroup::usesSecondSite) > 0
                 && !have.has(SECOND_SITE_STORAGE)
                 && !context.topology.stretched()) {
             parts.add(REPLICA_STORAGE);
         }
         parts.removeIf(part -> fixed.has(part.field()));
         return parts;
+    }
+
+    /// A processor whose name states its cores leaves only the number of sockets open, and only in a standalone host.
+    private SizeOptions<Integer> cores(ScenarioField<Integer> field, Holdings least) {
+        boolean clustered = context.topology.clustered();
+        Optional<ProcessorName> named = fixed.get(NEW_HOSTS);
+        int possible = named.map(ProcessorName::mostSockets).orElse(2);
+        int most = fixed.has(HOST_SOCKETS) ? fixed.get(HOST_SOCKETS).orElseThrow() : possible;
+        boolean filled = clustered || fixed.has(HOST_SOCKETS) || most == 1;
+        return named.flatMap(ProcessorName::cores)
+                .map(each -> SizeOptions.namedCores(field, each, filled ? most : 1, most))
+                .orElseGet(() ->
+                        (filled ? SizeOptions.cores(field, most) : SizeOptions.standaloneCores(field)).from(least));
     }
 
     private static Holdings fill(Holdings start, List<? extends SizeOptions<?>> parts, boolean usual) {

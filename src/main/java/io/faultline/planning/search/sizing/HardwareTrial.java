@@ -9,6 +9,7 @@ import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_CORES;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
 import static io.faultline.advisor.ScenarioField.HOST_SOCKETS;
+import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
 import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
@@ -20,6 +21,7 @@ import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
+import io.faultline.advisor.ProcessorName;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
@@ -41,6 +43,7 @@ import io.faultline.planning.assessment.figures.DesignFigures;
 import io.faultline.planning.assessment.purchase.CoreLicenses;
 import io.faultline.planning.design.Architecture;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.InputBounds;
 import io.faultline.planning.search.remedy.RemedyRequest;
 import io.faultline.spaces.MediaType;
 import io.faultline.spaces.Resiliency;
@@ -209,14 +212,7 @@ public final class HardwareTrial {
                     .with(
                             DATACENTER_EDITION,
                             !suitsStandardEdition(sized, CoreLicenses.mostVmsForStandard(context.limits)))
-                    .with(
-                            HOST_SOCKETS,
-                            sized.get(HOST_CORES)
-                                            .filter(cores ->
-                                                    cores >= (context.topology.clustered() ? 16 : 24) && cores % 4 == 0)
-                                            .isPresent()
-                                    ? 2
-                                    : 1);
+                    .with(HOST_SOCKETS, sockets(sized));
         }
         if (ordersDrives()) {
             int cache = sized.get(CACHE_DRIVES)
@@ -239,6 +235,18 @@ public final class HardwareTrial {
                 .only(field -> (context.isPooled() || !TargetHardware.POOL_FIELDS.contains(field))
                         && (hasSecondSite() || !TargetHardware.SECOND_SITE_FIELDS.contains(field)));
         return new HardwareOrder(this, used);
+    }
+
+    private int sockets(Holdings sized) {
+        int cores = (int) InputBounds.of(sized, HOST_CORES).least();
+        Optional<ProcessorName> named = sized.get(NEW_HOSTS);
+        int usual = cores >= (context.topology.clustered() ? 16 : 24) && cores % 4 == 0 ? 2 : 1;
+        return Math.min(
+                named.map(ProcessorName::mostSockets).orElse(2),
+                named.flatMap(ProcessorName::cores)
+                        .filter(each -> cores > 0 && cores % each == 0)
+                        .map(each -> cores / each)
+                        .orElse(usual));
     }
 
     private boolean suitsStandardEdition(Holdings sized, int mostVms) {

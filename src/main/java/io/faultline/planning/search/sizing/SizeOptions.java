@@ -40,6 +40,16 @@ record SizeOptions<T extends Comparable<T>>(ScenarioField<T> field, List<T> size
                 64 * sockets);
     }
 
+    /// Returns the cores of a host with a processor whose name states them.
+    static SizeOptions<Integer> namedCores(ScenarioField<Integer> field, int each, int fewestSockets, int mostSockets) {
+        return new SizeOptions<>(
+                field,
+                IntStream.rangeClosed(fewestSockets, mostSockets)
+                        .mapToObj(sockets -> sockets * each)
+                        .toList(),
+                mostSockets * each);
+    }
+
     /// A small standalone host has one socket.
     static SizeOptions<Integer> standaloneCores(ScenarioField<Integer> field) {
         SizeOptions<Integer> twoSockets = cores(field, 2);

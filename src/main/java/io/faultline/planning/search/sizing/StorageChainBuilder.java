@@ -85,10 +85,12 @@ public final class StorageChainBuilder {
         boolean existing = volumes.getFirst().existing();
         Optional<PoolBreakdown> drives = PoolBreakdown.of(design).filter(PoolBreakdown::used);
         long capacity = drives.map(pool -> pool.pool().usableBytes()).orElse(size);
-        CapacitySum sum = sums.sum(Resource.STORAGE, design.storage().totalBytes(), 0, 0, !existing, capacity);
+        boolean extended = demand.extendsVolumes();
+        CapacitySum sum =
+                sums.sum(Resource.STORAGE, design.storage().totalBytes(), 0, 0, !existing || extended, capacity);
         add(Kind.DATA, design.values().isStated(USABLE_CAPACITY) ? "Required today" : "VM disks today", sum.today());
         addAllowances(sum);
-        boolean extended = demand.extendsVolumes();
+
         String count = Plural.of(volumes.size(), existing && !extended ? "existing volume" : "volume");
         if (design.storage().kind() == StorageLayout.Kind.POOL) {
             design.storage().pool().ifPresent(pool -> addResiliency(pool, sum));

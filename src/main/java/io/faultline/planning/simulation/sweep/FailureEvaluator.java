@@ -6,6 +6,7 @@ import static io.faultline.advisor.ScenarioField.GUEST_BOOT;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.VmSettings.ReplicaHealth;
@@ -14,8 +15,10 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
+import io.faultline.planning.design.replication.ReplicationTraffic;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
@@ -29,7 +32,6 @@ import io.faultline.planning.simulation.SimulationCoverage;
 import io.faultline.planning.simulation.sweep.Tier.UnsimulatedRecovery;
 import io.faultline.units.Units;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -97,8 +99,9 @@ final class FailureEvaluator {
     }
 
     private List<String> assumed() {
-        DesignValues values = subject.assessed().design().values();
-        List<String> assumed = new ArrayList<>();
+        InfrastructureDesign design = subject.assessed().design();
+        DesignValues values = design.values();
+        Set<String> assumed = new LinkedHashSet<>();
         if (subject.hasAssumedMemory(run.neededOperators())) {
             assumed.add("memory");
         }
@@ -107,6 +110,19 @@ final class FailureEvaluator {
         }
         if (run.neededOperators() && !values.isStated(DECISION)) {
             assumed.add("decision time");
+        }
+        for (ReplicaTarget target : List.of(ReplicaTarget.SECONDARY_SITE, ReplicaTarget.AZURE_REGION)) {
+            if (run.neededOperators() && design.replicatesTo(target)) {
+                if (!values.isStated(
+                        target == ReplicaTarget.AZURE_REGION ? ScenarioField.TO_AZURE : ScenarioField.BETWEEN_SITES)) {
+                    assumed.add("link speed");
+                }
+                if (ReplicationTraffic.to(target, design)
+                        .filter(ReplicationTraffic::peakKnown)
+                        .isEmpty()) {
+                    assumed.add("write rate");
+                }
+            }
         }
         return List.copyOf(assumed);
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// @param name         empty if there are no tiers
 /// @param unsimulated  by the need that each serves
 /// @param siteDataLoss what storage replication is calculated to lose with a site, which its stand-in does not show
-/// @param doubts       for each need that the rules do not call met, their first reason or question
+/// @param doubts       for each need that is Unknown or Not met, their first reason or question
 record Tier(
         String name,
         List<Demand> demands,
@@ -95,7 +95,7 @@ record Tier(
                     && group.replicaTarget() == ReplicaTarget.NONE) {
                 siteDataLoss = rpo.orElse(Duration.ZERO);
             }
-            Stream.of(verdict.reasons(), verdict.questions(), verdict.limits())
+            Stream.of(verdict.reasons(), verdict.questions())
                     .flatMap(List::stream)
                     .findFirst()
                     .ifPresent(check -> doubts.put(verdict.need(), check.text()));

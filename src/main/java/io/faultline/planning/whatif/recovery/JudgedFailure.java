@@ -1,5 +1,6 @@
 package io.faultline.planning.whatif.recovery;
 
+import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
@@ -11,6 +12,7 @@ import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DowntimeEstimate;
 import io.faultline.advisor.facts.RuleResult;
+import io.faultline.advisor.writes.GroupSamples;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.assessment.check.ReplicationLink;
 import io.faultline.planning.assessment.figures.DesignFigures;
@@ -36,7 +38,7 @@ record JudgedFailure(CheckContext context, DesignFigures figures, List<RuleResul
                 .with(ScenarioField.HOSTS, 2)
                 .with(ScenarioField.VM_COUNT, 2 * entered.hostVms().orElse(1));
         var demand = new Demand(Need.UNPLANNED_HOST_FAILURE, Told.YES, Answer.unknown(), answer(entered.hostRto()));
-        return judge(have, demand, Technology.FAILOVER_CLUSTERING, rules);
+        return judge(have, demand, Technology.FAILOVER_CLUSTERING, ActualEnvironment.NONE, rules);
     }
 
     /// Fails one host that replicates to one host at a second site. Their adapters are never the bottleneck.
@@ -49,12 +51,17 @@ record JudgedFailure(CheckContext context, DesignFigures figures, List<RuleResul
                 .with(ScenarioField.STORAGE_NETWORK, 1L << 48)
                 .with(ScenarioField.VM_COUNT, entered.siteVms().orElse(1));
         var demand = new Demand(Need.SITE_DISASTER, Told.YES, answer(entered.rpo()), answer(entered.siteRto()));
-        return judge(have, demand, Technology.HYPER_V_REPLICA, rules);
+        ActualEnvironment measured = entered.samples()
+                .map(series -> ActualEnvironment.ofSamples(new GroupSamples(Map.of(0, series))))
+                .orElse(ActualEnvironment.NONE);
+        return judge(have, demand, Technology.HYPER_V_REPLICA, measured, rules);
     }
 
-    private static JudgedFailure judge(Holdings have, Demand demand, Technology technology, WhatIfRules rules) {
+    private static JudgedFailure judge(
+            Holdings have, Demand demand, Technology technology, ActualEnvironment actual, WhatIfRules rules) {
         Scenario scenario = new Scenario("", Map.of(demand.need(), demand), have, List.of())
-                .withPolicy(rules.context().policy());
+                .withPolicy(rules.context().policy())
+                .withActual(actual);
         var architecture = new Architecture(Map.of(demand.need(), technology), false);
         var context = new CheckContext(
                 InfrastructureDesign.build(have, scenario, architecture, rules.limits()), rules.limits());

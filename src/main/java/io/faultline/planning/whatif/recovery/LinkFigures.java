@@ -1,6 +1,7 @@
 package io.faultline.planning.whatif.recovery;
 
 import io.faultline.planning.design.replication.ReplicationEstimate;
+import io.faultline.planning.design.replication.ReplicationTraffic;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -8,6 +9,7 @@ import java.util.Optional;
 ///
 /// @param verdict            whether it carries the writes with headroom
 /// @param estimate           the writes, the peak duration in the calculation and the link, if both are known
+/// @param measured           the writes, if they are replayed from samples; the estimate then has only their average
 /// @param smallestLink       bits per second, without headroom
 /// @param linkWithHeadroom   bits per second that a design requires: at least the former, and headroom on the average
 /// @param longestPeak        within the RPO target; only for a peak that exceeds the link
@@ -17,6 +19,7 @@ import java.util.Optional;
 public record LinkFigures(
         RecoveryVerdict verdict,
         Optional<ReplicationEstimate> estimate,
+        Optional<ReplicationTraffic> measured,
         Optional<Long> smallestLink,
         Optional<Long> linkWithHeadroom,
         int headroomPercent,
@@ -27,16 +30,25 @@ public record LinkFigures(
 
     /// Returns the replica's age over time; empty unless the writes and the link are known.
     public Optional<ReplicaAgeCurve> ageCurve() {
-        return estimate.map(ReplicaAgeCurve::of);
+        return estimate.map(load -> measured.filter(_ -> load.catchesUp())
+                .flatMap(traffic -> traffic.samples()
+                        .map(series -> ReplicaAgeCurve.of(
+                                series, traffic.equivalentLink(series, load.linkBitsPerSecond()), load.frequency())))
+                .orElseGet(() -> ReplicaAgeCurve.of(load)));
     }
 
     /// Returns the peak writes in bits per second; empty unless the writes and the link are known.
     public Optional<Long> peakBitsPerSecond() {
-        return estimate.map(load -> load.peakBytesPerSecond() * Byte.SIZE);
+        return estimate.map(load -> highestSample().orElse(load.peakBytesPerSecond()) * Byte.SIZE);
+    }
+
+    /// Returns the bytes per second of the highest sample; empty unless samples are replayed.
+    public Optional<Long> highestSample() {
+        return measured.map(ReplicationTraffic::peak);
     }
 
     public boolean carriesPeak() {
-        return estimate.filter(load -> load.peakBytesPerSecond() * Byte.SIZE <= load.linkBitsPerSecond())
+        return estimate.filter(load -> peakBitsPerSecond().orElseThrow() <= load.linkBitsPerSecond())
                 .isPresent();
     }
 

@@ -2,6 +2,7 @@ package io.faultline.planning.whatif.recovery;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.writes.WriteSeries;
 import io.faultline.fabric.WindowsVersion;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,13 +13,15 @@ import java.util.stream.Stream;
 /// @param stated  the values that a scenario has a key for, under that key
 /// @param hostVms how many VMs each remaining host starts after a host failure
 /// @param siteVms how many VMs each Replica server starts after a site failure
+/// @param samples the course of the daily changes, if they were measured and no peak was entered
 public record RecoveryCase(
         Holdings stated,
         Optional<Duration> rpo,
         Optional<Duration> siteRto,
         Optional<Duration> hostRto,
         Optional<Integer> hostVms,
-        Optional<Integer> siteVms) {
+        Optional<Integer> siteVms,
+        Optional<WriteSeries> samples) {
 
     public Optional<Long> dataBytes() {
         return stated.get(ScenarioField.VM_STORAGE);
@@ -85,6 +88,12 @@ public record RecoveryCase(
     }
 
     <T> RecoveryCase with(ScenarioField<T> field, T value) {
-        return new RecoveryCase(stated.with(field, value), rpo, siteRto, hostRto, hostVms, siteVms);
+        return new RecoveryCase(stated.with(field, value), rpo, siteRto, hostRto, hostVms, siteVms, samples);
+    }
+
+    /// An entered peak wins over the samples, as in a scenario.
+    RecoveryCase withSamples(Optional<WriteSeries> measured) {
+        boolean applies = stated.has(ScenarioField.AVERAGE_WRITES) && !stated.has(ScenarioField.WRITES);
+        return new RecoveryCase(stated, rpo, siteRto, hostRto, hostVms, siteVms, measured.filter(_ -> applies));
     }
 }

@@ -103,7 +103,8 @@ final class RecoveryCaseReader {
                 time(SITE_RTO, FieldType.DURATION, "30 min"),
                 time(HOST_RTO, FieldType.DURATION, "10 min"),
                 quantity(HOST_VMS, vms, "40"),
-                quantity(SITE_VMS, vms, "40"));
+                quantity(SITE_VMS, vms, "40"),
+                Optional.empty());
         if (!problems.isEmpty()) {
             throw new ProblemException(problems);
         }

@@ -118,25 +118,13 @@ final class RecoveryEdits {
         add(option, value, Times::words, scenario -> {
             List<Workload> workloads = scenario.workloads().stream()
                     .map(one -> shown.test(Objects.requireNonNull(one.demands().get(need)))
-                            ? withDemands(one, change.apply(one.demands()))
+                            ? one.withDemands(change.apply(one.demands()))
                             : one)
                     .toList();
             boolean forAll = shown.test(scenario.demand(need)) || workloads.equals(scenario.workloads());
             return scenario.withWorkloads(workloads)
                     .withDemands(forAll ? change.apply(scenario.demands()) : scenario.demands());
         });
-    }
-
-    private static Workload withDemands(Workload one, Map<Need, Demand> demands) {
-        return new Workload(
-                one.name(),
-                one.kind(),
-                demands,
-                one.writes(),
-                one.memory(),
-                one.vms(),
-                one.applicationReplication(),
-                one.match());
     }
 
     private static <T> Scenario with(Scenario scenario, ScenarioField<T> field, Optional<T> value) {

@@ -30,7 +30,7 @@ public final class RecoveryQuestion implements WhatIfQuestion<RecoveryAnswer> {
 
     @Override
     public RecoveryAnswer answer(WhatIfValues values, WhatIfRules rules) {
-        RecoveryCase entered = RecoveryCaseReader.read(values);
+        RecoveryCase entered = RecoveryCaseReader.read(values).withSamples(rules.samples());
         var replication = new ReplicationAssessment(entered, rules);
         JudgedFailure hostFailure = JudgedFailure.ofHost(entered, rules);
         FailureRto host = new DowntimeAssessment(entered, hostFailure, other -> JudgedFailure.ofHost(other, rules))
@@ -63,7 +63,9 @@ public final class RecoveryQuestion implements WhatIfQuestion<RecoveryAnswer> {
         String share =
                 link.estimate().isPresent() ? "the whole link" : "a link with " + link.headroomPercent() + "% headroom";
         String writes = "";
-        if (entered.peakBytesPerSecond().isEmpty()) {
+        if (entered.samples().isPresent()) {
+            writes = ", the measured writes unless you enter a peak";
+        } else if (entered.peakBytesPerSecond().isEmpty()) {
             writes = ", steady writes";
         } else if (entered.hasWrites() && !entered.statesAny(ScenarioField.AVERAGE_WRITES)) {
             writes = entered.peakDuration().isPresent() ? ", one peak a day" : ", a constant peak";
@@ -78,13 +80,23 @@ public final class RecoveryQuestion implements WhatIfQuestion<RecoveryAnswer> {
     }
 
     @Override
+    public List<String> omissionsOf(Scenario scenario) {
+        return ReplicatedGroups.of(scenario).omissions();
+    }
+
+    @Override
+    public WhatIfRules rulesFor(DesignResult design, WhatIfRules rules) {
+        return rules.withSamples(RecoveryValues.samples(design));
+    }
+
+    @Override
     public WhatIfValues valuesOf(DesignResult design) {
         return RecoveryValues.of(design);
     }
 
     @Override
     public Optional<String> deviationFrom(DesignResult design, WhatIfRules rules) {
-        return DesignDeviation.describe(design, answer(valuesOf(design), rules));
+        return DesignDeviation.describe(design, answer(valuesOf(design), rulesFor(design, rules)));
     }
 
     @Override

@@ -182,6 +182,9 @@ final class RecoverySandbox {
             sentences.add("The peak starts " + Times.words(BEFORE_PEAK) + " after the sandbox opens, and lasts "
                     + Times.words(load.peakDuration()) + ".");
         }
+        if (entered.samples().isPresent()) {
+            sentences.add("It writes steadily at the measured average.");
+        }
         if (!assumed.isEmpty()) {
             sentences.add("Assumed because you did not enter it: " + String.join(", ", assumed) + ".");
         }

@@ -11,22 +11,11 @@ public final class RecoveryText {
 
     static final long DAY_SECONDS = 86_400;
 
-    private static final long MOST_MINUTES = 600;
-    private static final long MOST_HOURS = 96;
-
     private RecoveryText() {}
 
-    /// Formats a long transfer, rounded up: `2 h 17 min`, `61 h`, `12 days`.
+    /// Formats a long transfer.
     public static String copyTime(Duration time) {
-        long minutes = Math.ceilDiv(time.toSeconds(), 60);
-        long hours = Math.ceilDiv(minutes, 60);
-        if (hours > 365 * 24) {
-            return "more than a year";
-        }
-        if (minutes <= MOST_MINUTES) {
-            return Times.words(minutes * 60);
-        }
-        return hours <= MOST_HOURS ? hours + " h" : Times.roundedUp(time.toSeconds());
+        return time.toDays() >= 365 ? "more than a year" : Times.roundedUp(time.toSeconds());
     }
 
     /// Formats the changes of one day, rounded down: `386 GB`, `7.5 GB`, `1.4 TB`.

@@ -27,11 +27,11 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.DowntimeEstimate;
 import io.faultline.advisor.facts.InitialReplication;
+import io.faultline.advisor.writes.WriteSeries;
 import io.faultline.planning.design.ExistingReplicas;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.VmGroup;
-import io.faultline.planning.design.replication.ReplicationLoad;
 import io.faultline.planning.design.replication.ReplicationTraffic;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
@@ -61,21 +61,28 @@ final class RecoveryValues {
 
     private RecoveryValues() {}
 
+    /// Returns the values of the VMs that Hyper-V Replica and a failover cluster would protect.
     static WhatIfValues of(Scenario scenario) {
-        Scenario all = scenario.together();
-        Holdings have = all.have();
+        Holdings have = scenario.together().have();
+        var groups = ReplicatedGroups.of(scenario);
         var writer = new RecoveryValues();
         writer.putTimes(have);
-        writer.putReplication(
-                have.get(ScenarioField.VM_STORAGE),
-                have.get(ScenarioField.AVERAGE_WRITES),
-                have.get(ScenarioField.WRITES),
-                have.get(ScenarioField.BETWEEN_SITES).or(() -> have.get(ScenarioField.TO_AZURE)));
+        Optional<Long> link = have.get(ScenarioField.BETWEEN_SITES).or(() -> have.get(ScenarioField.TO_AZURE));
+        groups.partialDesign()
+                .ifPresentOrElse(
+                        design -> writer.putLoad(
+                                design, ReplicaTarget.SECONDARY_SITE, ReplicatedGroups.diskBytes(design), link),
+                        () -> writer.putReplication(
+                                have.get(ScenarioField.VM_STORAGE),
+                                have.get(ScenarioField.AVERAGE_WRITES),
+                                have.get(ScenarioField.WRITES),
+                                link));
         writer.putTime(PEAK_DURATION, have.get(ScenarioField.PEAK_DURATION));
         writer.put(FREQUENCY, have.get(ScenarioField.REPLICATION_FREQUENCY), RecoveryValues::frequency);
-        writer.putTime(RPO, all.demand(Need.SITE_DISASTER).rpo().optional());
-        writer.putTime(SITE_RTO, all.demand(Need.SITE_DISASTER).rto().optional());
-        writer.putTime(HOST_RTO, all.demand(Need.UNPLANNED_HOST_FAILURE).rto().optional());
+        writer.putTime(RPO, groups.strictest(Need.SITE_DISASTER).rpo().optional());
+        writer.putTime(SITE_RTO, groups.strictest(Need.SITE_DISASTER).rto().optional());
+        writer.putTime(
+                HOST_RTO, groups.strictest(Need.UNPLANNED_HOST_FAILURE).rto().optional());
         return writer.consistent();
     }
 
@@ -100,9 +107,22 @@ final class RecoveryValues {
                     phase(site, Phase.AZURE_PROVISIONING)
                             .ifPresent(time -> writer.putTime(FAILOVER, Optional.of(time)));
                 });
-        strictest(result, Need.SITE_DISASTER, PERIODIC, demand -> demand.rpo().optional())
-                .ifPresent(site -> writer.putReplication(result, site));
+        strictestRpo(result).ifPresent(site -> writer.putReplication(result, site));
         return writer.consistent();
+    }
+
+    /// Returns the measured writes behind the values of a design.
+    static Optional<WriteSeries> samples(DesignResult result) {
+        InfrastructureDesign design = result.design();
+        return strictestRpo(result)
+                .flatMap(site -> design.replication()
+                        .load(design.groups().get(site.group()).replicaTarget()))
+                .flatMap(load -> load.traffic().samples());
+    }
+
+    private static Optional<RequirementVerdict> strictestRpo(DesignResult result) {
+        return strictest(
+                result, Need.SITE_DISASTER, PERIODIC, demand -> demand.rpo().optional());
     }
 
     private void putReplication(DesignResult result, RequirementVerdict site) {
@@ -110,25 +130,34 @@ final class RecoveryValues {
         Holdings have = design.values().stated();
         VmGroup group = design.groups().get(site.group());
         boolean azure = group.replicaTarget() == ReplicaTarget.AZURE_REGION;
-        Optional<ReplicationTraffic> traffic =
-                design.replication().load(group.replicaTarget()).map(ReplicationLoad::traffic);
-        putReplication(
+        putLoad(
+                design,
+                group.replicaTarget(),
                 result.facts().stream()
                         .flatMap(fact -> fact instanceof InitialReplication copy && copy.azure() == azure
                                 ? Stream.of(copy.dataBytes())
                                 : Stream.empty())
                         .findFirst(),
-                traffic.filter(_ -> have.has(ScenarioField.AVERAGE_WRITES)).map(ReplicationTraffic::average),
-                traffic.flatMap(writes -> writes.peakKnown()
-                        ? Optional.of(writes.peak())
-                        : Optional.of(Math.max(
-                                        writes.peak(),
-                                        ReplicationTraffic.shareOfStatedPeak(group.replicaTarget(), design)))
-                                .filter(peak -> peak > writes.average())),
                 have.get(ScenarioField.TO_AZURE).filter(_ -> azure).or(() -> have.get(ScenarioField.BETWEEN_SITES)));
-        putTime(PEAK_DURATION, have.get(ScenarioField.PEAK_DURATION));
+        putTime(
+                PEAK_DURATION,
+                have.get(ScenarioField.PEAK_DURATION)
+                        .filter(_ -> samples(result).isEmpty()));
         put(FREQUENCY, Optional.of(ExistingReplicas.frequency(design, group)), RecoveryValues::frequency);
         putTime(RPO, site.demand().rpo().optional());
+    }
+
+    /// Samples take the place of the peak.
+    private void putLoad(InfrastructureDesign design, ReplicaTarget target, Optional<Long> data, Optional<Long> link) {
+        Optional<ReplicationTraffic> traffic = ReplicationTraffic.to(target, design);
+        putReplication(
+                data,
+                traffic.filter(_ -> design.averageWrites(ReplicationTraffic.senders(target, design)) > 0)
+                        .map(ReplicationTraffic::average),
+                traffic.filter(writes ->
+                                writes.samples().isEmpty() && (writes.peakKnown() || writes.peak() > writes.average()))
+                        .map(ReplicationTraffic::peak),
+                link);
     }
 
     private static Optional<RequirementVerdict> strictest(

@@ -1,21 +1,24 @@
 package io.faultline.planning.whatif.recovery;
 
+import io.faultline.advisor.writes.ReplicaLogs;
+import io.faultline.advisor.writes.WriteSeries;
 import io.faultline.planning.design.replication.ReplicationEstimate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /// The age of a replica over time, which is what a site failure at that moment would lose.
 ///
-/// It follows the logs whose worst case [ReplicationEstimate#rpo()] bounds, so it never exceeds that RPO. A log is
-/// closed when a cycle is due and its predecessor has arrived, and it counts only once it has arrived completely.
+/// It follows the logs whose worst case [ReplicationEstimate#rpo()] bounds, so it never exceeds that RPO.
 ///
 /// @param points       the corners of the line, in the order of time
 /// @param peakDuration the peak begins at second 0; zero if there is none
 /// @param peakDelay    how long after the start of a cycle the peak begins: the least favorable moment that was tried
-public record ReplicaAgeCurve(List<Point> points, Duration peakDuration, Duration peakDelay) {
+/// @param measured     the length of the measured period, which begins at second 0; zero for calculated writes
+public record ReplicaAgeCurve(List<Point> points, Duration peakDuration, Duration peakDelay, Duration measured) {
 
     private static final int DELAYS = 30;
     private static final int STEADY_CYCLES = 3;
@@ -41,7 +44,44 @@ public record ReplicaAgeCurve(List<Point> points, Duration peakDuration, Duratio
                 .mapToObj(step -> new Logs(estimate, peak, estimate.frequency().toSeconds() * step / DELAYS))
                 .max(Comparator.comparingDouble(Logs::oldest))
                 .orElseThrow();
-        return new ReplicaAgeCurve(worst.points(), peak, Duration.ofSeconds(worst.delay));
+        return new ReplicaAgeCurve(
+                line(new Point(worst.start, 0), worst.teeth), peak, Duration.ofSeconds(worst.delay), Duration.ZERO);
+    }
+
+    /// Returns the age over the measured period, on a link that is faster than the average writes. Of the two periods
+    /// that [WriteSeries#replay] sends, it shows the one with the oldest replica.
+    static ReplicaAgeCurve of(WriteSeries samples, double linkBytesPerSecond, Duration frequency) {
+        double length = (double) samples.length().toSeconds();
+        List<Tooth> teeth = new ArrayList<>();
+        double start = samples.replay(linkBytesPerSecond, frequency).startSeconds();
+        samples.send(linkBytesPerSecond, frequency, start, (opened, closed, arrival, _) -> {
+            teeth.add(new Tooth(arrival, arrival - opened, arrival - closed));
+            return opened < 2 * length;
+        });
+        double offset = highest(teeth).arrival() < length ? 0 : length;
+        List<Tooth> shown = teeth.stream()
+                .filter(tooth -> tooth.arrival() < length == (offset == 0))
+                .map(tooth -> new Tooth(tooth.arrival() - offset, tooth.ageBefore(), tooth.ageAfter()))
+                .toList();
+        var first = new Point(
+                0, Math.max(0, shown.getFirst().ageBefore() - shown.getFirst().arrival()));
+        return new ReplicaAgeCurve(line(first, shown), Duration.ZERO, Duration.ZERO, samples.length());
+    }
+
+    /// Of more teeth than a chart can show, only the highest of each run is kept.
+    private static List<Point> line(Point first, List<Tooth> teeth) {
+        List<Point> points = new ArrayList<>(List.of(first));
+        int run = Math.ceilDiv(teeth.size(), MOST_TEETH);
+        for (int from = 0; from < teeth.size(); from += run) {
+            Tooth highest = highest(teeth.subList(from, Math.min(from + run, teeth.size())));
+            points.add(new Point(highest.arrival(), highest.ageBefore()));
+            points.add(new Point(highest.arrival(), highest.ageAfter()));
+        }
+        return points;
+    }
+
+    private static Tooth highest(List<Tooth> teeth) {
+        return Collections.max(teeth, Comparator.comparingDouble(Tooth::ageBefore));
     }
 
     /// Returns the first moment at which the replica is oldest.
@@ -79,20 +119,15 @@ public record ReplicaAgeCurve(List<Point> points, Duration peakDuration, Duratio
         }
 
         private void send(boolean catchesUp, double margin) {
-            double arrived = start;
-            double closed = start + cycle;
-            while (teeth.isEmpty() || teeth.getLast().arrival() < end) {
-                double arrival = closed + size(arrived, closed);
+            ReplicaLogs.send(start, cycle, this::size, (opened, closed, arrival, due) -> {
                 // The last tooth is cut off where the curve ends.
                 double shown = Math.min(arrival, end);
-                teeth.add(new Tooth(shown, shown - arrived, shown - (arrival < end ? closed : arrived)));
-                double due = start + cycle * (Math.floor((closed - start) / cycle + 1e-9) + 1);
-                if (catchesUp && peak > 0 && arrived >= peak && arrival <= due) {
+                teeth.add(new Tooth(shown, shown - opened, shown - (arrival < end ? closed : opened)));
+                if (catchesUp && peak > 0 && opened >= peak && arrival <= due) {
                     end = Math.min(end, arrival + margin);
                 }
-                arrived = closed;
-                closed = Math.max(arrival, due);
-            }
+                return shown < end;
+            });
         }
 
         private double size(double from, double to) {
@@ -101,21 +136,7 @@ public record ReplicaAgeCurve(List<Point> points, Duration peakDuration, Duratio
         }
 
         double oldest() {
-            return teeth.stream().mapToDouble(Tooth::ageBefore).max().orElseThrow();
-        }
-
-        /// Of more teeth than a chart can show, only the highest of each run is kept.
-        List<Point> points() {
-            List<Point> points = new ArrayList<>(List.of(new Point(start, 0)));
-            int run = Math.ceilDiv(teeth.size(), MOST_TEETH);
-            for (int first = 0; first < teeth.size(); first += run) {
-                Tooth highest = teeth.subList(first, Math.min(first + run, teeth.size())).stream()
-                        .max(Comparator.comparingDouble(Tooth::ageBefore))
-                        .orElseThrow();
-                points.add(new Point(highest.arrival(), highest.ageBefore()));
-                points.add(new Point(highest.arrival(), highest.ageAfter()));
-            }
-            return points;
+            return highest(teeth).ageBefore();
         }
     }
 }

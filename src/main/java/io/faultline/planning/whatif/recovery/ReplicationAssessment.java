@@ -84,8 +84,12 @@ final class ReplicationAssessment {
                         .map(speed -> new ReplicationEstimate(
                                 entered.dataBytes().orElse(0L),
                                 load.traffic().average(),
-                                load.traffic().peak(),
-                                load.traffic().average() < load.traffic().peak() ? load.peakDuration() : Duration.ZERO,
+                                load.isMeasured()
+                                        ? load.traffic().average()
+                                        : load.traffic().peak(),
+                                load.traffic().average() < load.traffic().peak() && !load.isMeasured()
+                                        ? load.peakDuration()
+                                        : Duration.ZERO,
                                 speed,
                                 site.frequency())));
     }
@@ -94,7 +98,7 @@ final class ReplicationAssessment {
         Optional<ReplicationEstimate> estimate = estimate(failure);
         Optional<Duration> longestPeak = entered.rpo()
                 .flatMap(target -> failure.load()
-                        .filter(ReplicationLoad::hasBacklog)
+                        .filter(load -> load.hasBacklog() && !load.isMeasured())
                         .flatMap(_ -> estimate)
                         .flatMap(load -> load.longestPeak(target)));
         long copySeconds = failure.fact(InitialReplication.class).copySeconds();
@@ -102,6 +106,9 @@ final class ReplicationAssessment {
         return new LinkFigures(
                 RecoveryVerdict.of(failure.about(LinkLoad.class), true),
                 estimate,
+                failure.load()
+                        .map(ReplicationLoad::traffic)
+                        .filter(traffic -> traffic.samples().isPresent()),
                 selected.smallestLink(),
                 selected.smallestLink()
                         .map(speed -> Math.max(speed, failure.link().required())),

@@ -128,8 +128,7 @@ final class ReplicationSentence {
 
     /// Returns the link speed, with headroom, for a sample amount of changes.
     String linkPerDailyChanges() {
-        long needed = LinkSizing.requiredBitsPerSecond(
-                SAMPLE_DAILY_BYTES / RecoveryText.DAY_SECONDS, failure.context().limits);
+        long needed = LinkSizing.withHeadroom(SAMPLE_DAILY_BYTES / RecoveryText.DAY_SECONDS, failure.context().limits);
         return LinkSizing.format(needed) + " for each " + Units.size(SAMPLE_DAILY_BYTES) + " a day of steady writes";
     }
 
@@ -197,7 +196,7 @@ final class ReplicationSentence {
         long changes = bytes / 100 * USUAL_DAILY_PERCENT / RecoveryText.DAY_SECONDS;
         return "The link depends on the daily changes: if " + USUAL_DAILY_PERCENT + "% of " + data()
                 + " changes, it needs "
-                + LinkSizing.format(LinkSizing.requiredBitsPerSecond(changes, failure.context().limits))
+                + LinkSizing.format(LinkSizing.withHeadroom(changes, failure.context().limits))
                 + " with " + headroom() + "; an initial replication within "
                 + copyTime(Duration.ofSeconds(copy.windowSeconds()))
                 + " needs " + Units.bitRate(copy.windowBitsPerSecond());
@@ -246,7 +245,8 @@ final class ReplicationSentence {
         Optional<String> peak = entered.peakBytesPerSecond().map(rate -> Units.byteRate(rate.longValue()));
         return entered.stated()
                 .get(ScenarioField.AVERAGE_WRITES)
-                .map(rate -> perDay(rate) + " of changes a day" + (peak.isPresent() ? " with its peak" : ""))
+                .map(rate -> perDay(rate) + " of changes a day"
+                        + (peak.isPresent() || entered.samples().isPresent() ? " with its peak" : ""))
                 .or(() -> entered.peakDuration()
                         .map(length -> "a daily peak of " + peak.orElseThrow() + " for " + Times.words(length)))
                 .orElseGet(() -> "a constant write rate of " + peak.orElseThrow());

@@ -86,6 +86,27 @@ public final class GroupProperties {
                 (group, value) -> group.writes = ScenarioProperty.toAnswer(value));
     }
 
+    public ScenarioProperty<Optional<Long>> storage() {
+        return property(
+                "storage",
+                group -> group.resources().storage().optional(),
+                (group, value) -> group.storage = ScenarioProperty.toAnswer(value));
+    }
+
+    public ScenarioProperty<Optional<Integer>> vcpus() {
+        return property(
+                "vcpus",
+                group -> group.resources().vcpus().optional(),
+                (group, value) -> group.vcpus = ScenarioProperty.toAnswer(value));
+    }
+
+    public ScenarioProperty<Optional<Long>> averageWrites() {
+        return property(
+                "averageWrites",
+                group -> group.resources().averageWrites().optional(),
+                (group, value) -> group.averageWrites = ScenarioProperty.toAnswer(value));
+    }
+
     public ScenarioProperty<Told> applicationReplication() {
         return property(
                 "applicationReplication",
@@ -151,6 +172,9 @@ public final class GroupProperties {
         Answer<Integer> vms;
         Told applicationReplication;
         List<String> match;
+        Answer<Long> storage;
+        Answer<Integer> vcpus;
+        Answer<Long> averageWrites;
 
         Builder(Workload group) {
             name = group.name();
@@ -161,10 +185,22 @@ public final class GroupProperties {
             vms = group.vms();
             applicationReplication = group.applicationReplication();
             match = group.match();
+            storage = group.resources().storage();
+            vcpus = group.resources().vcpus();
+            averageWrites = group.resources().averageWrites();
         }
 
         Workload build() {
-            return new Workload(name, kind, demands, writes, memory, vms, applicationReplication, match);
+            return new Workload(
+                    name,
+                    kind,
+                    demands,
+                    writes,
+                    memory,
+                    vms,
+                    applicationReplication,
+                    match,
+                    new Workload.Resources(storage, vcpus, averageWrites));
         }
     }
 }

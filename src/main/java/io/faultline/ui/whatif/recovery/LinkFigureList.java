@@ -9,6 +9,7 @@ import io.faultline.planning.whatif.recovery.RecoveryAnswer;
 import io.faultline.planning.whatif.recovery.RecoveryCase;
 import io.faultline.planning.whatif.recovery.RecoveryText;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ final class LinkFigureList extends DescriptionList {
         } else {
             String absent = answer.entered().hasWrites() ? "None meets the RPO" : "Enter the changes per day";
             addFigure("Smallest link", link.smallestLink().map(LinkSizing::format), absent);
-            if (answer.entered().peakBytesPerSecond().isPresent()
+            if ((answer.entered().peakBytesPerSecond().isPresent()
+                            || link.highestSample().isPresent())
                     && link.smallestLink().isPresent()
                     && link.smallestLink().equals(link.linkWithHeadroom())) {
                 // The peak decides, and headroom applies only to the average.
@@ -58,10 +60,13 @@ final class LinkFigureList extends DescriptionList {
                 addFigure(headroom, link.linkWithHeadroom().map(LinkSizing::format), absent);
             }
         }
-        addFigure(
-                "Longest tolerable peak",
-                link.longestPeak().filter(Duration::isPositive).map(Times::words),
-                whyNoLongestPeak(answer));
+        link.highestSample()
+                .ifPresentOrElse(
+                        rate -> addFigure("Highest sample", Optional.of(Units.byteRate(rate.longValue())), ""),
+                        () -> addFigure(
+                                "Longest tolerable peak",
+                                link.longestPeak().filter(Duration::isPositive).map(Times::words),
+                                whyNoLongestPeak(answer)));
         addFigure(
                 "Initial replication",
                 link.initialReplication().map(RecoveryText::copyTime),

@@ -85,12 +85,19 @@ public final class RecoveryPage extends WhatIfPage<RecoveryAnswer> {
 
     private void showAge(RecoveryAnswer answer, ReplicaAgeCurve curve) {
         age.add(
-                new H2(curve.peakDuration().isZero() ? "Replica age" : "Replica age through the peak"),
+                new H2(ageHeading(curve)),
                 new ReplicaAgeChart(
                         curve,
                         answer.entered().rpo(),
                         Units.bitRate(
                                 answer.link().peakBitsPerSecond().orElseThrow().longValue()),
                         answer.link().neverCatchesUp()));
+    }
+
+    private static String ageHeading(ReplicaAgeCurve curve) {
+        if (curve.measured().isPositive()) {
+            return "Replica age over the measured " + Units.duration(curve.measured());
+        }
+        return curve.peakDuration().isZero() ? "Replica age" : "Replica age through the peak";
     }
 }

@@ -93,6 +93,9 @@ final class ReplicaAgeChart extends Div {
         if (grows) {
             return "The replica does not catch up. Its age reaches " + Units.duration(age) + " after " + moment + ".";
         }
+        if (curve.measured().isPositive()) {
+            return "The replica's age rises to " + Units.duration(age) + ", " + moment + " into the measured period.";
+        }
         if (curve.peakDuration().isZero()) {
             return "The replica's age rises to " + Units.duration(age) + " in each cycle.";
         }

@@ -8,14 +8,12 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.planning.result.diagram.FailureFigures;
 import io.faultline.planning.result.diagram.FailureOutcome;
 import io.faultline.planning.result.diagram.FailureOutcome.Source;
-import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.whatif.WhatIfTopic;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// The row of a card that shows the selected failure. Its buttons outlive updates, so that they keep the focus.
@@ -67,10 +65,9 @@ final class ImpactRow extends Div {
 
     /// The usual names of the icons are verdicts, but a failure without a target has none.
     private static Span icon(FailureOutcome outcome) {
-        boolean met = outcome.figures().flatMap(FailureFigures::state).equals(Optional.of(VerdictState.MET));
         return switch (outcome.severity()) {
             case NO_OUTAGE -> named(StatusIcon.MET, "No outage");
-            case OUTAGE -> named(met ? StatusIcon.MET : StatusIcon.CONDITION, "Outage");
+            case OUTAGE -> named(StatusIcon.CONDITION, "Outage");
             case FAILED -> named(StatusIcon.FAILED, "Problem");
             case UNKNOWN -> named(StatusIcon.UNCHECKED, "Unknown");
             case NOT_APPLICABLE -> StatusIcon.INAPPLICABLE.create();

@@ -1,8 +1,11 @@
 package io.faultline.ui.workshop.requirements;
 
+import static io.faultline.advisor.ScenarioField.AVERAGE_WRITES;
 import static io.faultline.advisor.ScenarioField.LARGEST_VM;
+import static io.faultline.advisor.ScenarioField.VCPUS;
 import static io.faultline.advisor.ScenarioField.VM_COUNT;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WRITES;
 
 import com.vaadin.flow.component.html.Div;
@@ -162,9 +165,18 @@ public final class GroupsDialog {
         if (state.inputs().environment().isEmpty()) {
             fields.add(
                     binder.quantity("Number of VMs", group.vms(), VM_COUNT::type, List.of("1", "2", "4", "10", "50")),
-                    binder.quantity("Total VM memory", group.memory(), VM_MEMORY::type, LARGEST_VM.suggestions()));
+                    binder.quantity("Total VM memory", group.memory(), VM_MEMORY::type, LARGEST_VM.suggestions()),
+                    binder.quantity("Total vCPUs", group.vcpus(), VCPUS::type, List.of("2", "4", "8", "16", "64")),
+                    binder.quantity(
+                            "Total size of VM disks", group.storage(), VM_STORAGE::type, VM_STORAGE.suggestions()));
         }
-        fields.add(binder.quantity("Peak write rate", group.writes(), WRITES::type, WRITES.suggestions()));
+        fields.add(
+                binder.quantity("Peak write rate", group.writes(), WRITES::type, WRITES.suggestions()),
+                binder.quantity(
+                        "Average write rate",
+                        group.averageWrites(),
+                        AVERAGE_WRITES::type,
+                        AVERAGE_WRITES.suggestions()));
         Div needs = Pieces.div("field-rows");
         for (Need need : Need.values()) {
             needs.add(new RequirementRow(state, group.demand(need), true));

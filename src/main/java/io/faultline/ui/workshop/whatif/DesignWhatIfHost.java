@@ -2,6 +2,7 @@ package io.faultline.ui.workshop.whatif;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.notification.Notification;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.whatif.WhatIfRules;
 import io.faultline.planning.whatif.WhatIfValues;
 import io.faultline.planning.workshop.WhatIfSelection;
@@ -33,7 +34,19 @@ record DesignWhatIfHost(FlowState state, List<Component> actions) implements Wha
 
     @Override
     public WhatIfRules rules() {
-        return new WhatIfRules(services().advisors().current(), state.inputs().scenario());
+        var rules =
+                new WhatIfRules(services().advisors().current(), state.inputs().scenario());
+        return state.whatIf()
+                .flatMap(open ->
+                        findDesign().map(design -> open.topic().question().rulesFor(design, rules)))
+                .orElse(rules);
+    }
+
+    /// Returns the design from which the page was opened.
+    Optional<DesignResult> findDesign() {
+        return state.whatIf()
+                .flatMap(open -> state.findDesign(open.design()))
+                .map(index -> state.summary().designs().get(index));
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class DesignWhatIfPane extends Div {
         page = WhatIfPages.create(topic, host);
         Div deviation = Pieces.div("since what-if-deviation");
         add(deviation, page);
-        state.observe(deviation, this::findDesign, design -> {
+        state.observe(deviation, host::findDesign, design -> {
             Optional<String> text = design.flatMap(found -> describeDeviation(found, host));
             deviation.setText(text.orElse(""));
             deviation.setVisible(text.isPresent());
@@ -46,12 +46,6 @@ public final class DesignWhatIfPane extends Div {
     /// Opens the dialog of **Try it in the simulator**.
     public void simulate() {
         page.simulate();
-    }
-
-    private Optional<DesignResult> findDesign() {
-        return state.whatIf()
-                .flatMap(open -> state.findDesign(open.design()))
-                .map(index -> state.summary().designs().get(index));
     }
 
     private Optional<String> describeDeviation(DesignResult design, DesignWhatIfHost host) {

@@ -99,8 +99,8 @@ class GrowthStatementsTest {
         var points = new WeakPoints(design, assessor.thresholds(design).finish());
 
         assertThat(points.inputs().map(limit -> limit.limit() + ". " + points.cause(limit)))
-                .anySatisfy(text -> assertThat(text).contains("392 GB", "Each VM grows", "with growth as new VMs"))
-                .anySatisfy(text -> assertThat(text).contains("63%", "new VMs, rebalanced"));
+                .anySatisfy(text -> assertThat(text).contains("355 GB", "445 GB of VMs with growth as new VMs"))
+                .anySatisfy(text -> assertThat(text).contains("46%", "counts as new VMs"));
         assertThat(new DesignAssumptions(design).growthSentence()).isEqualTo("Sizes include 25% growth.");
     }
 

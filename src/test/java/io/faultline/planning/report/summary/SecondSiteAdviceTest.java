@@ -37,7 +37,7 @@ class SecondSiteAdviceTest {
     void eachHostGetsTheStorageThatItLacks() {
         assertThat(bill(SITE))
                 .filteredOn(line -> line.contains("RAID"))
-                .containsExactly("4 TB more usable, local RAID, in DR02");
+                .containsExactly("6 TB more usable, local RAID, in DR02");
         assertThat(bill(MAIL))
                 .filteredOn(line -> line.contains("RAID"))
                 .containsExactly("2 TB more usable, local RAID, in DR02", "3 TB usable, local RAID, in DR03");
@@ -77,11 +77,10 @@ class SecondSiteAdviceTest {
     void theStorageChainExplainsAnOrderAboveTheMinimumAndNamesTheFullestHost() {
         DesignResult design = assess(SITE).getFirst();
 
-        assertThat(design.changes()).anyMatch(change -> change.text().startsWith("Provide at least 11 TiB"));
+        assertThat(design.changes()).anyMatch(change -> change.text().startsWith("Provide at least 14 TiB"));
         assertThat(design.figures().storage().getLast().note())
-                .contains(
-                        "the site gets 13.6 TiB, more than the minimum of 11 TiB",
-                        "DR02 has 8.6 TiB for 7.9 TiB of data, which leaves 8% free");
+                .contains("the site gets 15.5 TiB, more than the minimum of 14 TiB")
+                .doesNotContain("which leaves");
     }
 
     @Test
@@ -92,7 +91,7 @@ class SecondSiteAdviceTest {
                 .anyMatch(text -> text.contains(" 13% of the memory"))
                 .anyMatch(text -> text.contains("3.2%") && text.contains("usual headroom"));
         assertThat(PurchaseList.of(design.design(), design.changes()))
-                .anyMatch(line -> line.note().contains("190 Mbit/s today and 230 Mbit/s after growth"));
+                .anyMatch(line -> line.note().contains("188 Mbit/s today and 226 Mbit/s after growth"));
     }
 
     @Test

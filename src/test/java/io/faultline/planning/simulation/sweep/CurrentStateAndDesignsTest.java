@@ -149,7 +149,7 @@ class CurrentStateAndDesignsTest {
     void theReserveDoesNotMakeTheLoadBalancerDelayAFailover() {
         FailureResult result = run(AnalysisSubject.proposed(TIERED, ASSESSMENT.recommended()), Kind.HOST, "b");
 
-        assertThat(result.summary()).isEqualTo("3 VMs return within 1 min 55 s; the stated targets are met.");
+        assertThat(result.summary()).isEqualTo("3 VMs return within 1 min 45 s; the stated targets are met.");
     }
 
     @Test
@@ -163,13 +163,13 @@ class CurrentStateAndDesignsTest {
     }
 
     @Test
-    void theTotalWriteRateBoundsTheBandwidthOfATier() {
+    void aTierNeedsTheBandwidthOfItsShareOfTheWrites() {
         assertThat(SizingFigures.of(TIERED, new Assessor(Advisor.shipped())))
                 .filteredOn(figure -> figure.topic().equals("Replication bandwidth"))
                 .singleElement()
                 .satisfies(figure -> {
-                    assertThat(figure.value()).contains("At most 110 Mbit/s");
-                    assertThat(figure.detail()).endsWith("The peak write rate of Gold would narrow the figure.");
+                    assertThat(figure.value()).contains("31.2 Mbit/s");
+                    assertThat(figure.detail()).contains("The tiers that must survive a site failure write");
                 });
     }
 

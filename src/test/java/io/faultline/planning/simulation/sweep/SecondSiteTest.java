@@ -121,7 +121,7 @@ class SecondSiteTest {
                     .isEqualTo(current.equals(withoutPeak) ? VerdictState.MET_IF : VerdictState.UNKNOWN);
             assertThat(siteFailure(current).summary())
                     .startsWith("4 VMs return")
-                    .endsWith("are not confirmed.");
+                    .endsWith(current.equals(withoutPeak) ? "with the assumed write rate." : "are not confirmed.");
         }
     }
 

@@ -8,7 +8,6 @@ import io.faultline.planning.assessment.current.SizingFigures;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignValueRow;
@@ -24,30 +23,31 @@ class ExemptGroupPeakTest {
     private static final String EXEMPT = "{ name: Test, match: 'SQL*', needs: { siteDisaster: exempt } }";
 
     @ParameterizedTest
-    @CsvSource({"12, MET_IF", "15, UNKNOWN"})
-    void theVerdictIsUnknownIfTheReplicatedShareExceedsTheLink(int peak, VerdictState expected) {
+    @CsvSource({"12, false", "15, true"})
+    void theShareIsAConditionOnlyIfTheLinkDoesNotCarryAllVms(int peak, boolean conditional) {
         DesignResult design = design(peak);
 
-        assertThat(design.requirement(Need.SITE_DISASTER).orElseThrow().state()).isEqualTo(expected);
-        assertThat(ASSESSOR.thresholds(design).finish())
-                .extracting(Threshold::key)
-                .doesNotContain("writes");
+        assertThat(design.requirement(Need.SITE_DISASTER).orElseThrow().state())
+                .isEqualTo(conditional ? VerdictState.MET_IF : VerdictState.MET);
+        assertThat(design.limits().stream().anyMatch(limit -> limit.rule().equals("DWL-001")))
+                .isEqualTo(conditional);
     }
 
     @Test
-    void theQuestionGetsTheShareAndTheRecordSaysThatItIsNotSimulated() {
+    void theQuestionGetsTheShareAndItIsSimulated() {
         DesignResult design = design(25);
 
         assertThat(RecoveryValues.of(design).get(RecoveryOptions.PEAK)).contains("22.5");
         assertThat(DesignValueRow.of(design))
-                .filteredOn(row -> row.omittedBecause().contains("their average is simulated"))
-                .extracting(DesignValueRow::key)
-                .containsExactlyInAnyOrder("writes", "peakDuration");
+                .filteredOn(row -> row.key().equals("writes"))
+                .singleElement()
+                .matches(row -> row.omittedBecause().isEmpty());
     }
 
     @Test
-    void theUpperBoundOfTheBandwidthIsThatOfAllVms() {
-        assertThat(bandwidth(EXEMPT)).isEqualTo("At most " + bandwidth(""));
+    void someVmsNeedLessBandwidthThanAll() {
+        assertThat(bandwidth(EXEMPT)).isEqualTo("177 Mbit/s");
+        assertThat(bandwidth("")).isEqualTo("197 Mbit/s");
     }
 
     private static String bandwidth(String workloads) {

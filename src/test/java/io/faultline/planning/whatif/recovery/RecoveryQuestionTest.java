@@ -116,9 +116,9 @@ class RecoveryQuestionTest {
     @CsvSource(delimiter = '|', textBlock = """
             link=50                           | at most 54 s, 8 min 51 s or 26 min 33 s | up to 386 GB of changes a day
             link=50&changes=100               | 50 Mbit/s keeps up | at most 36 s, 6 min or 17 min 59 s
-            changes=492                       | at least 49 Mbit/s | 64 Mbit/s with 30% headroom
+            changes=492                       | at least 49 Mbit/s | 63.6 Mbit/s with 30% headroom
             changes=492&link=48               | never catches up | at least 49 Mbit/s
-            changes=492&link=49               | keeps up | but 30% headroom needs 64 Mbit/s
+            changes=492&link=49               | keeps up | but 30% headroom needs 63.6 Mbit/s
             changes=492&link=50               | keeps up | at most 1 min, 9 min 54 s or 29 min 41 s
             changes=492&link=64               | keeps up with 492 GB of changes a day: | 8 min 50 s
             changes=7.6 GB a day&link=6       | 6 Mbit/s keeps up | 5 min 38 s

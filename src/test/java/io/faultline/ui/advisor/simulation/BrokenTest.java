@@ -45,10 +45,10 @@ class BrokenTest extends BrowserlessTest {
     @Test
     void aCellTellsItsStory() {
         var cell = Screens.all(broken, NativeButton.class).stream()
-                .filter(button -> button.getText().equals("4:55"))
+                .filter(button -> button.getText().equals("4:25"))
                 .findFirst()
                 .orElseThrow();
         Screens.click(cell);
-        assertThat(Screens.text(broken)).contains("HV01 loses power", " was down for 4 min 55 s", "all VMs online");
+        assertThat(Screens.text(broken)).contains("HV01 loses power", " was down for 4 min 25 s", "all VMs online");
     }
 }

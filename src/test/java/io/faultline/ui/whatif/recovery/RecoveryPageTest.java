@@ -77,7 +77,7 @@ class RecoveryPageTest extends BrowserlessFlow {
         assertThat(browser.text()).contains("no current replica to fail over to");
         assertThat(open("").text()).doesNotContain("no current replica");
         assertThat(browser.texts(".link-figures dd"))
-                .startsWith("49 Mbit/s", "64 Mbit/s")
+                .startsWith("49 Mbit/s", "63.6 Mbit/s")
                 .endsWith("Needs a faster link");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
 import io.faultline.advisor.Scenario;
+import io.faultline.audit.Customer;
 import io.faultline.planning.inventory.reader.InventoryFile;
 import io.faultline.planning.inventory.reader.InventoryReader;
 import io.faultline.planning.simulation.RandomScenarios;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,16 +43,22 @@ class OutputAgreementTest extends FlowFixture {
     }
 
     /// Seed 25 has a witness that is only advised.
-    static LongStream seeds() {
-        return LongStream.concat(LongStream.range(0, Sweep.of(9, 300)), LongStream.of(25))
-                .distinct();
+    /// Every third scenario asks for new hosts, which are then no condition.
+    static Stream<String> scenarios() {
+        return Stream.concat(
+                LongStream.range(0, Sweep.of(9, 300)).mapToObj(seed -> {
+                    Customer customer = RandomScenarios.customer(seed).without("assessmentDate");
+                    return seed % 3 == 2
+                            ? customer.without("target").scenario() + "target: replace\n"
+                            : customer.scenario();
+                }),
+                Stream.of(RandomScenarios.kept("outputs")));
     }
 
-    /// Every third scenario asks for new hosts, which are then no condition.
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void allOutputsOfASeededScenarioAgree(long seed) throws IOException {
-        String text = RandomScenarios.small(seed) + DATE + (seed % 3 == 2 ? "target: replace\n" : "");
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("scenarios")
+    void allOutputsOfASeededScenarioAgree(String scenario) throws IOException {
+        String text = scenario + DATE;
         PrintedAdvice printed = PrintedAdvice.of(write("scenario.yaml", text));
 
         assertPrintedOutputsAgree(printed);

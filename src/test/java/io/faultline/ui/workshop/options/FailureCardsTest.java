@@ -150,7 +150,7 @@ class FailureCardsTest extends FlowFixture {
             assertThat(card.text()).containsPattern("(Group|RTO): (Files|Directory)");
         }
         if (architecture.equals("clusterWithReplica")) {
-            assertThat(goTo(browser, FlowStep.DECISION).text()).containsPattern("RTO [^(]+ \\(Files\\)");
+            assertThat(goTo(browser, FlowStep.DECISION).text()).contains("Site failure: Files: RPO");
         }
     }
 
@@ -365,5 +365,15 @@ class FailureCardsTest extends FlowFixture {
         }
         assertThat(anyRunning).as(where).isEqualTo(impact.count(Location.NOWHERE) < impact.runningVms());
         assertThat(card.diagram().contains("Quorum is lost")).as(where).isEqualTo(impact.quorum() == Quorum.LOST);
+    }
+
+    @Test
+    void aStorageFailureCanLoseAsMuchAsTheSiteFailureWithTheSameReplicas() {
+        SimulatedBrowser browser =
+                advisor(AnswerFixture.scenario(TWO_SITES.formatted("clusterWithReplica")), FlowStep.OPTIONS);
+        awaitSimulation(browser);
+
+        assertThat(select(browser, FailedPart.SITE).text()).contains("up to 8 min 51 s");
+        assertThat(select(browser, FailedPart.STORAGE).text()).contains("up to 8 min 51 s");
     }
 }

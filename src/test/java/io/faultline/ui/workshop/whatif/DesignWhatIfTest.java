@@ -156,4 +156,16 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
     private static WhatIfValues valuesOf(SimulatedBrowser browser, WhatIfTopic topic, int index) {
         return topic.question().valuesOf(state(browser).summary().designs().get(index));
     }
+
+    @Test
+    void theNoticeNamesAFrequencyThatTheAdvisorShortensForTheNewValues() {
+        SimulatedBrowser browser = advisor(scenario("""
+needs: { siteDisaster: { rpo: 15m, rto: 4h } }
+have: { hosts: 2, vmCount: 10, secondSite: yes, secondSiteHosts: 1, secondSiteCapacity: yes, azure: no,
+  betweenSites: 200Mbit/s, writes: 15MB/s }"""), FlowStep.OPTIONS);
+
+        set(browser.press("RPO"), RecoveryOptions.RPO, "6m").press(USE);
+
+        assertThat(notice(browser)).contains("6 min", "30 s");
+    }
 }

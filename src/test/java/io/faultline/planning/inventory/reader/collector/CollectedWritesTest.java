@@ -3,15 +3,14 @@ package io.faultline.planning.inventory.reader.collector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.advisor.writes.WriteSeries;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventoryJson;
 import io.faultline.planning.inventory.InventoryVm;
-import io.faultline.planning.inventory.WriteLoad;
 import io.faultline.planning.inventory.WriteSamples;
 import io.faultline.planning.inventory.reader.InventoryReader;
 import io.faultline.planning.inventory.reader.SampleFiles;
 import io.faultline.source.ProblemException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -38,11 +37,12 @@ class CollectedWritesTest {
     @Test
     void theScriptAndTheImportFindTheSameCombinedPeak() {
         // Together 4 MB/s, 14 MB/s for 10 min and 10 MB/s for 5 min. The three peaks add up to 20 MB/s.
-        WriteLoad load = WriteLoad.of(samples(read(TEXT)));
+        WriteSeries load = WriteSamples.sum(samples(read(TEXT)));
         JsonNode summary = CollectorFiles.recorded("sampled").at("/writeSummary/together");
 
-        assertThat(load).isEqualTo(new WriteLoad(Math.round(74.0 * MB / 12), 14 * MB, Duration.ofMinutes(10)));
-        assertThat(summary.path("averageBytesPerSecond").asLong()).isEqualTo(load.average());
+        assertThat(Math.round(load.average())).isEqualTo(Math.round(74.0 * MB / 12));
+        assertThat(load.peak()).isEqualTo(14 * MB);
+        assertThat(summary.path("averageBytesPerSecond").asLong()).isEqualTo(Math.round(load.average()));
         assertThat(summary.path("peakBytesPerSecond").asLong()).isEqualTo(load.peak());
         assertThat(summary.path("peakSeconds").asLong()).isEqualTo(600);
     }

@@ -1,0 +1,84 @@
+package io.faultline.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.Sweep;
+import io.faultline.audit.Customer;
+import io.faultline.audit.CustomerGenerator;
+import io.faultline.audit.DesignAudit;
+import io.faultline.cli.Ran;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Runs the independent audit on a few customers. `bench designs` audits 1,000.
+@NullMarked
+@Tag("long")
+class DesignAuditTest {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    @Test
+    void everyPassingDesignHasEnoughAndLittleMore() {
+        int customers = Sweep.of(24, 150);
+        var audit = new DesignAudit(new InProcessProduct());
+
+        LongStream.rangeClosed(1, customers).mapToObj(CustomerGenerator::draw).forEach(audit::check);
+
+        assertThat(audit.findings().violations()).isEmpty();
+        assertThat(audit.passing()).isGreaterThanOrEqualTo(customers / 2);
+        assertThat(audit.findings().applied()).hasSizeGreaterThan(30);
+    }
+
+    @Test
+    void theAuditSeesWhatTheCommandLinePrints(@TempDir Path folder) throws IOException {
+        Customer customer = LongStream.iterate(1, seed -> seed + 1)
+                .mapToObj(CustomerGenerator::draw)
+                .filter(drawn ->
+                        drawn.source() == Customer.Source.RVTOOLS && drawn.vms().size() < 12)
+                .findFirst()
+                .orElseThrow()
+                .with("assessmentDate", "2027-01-01");
+        List<String> arguments = new ArrayList<>(List.of(
+                "advise",
+                Files.writeString(folder.resolve("customer.yaml"), customer.scenario())
+                        .toString()));
+        for (Map.Entry<String, String> file : customer.inventory().entrySet()) {
+            arguments.addAll(List.of(
+                    "--inventory",
+                    Files.writeString(folder.resolve(file.getKey()), file.getValue())
+                            .toString()));
+        }
+
+        JsonNode audited = JSON.readTree(new InProcessProduct().advise(customer).toString());
+        JsonNode calculated =
+                JSON.readTree(Ran.by(arguments.toArray(String[]::new)).out());
+        arguments.add("--prove");
+        JsonNode proved = JSON.readTree(Ran.by(arguments.toArray(String[]::new)).out());
+
+        assertThat(audited.path("designs")).isNotEmpty().isEqualTo(calculated.path("designs"));
+        assertThat(audited.at("/proofs/0/blueprint").asString())
+                .isNotEmpty()
+                .isEqualTo(proved.at("/proofs/0/blueprint").asString());
+    }
+
+    @Test
+    void theAuditUsesNoCodeOfTheProduct() throws IOException {
+        try (Stream<Path> sources = Files.list(Path.of("src/test/java/io/faultline/audit"))) {
+            assertThat(sources)
+                    .isNotEmpty()
+                    .allSatisfy(
+                            source -> assertThat(source).content().doesNotContainPattern("io\\.faultline\\.(?!audit)"));
+        }
+    }
+}

@@ -1,0 +1,54 @@
+format: faultline/scenario/1
+needs: { plannedHostMaintenance: yes, siteDisaster: yes }
+have:
+  windows: 2022
+  datacenterEdition: yes
+  hosts: 3
+  hostMemory: 136GB
+  hostCores: 54
+  hostCoreReserve: 2
+  processors: ['Intel(R) Xeon(R) CPU E5-2680 v4 @ 2.40GHz']
+  newHosts: 'Westmere'
+  spareMemoryForOneHost: yes
+  vmCount: 17
+  vmMemory: 119GB
+  largestVm: 28GB
+  vmStorage: 1819GB
+  writes: 6580224B/s
+  averageWrites: 3290112B/s
+  guestBoot: 196s
+  guestClusters: no
+  secondSite: yes
+  secondSiteHosts: 2
+  secondSiteWindows: 2019
+  betweenSites: 526Mbit/s
+  roundTrip: 5ms
+  stretched: no
+  copiedDisks: no
+  sharedVolumes: 2
+  refs: no
+  capacityDriveSize: 6TB
+  capacityMedia: hdd
+  cacheDrives: 0
+  cacheDriveSize: 4TB
+  resiliency: dualParity
+  oneCluster: yes
+  witness: yes
+  witnessApart: yes
+  balancedVotes: no
+  clusterNetworks: 3
+  resiliencyPeriod: 30s
+  storageNetwork: 100Gbit/s
+  compatibilityMode: yes
+  authentication: credssp
+  rdma: yes
+  ownMigrationNetwork: yes
+  memoryWrites: 5MB/s
+  decision: 13m
+  failoverTime: 3h
+  replicationFrequency: 30s
+  recoveryPoints: 4
+  backupLink: 421Mbit/s
+  restoreRate: 554MB/s
+  restoreTime: 3h
+  restoreHosts: yes

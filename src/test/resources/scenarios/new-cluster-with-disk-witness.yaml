@@ -1,0 +1,76 @@
+format: faultline/scenario/1
+needs: { storageMoveWithoutDowntime: yes }
+have:
+  windows: 2022
+  datacenterEdition: yes
+  hosts: 2
+  hostMemory: 201GB
+  hostCores: 123
+  hostCoreReserve: 2
+  processors: ['Turin']
+  spareMemoryForOneHost: yes
+  domain: yes
+  vmCount: 21
+  vcpus: 84
+  peakCpuCores: 11
+  vmMemory: 147GB
+  largestVm: 14GB
+  vmStorage: 2625GB
+  writes: 4042752B/s
+  growthPercent: 0%
+  guestBoot: 113s
+  machinesApart: no
+  guestClusters: no
+  secondSite: yes
+  secondSiteHosts: 1
+  secondSiteHostMemory: 206GB
+  secondSiteStorage: 5439GB
+  secondSiteCapacity: yes
+  secondSiteWindows: 2022
+  betweenSites: 16Mbit/s
+  roundTrip: 1ms
+  stretched: yes
+  copiedDisks: yes
+  azure: yes
+  toAzure: 323Mbit/s
+  sharedStorage: yes
+  sharedVolumes: 1
+  refs: no
+  secondVolume: yes
+  localDrives: yes
+  decimalDriveSizes: yes
+  capacityDrives: 9
+  capacityDriveSize: 5TB
+  capacityMedia: ssd
+  cacheDrives: 2
+  cacheDriveSize: 4TB
+  usableCapacity: 4431GB
+  oneCluster: yes
+  witness: yes
+  witnessKind: disk
+  witnessApart: yes
+  balancedVotes: yes
+  clusterNetworks: 1
+  resiliencyPeriod: 0s
+  storageNetwork: 10Gbit/s
+  compatibilityMode: yes
+  authentication: credssp
+  performanceOption: compression
+  rdma: yes
+  ownMigrationNetwork: yes
+  drainWindow: 19m
+  memoryWrites: 900MB/s
+  decision: 4m
+  failoverTime: 18h
+  replicationFrequency: 30s
+  recoveryPoints: 0
+  backupInterval: 23h
+  restoreRate: 383MB/s
+  restoreTime: 24h
+  restoreHosts: yes
+  buy: nothing
+  siteLinkNotification: yes
+workloads:
+  - { name: Workload 1, kind: desktops, vms: 5, memory: 36GB, writes: 1010688B/s, applicationReplication: yes, needs: { siteDisaster: { rpo: 3600s, rto: 420s }, noExternalSan: yes } }
+  - { name: Workload 2, kind: other, vms: 5, memory: 36GB, writes: 1010688B/s, applicationReplication: no, needs: { noExternalSan: yes } }
+  - { name: Workload 3, kind: web, vms: 5, memory: 36GB, writes: 1010688B/s, applicationReplication: yes }

@@ -1,0 +1,72 @@
+format: faultline/scenario/1
+needs: { unplannedHostFailure: { rto: 172800s } }
+have:
+  windows: 2022
+  datacenterEdition: no
+  hosts: 1
+  hostMemory: 678GB
+  hostCores: 28
+  hostCoreReserve: 2
+  processors: ['Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz']
+  spareMemoryForOneHost: yes
+  domain: no
+  vmCount: 33
+  vmMemory: 330GB
+  largestVm: 40GB
+  vmStorage: 3300GB
+  writes: 11083776B/s
+  growthPercent: 20%
+  guestBoot: 62s
+  machinesApart: yes
+  guestClusters: yes
+  secondSite: no
+  secondSiteHosts: 1
+  secondSiteHostMemory: 444GB
+  secondSiteStorage: 8976GB
+  secondSiteCapacity: no
+  secondSiteWindows: 2022
+  betweenSites: 17734Mbit/s
+  roundTrip: 150ms
+  stretched: no
+  copiedDisks: no
+  azure: yes
+  toAzure: 119Mbit/s
+  sharedStorage: yes
+  sharedVolumes: 1
+  refs: no
+  secondVolume: no
+  localDrives: yes
+  decimalDriveSizes: no
+  capacityDrives: 12
+  capacityDriveSize: 4TB
+  capacityMedia: hdd
+  cacheDrives: 0
+  cacheDriveSize: 2TB
+  oneCluster: yes
+  witness: yes
+  witnessKind: cloud
+  witnessApart: yes
+  balancedVotes: yes
+  clusterNetworks: 3
+  resiliencyPeriod: 0s
+  storageNetwork: 25Gbit/s
+  compatibilityMode: yes
+  authentication: kerberos
+  performanceOption: tcpip
+  rdma: yes
+  ownMigrationNetwork: yes
+  drainWindow: 186m
+  memoryWrites: 400MB/s
+  decision: 3m
+  failoverTime: 3h
+  replicationFrequency: 30s
+  recoveryPoints: 72
+  initialReplicationWindow: 16d
+  replicasSeeded: yes
+  backupInterval: 1h
+  backupLink: 753Mbit/s
+  restoreRate: 725MB/s
+  restoreTime: 2h
+  restoreHosts: no
+workloads:
+  - { name: Workload 1, kind: guestCluster, vms: 8, memory: 82GB, writes: 2770944B/s, applicationReplication: no, needs: { plannedHostMaintenance: yes } }

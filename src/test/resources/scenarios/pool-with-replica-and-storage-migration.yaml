@@ -1,0 +1,73 @@
+format: faultline/scenario/1
+needs: { plannedHostMaintenance: yes, noExternalSan: yes, plannedSiteMove: { rto: 300s } }
+have:
+  windows: 2022
+  datacenterEdition: yes
+  hosts: 6
+  hostMemory: 76GB
+  hostCores: 37
+  hostCoreReserve: 2
+  processors: ['Westmere', 'Intel(R) Xeon(R) W-2295 CPU @ 3.00GHz']
+  spareMemoryForOneHost: yes
+  domain: yes
+  vmCount: 114
+  vmMemory: 228GB
+  largestVm: 8GB
+  vmStorage: 6612GB
+  largestDisk: 441GB
+  writes: 11206656B/s
+  peakDuration: 20m
+  guestBoot: 183s
+  machinesApart: no
+  guestClusters: no
+  secondSite: yes
+  secondSiteHosts: 2
+  secondSiteHostMemory: 174GB
+  secondSiteHostCores: 42
+  secondSiteStorage: 54264GB
+  secondSiteCapacity: yes
+  secondSiteWindows: 2022
+  betweenSites: 896Mbit/s
+  roundTrip: 150ms
+  stretched: no
+  copiedDisks: no
+  azure: yes
+  toAzure: 179Mbit/s
+  sharedStorage: yes
+  sharedVolumes: 2
+  refs: no
+  secondVolume: yes
+  localDrives: yes
+  capacityDrives: 12
+  capacityDriveSize: 7TB
+  capacityMedia: hdd
+  cacheDrives: 0
+  cacheDriveSize: 1TB
+  oneCluster: yes
+  witness: no
+  witnessKind: fileShare
+  witnessApart: yes
+  balancedVotes: no
+  clusterNetworks: 2
+  resiliencyPeriod: 0s
+  storageNetwork: 25Gbit/s
+  compatibilityMode: yes
+  authentication: credssp
+  performanceOption: compression
+  rdma: yes
+  ownMigrationNetwork: yes
+  drainWindow: 229m
+  memoryWrites: 400MB/s
+  decision: 18m
+  failoverTime: 22h
+  replicationFrequency: 5m
+  recoveryPoints: 4
+  initialReplicationWindow: 8d
+  backupInterval: 12h
+  backupLink: 89Mbit/s
+  restoreRate: 487MB/s
+  restoreTime: 12h
+  restoreHosts: yes
+workloads:
+  - { name: Workload 1, kind: web, memory: 57GB, applicationReplication: yes, needs: { storageMoveWithoutDowntime: yes } }
+  - { name: Workload 2, kind: domainController, vms: 28, writes: 2801664B/s, applicationReplication: yes, needs: { plannedHostMaintenance: yes, plannedSiteMove: { rpo: 0s } } }

@@ -1,0 +1,68 @@
+format: faultline/scenario/1
+needs: { plannedHostMaintenance: yes, unplannedHostFailure: { rto: 300s }, siteDisaster: yes }
+have:
+  windows: 2022
+  datacenterEdition: no
+  hosts: 7
+  hostMemory: 381GB
+  hostCores: 81
+  processors: ['Sapphire Rapids']
+  newHosts: 'Turin'
+  spareMemoryForOneHost: no
+  domain: yes
+  vmCount: 85
+  vmMemory: 680GB
+  largestVm: 64GB
+  vmStorage: 7565GB
+  writes: 9400320B/s
+  averageWrites: 3133440B/s
+  guestBoot: 84s
+  machinesApart: no
+  guestClusters: no
+  secondSite: yes
+  secondSiteHosts: 1
+  secondSiteHostMemory: 2087GB
+  secondSiteStorage: 43605GB
+  secondSiteCapacity: yes
+  secondSiteWindows: 2022
+  betweenSites: 150Mbit/s
+  roundTrip: 150ms
+  stretched: yes
+  copiedDisks: no
+  azure: yes
+  toAzure: 150Mbit/s
+  sharedStorage: no
+  sharedVolumes: 2
+  refs: yes
+  secondVolume: yes
+  localDrives: yes
+  capacityDrives: 11
+  capacityDriveSize: 1TB
+  capacityMedia: hdd
+  cacheDrives: 0
+  cacheDriveSize: 6TB
+  oneCluster: yes
+  witness: yes
+  witnessKind: cloud
+  witnessApart: yes
+  balancedVotes: yes
+  clusterNetworks: 1
+  resiliencyPeriod: 30s
+  storageNetwork: 10Gbit/s
+  compatibilityMode: yes
+  authentication: kerberos
+  performanceOption: smb
+  rdma: no
+  ownMigrationNetwork: yes
+  memoryWrites: 120MB/s
+  decision: 26m
+  failoverTime: 19h
+  replicationFrequency: 15m
+  recoveryPoints: 0
+  replicasSeeded: yes
+  backupInterval: 20h
+  restoreTime: 20h
+  restoreHosts: yes
+  siteLinkInterval: 30m
+workloads:
+  - { name: Workload 1, kind: web, vms: 21, writes: 2350080B/s, applicationReplication: yes, needs: { siteDisaster: { rpo: 3600s, rto: 60s }, storageMoveWithoutDowntime: yes, plannedSiteMove: { rpo: 45s, rto: 60s } } }
