@@ -125,7 +125,8 @@ final class ActualVms implements VmFigures {
         long[] listed = figures(group, ActualVm::memoryBytes);
         long[] sizes =
                 Shares.scaled(listed, Math.min(Arrays.stream(listed).sum(), memory[group].amount()), MEMORY_UNIT);
-        long[] diskSizes = disks[group].isExact()
+        // Today's volumes are sized for the disks that the inventory gives.
+        long[] diskSizes = disks[group].isExact() && !current
                 ? Shares.scaled(figures(group, ActualVm::diskBytes), disks[group].amount(), 1)
                 : figures(group, ActualVm::diskBytes);
         long[] rates = Shares.scaled(figures(group, ActualVm::writeBytesPerSecond), writes[group].amount(), 1);

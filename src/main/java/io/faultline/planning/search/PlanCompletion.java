@@ -11,6 +11,7 @@ import io.faultline.planning.assessment.check.NewSiteHosts;
 import io.faultline.planning.assessment.check.Remedies;
 import io.faultline.planning.assessment.check.ReplicationLink;
 import io.faultline.planning.assessment.check.Requirement;
+import io.faultline.planning.design.InputBounds;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
@@ -84,11 +85,15 @@ final class PlanCompletion {
                 .map(plan::withReplaced);
     }
 
-    /// The hosts of a new site are sized with headroom from the start.
+    /// Returns whether a change adds hosts to owned ones that run VMs, beyond the spares. The hosts of a new site are
+    /// sized with headroom from the start.
     private static boolean extendsByHosts(Change change, DesignPlan plan) {
+        long owned = InputBounds.of(plan.design().values().given(), ScenarioField.HOSTS)
+                .least();
         return change.topic().equals(ScenarioField.HOSTS.key())
-                || (change.topic().equals(ScenarioField.SECOND_SITE_HOSTS.key())
-                        && !new NewSiteHosts(plan.context()).areProvided());
+                ? owned > plan.context().spareHosts()
+                : change.topic().equals(ScenarioField.SECOND_SITE_HOSTS.key())
+                        && !new NewSiteHosts(plan.context()).areProvided();
     }
 
     /// Hosts that are added before an upgrade are ordered with the upgraded memory.

@@ -32,7 +32,8 @@ class CurrentStatePropertiesTest {
                     .map(RequirementVerdict::workload)
                     .toList();
 
-            assertThat(current.assessed().count(VerdictState.MET_IF)).isZero();
+            assertThat(current.assessed().requirements())
+                    .allMatch(verdict -> verdict.conditions().isEmpty());
             assertThat(SizingFigures.of(current.environment(), new Assessor(Advisor.shipped())))
                     .isNotEmpty();
             assertThat(sweep.run(sweep.failures().getFirst()).interrupted())

@@ -31,7 +31,7 @@ class DesignPropertiesTest {
             properties.check(seed, RandomScenarios.small(seed));
         }
         // Few customers state the rare keys and needs.
-        for (long seed = SCENARIOS + 1; seed < 1_000; seed++) {
+        for (long seed = SCENARIOS + 1L; seed < 1_000; seed++) {
             Scenario drawn = Scenario.of("random.yaml", RandomScenarios.small(seed));
             if (ScenarioField.all().stream()
                             .anyMatch(field -> drawn.have().has(field)

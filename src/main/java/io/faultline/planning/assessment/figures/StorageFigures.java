@@ -159,12 +159,7 @@ final class StorageFigures {
                 : disks + new StorageDemand(context.design).recoveryPointBytes(ReplicaTarget.SECONDARY_SITE);
         long stated = context.stated(SECOND_SITE_STORAGE);
         long available = stated > 0 || required == 0 ? stated : orderedBytes(required);
-        // A planned volume can be made smaller, but an existing one is copied as it is.
-        long volumes = copiesVolumes() && context.design.groups().stream().allMatch(stored)
-                ? context.design.volumes().stream()
-                        .mapToLong(DesignVolume::existingBytes)
-                        .sum()
-                : 0;
+        long volumes = copiesVolumes() && context.design.groups().stream().allMatch(stored) ? fixedVolumeBytes() : 0;
         return new SecondSiteStorage(
                 available,
                 required == 0 ? 0 : Math.max(required, volumes),
@@ -172,6 +167,18 @@ final class StorageFigures {
                 context.design.total(GroupWorkload::disks, stored).estimated() ? required : 0,
                 disks == 0 ? context.grown(context.design.leastDiskBytes(stored)) : 0,
                 PlanningValues.ratio(context.grown(context.planning.diskBytes(stored)), stated));
+    }
+
+    /// Returns the size of the volumes that must fit as they are. Planned ones can be made smaller to suit owned
+    /// storage.
+    private long fixedVolumeBytes() {
+        boolean ordered = context.values.isProposed(SECOND_SITE_STORAGE)
+                && !context.values.given().has(SECOND_SITE_STORAGE);
+        return ordered
+                ? new StorageDemand(context.design).sharedBytes()
+                : context.design.volumes().stream()
+                        .mapToLong(DesignVolume::existingBytes)
+                        .sum();
     }
 
     /// Returns the capacity, before rounding, that the bill orders for a new site or its first hosts.

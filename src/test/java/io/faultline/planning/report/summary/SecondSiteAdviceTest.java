@@ -40,7 +40,7 @@ class SecondSiteAdviceTest {
                 .containsExactly("6 TB more usable, local RAID, in DR02");
         assertThat(bill(MAIL))
                 .filteredOn(line -> line.contains("RAID"))
-                .containsExactly("2 TB more usable, local RAID, in DR02", "3 TB usable, local RAID, in DR03");
+                .containsExactly("5 TB more usable, local RAID, in DR02", "3 TB usable, local RAID, in DR03");
         assertThat(conditions(MAIL)).contains("assume that each existing host has 5 TiB today");
     }
 
