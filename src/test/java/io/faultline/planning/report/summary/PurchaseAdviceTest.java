@@ -79,10 +79,10 @@ class PurchaseAdviceTest {
                         imported(OLD, 4, 8, 12, settled),
                         imported("Intel Xeon Gold 6434", 4, 20, 12, settled + "policy: {vcpusPerCore: 4}")))
                 .allSatisfy(summary -> assertThat(summary.designs().getFirst().conditions())
-                        .filteredOn(condition -> condition.kind() != DesignCondition.Kind.INTERIM)
                         .extracting(DesignCondition::text)
                         .containsExactly(
                                 "Convert the VMs from VMware.",
+                                "Convert a few hosts at a time.",
                                 "Confirm that the existing storage offers iSCSI, Fibre Channel or SMB 3."));
     }
 
