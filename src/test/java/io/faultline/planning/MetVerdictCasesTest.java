@@ -133,6 +133,19 @@ class MetVerdictCasesTest {
     }
 
     @Test
+    void aRecoveryHostThatIsAddedForItsCoresReducesTheMemoryOfEach() throws IOException {
+        assertThat(summary("""
+                needs: { siteDisaster: { rpo: 1h, rto: 2h } }
+                have: { domain: yes, hosts: 2, hostCores: 16, hostMemory: 192GB, processors: [Ice Lake], sharedStorage: no,
+                  vmCount: 12, vcpus: 44, vmMemory: 150GB, vmStorage: 2TB, writes: 2MB/s, secondSite: yes,
+                  secondSiteCapacity: no, betweenSites: 100Mbit/s, azure: no }
+                policy: { vcpusPerCore: 3 }
+                workloads:
+                  - { name: Mail, kind: exchange, applicationReplication: no, vms: 2, vcpus: 16 }
+                """)).containsPattern("Second site: 2 hosts \\([^)]*\\)[^)]*128 GB of memory");
+    }
+
+    @Test
     void aSiteThatDoesNotExistIsACondition() throws IOException {
         assertThat(summary("""
                 needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 1h, rto: 4h } }

@@ -61,18 +61,19 @@ public record NewSiteHosts(CheckContext context) {
 
     /// Returns the fewest and then the smallest hosts that hold the totals with headroom. The rules may ask for more.
     public Change smallest() {
-        long required = (long) Math.ceil(
-                (double) context.grown(context.design.memory(this::isRecovered).amount())
-                        * 100
-                        / (100 - context.policy().newHardwareHeadroomPercent()));
         int hosts = context.topology.stretched() || context.values.isStated(SECOND_SITE_HOSTS)
                 ? context.topology.secondaryHosts()
                 : Math.clamp(
-                        Math.max(Math.ceilDiv(required, Math.max(1, mostMemory() - reserve())), hostsForLoad()),
+                        Math.max(Math.ceilDiv(neededMemory(), Math.max(1, mostMemory() - reserve())), hostsForLoad()),
                         fewest(),
                         context.limit(ProductLimit.CLUSTER_NODES));
-        long each = Math.max(largestVm(), Math.ceilDiv(required, hosts)) + reserve();
-        return provide(hosts, Math.min(mostMemory(), OrderableSizes.hostMemoryFor(each)));
+        return provide(hosts, memoryOfEach(hosts));
+    }
+
+    /// Returns the fewest bytes per host with which a number of hosts holds the totals with headroom.
+    public long memoryOfEach(int hosts) {
+        long each = Math.max(largestVm(), Math.ceilDiv(neededMemory(), hosts)) + reserve();
+        return Math.min(mostMemory(), OrderableSizes.hostMemoryFor(each));
     }
 
     /// Returns the fewest hosts. Storage Replica copies from a cluster only to another cluster.
@@ -111,6 +112,13 @@ public record NewSiteHosts(CheckContext context) {
                 ? context.planning.hostCores(false)
                 : Math.max(1, cores() - context.values.count(HOST_CORE_RESERVE));
         return Math.max(forVms, (long) Math.ceil(neededCores() / each));
+    }
+
+    private long neededMemory() {
+        return (long) Math.ceil(
+                (double) context.grown(context.design.memory(this::isRecovered).amount())
+                        * 100
+                        / (100 - context.policy().newHardwareHeadroomPercent()));
     }
 
     private double neededCores() {
