@@ -8,12 +8,14 @@ import io.faultline.Sweep;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.format.ScenarioText;
+import io.faultline.audit.CustomerGenerator;
 import io.faultline.planning.assessment.purchase.Purchases;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.simulation.RandomScenarios;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Draws ordinary customers, two thirds of them without hosts.
+/// Varies the targets and sites of generated workloads, two thirds of them without hosts.
 @Tag("long")
 class ArchitecturePropertiesTest {
     private static final List<String> RPOS = List.of("0s", "1m", "15m", "4h", "24h");
@@ -36,7 +38,7 @@ class ArchitecturePropertiesTest {
     @MethodSource("seeds")
     void aLooserTargetNeverGetsAMoreComplexArchitecture(long seed) {
         var random = new SplittableRandom(seed);
-        String have = environment(random);
+        String have = environment(seed, random);
         int[] targets = {0, 0, 0, 0};
         int previous = Integer.MAX_VALUE;
         int met = 0;
@@ -58,7 +60,7 @@ class ArchitecturePropertiesTest {
     @MethodSource("seeds")
     void aProposalEnteredAsOwnedHardwareIsMetWithNothingToBuy(long seed) {
         var random = new SplittableRandom(seed);
-        String have = environment(random);
+        String have = environment(seed, random);
         int[] targets = {
             random.nextInt(5),
             random.nextInt(6),
@@ -128,18 +130,14 @@ class ArchitecturePropertiesTest {
         return values.get(Math.min(index, values.size() - 1));
     }
 
-    private static String environment(SplittableRandom random) {
-        int vms = random.nextBoolean() ? random.nextInt(3, 13) : random.nextInt(13, 200);
+    private static String environment(long seed, SplittableRandom random) {
+        int vms = CustomerGenerator.draw(seed).vms().size();
         boolean san = random.nextBoolean();
         boolean secondSite = random.nextBoolean();
         String have =
-                "domain: yes, vmCount: %s, vcpus: %s, vmMemory: %sGB, vmStorage: %sGB, writes: %sKB/s, sharedStorage: %s, azure: %s, toAzure: 1Gbit/s, restoreHosts: %s, secondSite: %s"
+                "domain: yes, %s, sharedStorage: %s, azure: %s, toAzure: 1Gbit/s, restoreHosts: %s, secondSite: %s"
                         .formatted(
-                                vms,
-                                vms * random.nextInt(2, 5),
-                                vms * random.nextInt(6, 20),
-                                vms * random.nextInt(100, 400),
-                                vms * 300,
+                                RandomScenarios.workload(seed),
                                 san,
                                 random.nextBoolean(),
                                 random.nextBoolean(),

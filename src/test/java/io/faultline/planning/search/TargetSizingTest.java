@@ -14,6 +14,7 @@ import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.format.ScenarioText;
+import io.faultline.audit.CustomerGenerator;
 import io.faultline.fabric.CpuVendor;
 import io.faultline.planning.assessment.purchase.Purchases;
 import io.faultline.planning.result.Assessment;
@@ -23,6 +24,7 @@ import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.hardware.HostConfiguration;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.simulation.RandomScenarios;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -179,17 +181,11 @@ class TargetSizingTest {
     @MethodSource("seeds")
     void eachConfigurationPassesAndFailsWithOneHostFewer(long seed) {
         var random = new SplittableRandom(seed);
-        int vms = random.nextInt(6, 80);
+        int vms = CustomerGenerator.draw(seed).vms().size();
         Scenario scenario = scenario(
                 seed % 4 == 0 ? SITE : NEEDS,
-                "vmCount: %s, vcpus: %s, vmMemory: %sGB, vmStorage: %sTB, growthPercent: %s, writes: 5MB/s, azure: no, sharedStorage: %s"
-                        .formatted(
-                                vms,
-                                vms * random.nextInt(1, 9),
-                                vms * random.nextInt(4, 64),
-                                random.nextInt(1, 60),
-                                random.nextInt(30),
-                                random.nextBoolean()),
+                "%s, growthPercent: %s, azure: no, sharedStorage: %s"
+                        .formatted(RandomScenarios.workload(seed), random.nextInt(30), random.nextBoolean()),
                 "target: replace\npolicy: { spareHosts: %s, headroomPercent: %s }"
                         .formatted(random.nextInt(1, 3), random.nextInt(25)));
 

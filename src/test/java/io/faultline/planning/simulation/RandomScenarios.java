@@ -41,4 +41,16 @@ public final class RandomScenarios {
             throw new UncheckedIOException(missing);
         }
     }
+
+    /// Returns the VMs of a customer as the entries of `have`, for a test that varies everything else itself.
+    public static String workload(long seed) {
+        Customer drawn = CustomerGenerator.draw(seed);
+        return "vmCount: %s, vcpus: %s, vmMemory: %sMB, vmStorage: %sGB, writes: %sKB/s"
+                .formatted(
+                        drawn.vms().size(),
+                        drawn.vms().stream().mapToLong(Customer.Vm::vcpus).sum(),
+                        drawn.vms().stream().mapToLong(Customer.Vm::memoryMb).sum(),
+                        drawn.vms().stream().mapToLong(Customer.Vm::diskGb).sum(),
+                        drawn.vms().stream().mapToLong(Customer.Vm::averageKb).sum());
+    }
 }
