@@ -3,19 +3,16 @@ package io.faultline.planning.design;
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.ActualLayout;
 import io.faultline.advisor.Technology;
-import io.faultline.fabric.vm.VmSpec;
+import io.faultline.planning.design.host.HostOccupancy;
 import io.faultline.planning.design.workload.Growth;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -100,10 +97,10 @@ public final class VmPlacement {
     /// failed together with the fullest others, and with the largest others.
     public static long unplacedAfterHostLoss(
             InfrastructureDesign design, int hostsDown, Predicate<DesignVm> moved, long reserveBytes) {
-        Occupancy occupancy = new Occupancy(design);
+        HostOccupancy occupancy = occupancyOf(design);
         List<Integer> fullestFirst = design.hostIndexes(DesignHost::runsProduction).stream()
-                .sorted(Comparator.comparingLong(
-                        host -> occupancy.free[host] - design.hosts().get(host).memoryBytes()))
+                .sorted(Comparator.comparingLong(host ->
+                        occupancy.freeBytes(host) - design.hosts().get(host).memoryBytes()))
                 .toList();
         List<Integer> largestFirst = fullestFirst.stream()
                 .sorted(Comparator.comparingLong(
@@ -124,7 +121,7 @@ public final class VmPlacement {
 
     /// Returns how many VMs of a stretch cluster fit on no node of the site that remains.
     public static long unplacedAfterSiteLoss(InfrastructureDesign design, boolean primaryLost, long reserveBytes) {
-        return new Occupancy(design)
+        return occupancyOf(design)
                 .unplaced(design.hostIndexes(host -> host.primarySite() == primaryLost), _ -> true, reserveBytes);
     }
 
@@ -160,7 +157,7 @@ public final class VmPlacement {
     /// Returns the most VMs that one host starts after a site failure. A second application instance already runs.
     public static int mostStartsAfterSiteLoss(InfrastructureDesign design) {
         if (design.topology().stretched()) {
-            Occupancy occupancy = new Occupancy(design);
+            HostOccupancy occupancy = occupancyOf(design);
             return Stream.of(true, false)
                     .mapToInt(primary ->
                             occupancy.mostStarts(design.hostIndexes(host -> host.primarySite() == primary), _ -> true))
@@ -178,17 +175,17 @@ public final class VmPlacement {
 
     /// Returns the most VMs that one host starts after the failure of one of the hosts with the most VMs.
     public static int mostStartsAfterHostLoss(InfrastructureDesign design) {
-        Occupancy occupancy = new Occupancy(design);
+        HostOccupancy occupancy = occupancyOf(design);
         Predicate<DesignVm> restarted = vm -> design.topology().clustered()
                 || design.group(vm).replicaTarget() == ReplicaTarget.LOCAL_HOST
                 || design.group(vm).usesBackup();
         Set<List<Long>> tried = new HashSet<>();
         int most = 0;
         for (int host : occupancy.mostVmsFirst()) {
-            int count = occupancy.residents.get(host).size();
+            int count = occupancy.vmCount(host);
             if (count > most
                     && tried.size() < MOST_RESTARTS
-                    && tried.add(List.of((long) count, occupancy.free[host] >> 30))) {
+                    && tried.add(List.of((long) count, occupancy.freeBytes(host) >> 30))) {
                 most = Math.max(most, occupancy.mostStarts(List.of(host), restarted));
             }
         }
@@ -253,7 +250,7 @@ public final class VmPlacement {
 
     /// VMs move freely between production hosts, so each gets the count of the fullest. A replica has one host.
     static List<Integer> vmsAfterFailure(InfrastructureDesign design, int hostsDown) {
-        Occupancy occupancy = new Occupancy(design);
+        HostOccupancy occupancy = occupancyOf(design);
         List<Integer> fullestFirst = occupancy.mostVmsFirst();
         Stream<List<Integer>> losses = design.topology().stretched()
                 ? Stream.of(true, false).map(primary -> design.hostIndexes(host -> host.primarySite() == primary))
@@ -264,8 +261,7 @@ public final class VmPlacement {
                                 .limit(hostsDown)
                                 .toList());
         int production = losses.mapToInt(lost -> {
-                    int[] running =
-                            occupancy.residents.stream().mapToInt(List::size).toArray();
+                    int[] running = occupancy.vmCounts();
                     occupancy.evacuate(lost, _ -> true, 0, Map.of(), (_, host) -> running[host]++);
                     int evenShare = Math.ceilDiv(design.vms().size(), Math.max(1, fullestFirst.size() - lost.size()));
                     return Arrays.stream(running).reduce(evenShare, Math::max);
@@ -289,7 +285,7 @@ public final class VmPlacement {
 
     private static Map<DesignVm, Integer> alternateHosts(
             InfrastructureDesign design, Predicate<DesignVm> moved, Map<DesignVm, Integer> excluded) {
-        Occupancy occupancy = new Occupancy(design);
+        HostOccupancy occupancy = occupancyOf(design);
         Map<DesignVm, Integer> placed = new LinkedHashMap<>();
         for (int host : design.hostIndexes(DesignHost::runsProduction)) {
             occupancy.evacuate(List.of(host), moved, 0, excluded, placed::put);
@@ -297,144 +293,8 @@ public final class VmPlacement {
         return placed;
     }
 
-    /// The VMs and the free memory of each host.
-    private static final class Occupancy {
-
-        private final long[] free;
-        private final List<DesignVm> separated = new ArrayList<>();
-        private final List<List<DesignVm>> residents = new ArrayList<>();
-        private final List<Integer> production;
-
-        /// The only host on which each VM can restart, where that is the host of its replica.
-        private final Map<DesignVm, Integer> pinned;
-
-        Occupancy(InfrastructureDesign design) {
-            free = memoryOf(design.hosts(), design.layout());
-            production = design.hostIndexes(DesignHost::runsProduction);
-            pinned = design.isCurrent() ? ExistingReplicas.hosts(design, true) : Map.of();
-            design.hosts().forEach(_ -> residents.add(new ArrayList<>()));
-            for (DesignVm vm : design.vms()) {
-                free[vm.host()] -= vm.memoryBytes();
-                residents.get(vm.host()).add(vm);
-                if (!vm.settings().antiAffinityClasses().isEmpty()) {
-                    separated.add(vm);
-                }
-            }
-        }
-
-        List<Integer> mostVmsFirst() {
-            return production.stream()
-                    .sorted(Comparator.comparingInt(host -> -residents.get(host).size()))
-                    .toList();
-        }
-
-        /// VMs that fit nowhere count as if they were spread evenly.
-        int mostStarts(List<Integer> lost, Predicate<DesignVm> moved) {
-            int[] starts = new int[free.length];
-            long unplaced = evacuate(lost, moved, 0, Map.of(), (_, host) -> starts[host]++);
-            long even =
-                    Math.ceilDiv(Arrays.stream(starts).sum() + unplaced, Math.max(1, production.size() - lost.size()));
-            return Arrays.stream(starts).reduce((int) even, Math::max);
-        }
-
-        private static void mark(Map<String, BitSet> classHosts, DesignVm vm, int host) {
-            vm.settings()
-                    .antiAffinityClasses()
-                    .forEach(name ->
-                            classHosts.computeIfAbsent(name, _ -> new BitSet()).set(host));
-        }
-
-        /// The cluster itself does not keep the reserve, and so may place the VMs differently: both ways must work.
-        long unplaced(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) {
-            OptionalLong counted = pinned.isEmpty() ? unplacedAsGroup(lost, moved, reserveBytes) : OptionalLong.empty();
-            if (counted.isPresent()) {
-                return counted.getAsLong();
-            }
-            return Math.max(
-                    evacuate(lost, moved, reserveBytes, Map.of(), (_, _) -> {}),
-                    evacuate(lost, moved, 0, Map.of(), (_, _) -> {}));
-        }
-
-        /// Counts without placing each VM. The order does not matter if the VMs are equal, or if they fit even when
-        /// each
-        /// host wastes as much memory as the largest one has.
-        private OptionalLong unplacedAsGroup(List<Integer> lost, Predicate<DesignVm> moved, long reserveBytes) {
-            var sizes = new LongSummaryStatistics();
-            for (int host : lost) {
-                for (DesignVm vm : residents.get(host)) {
-                    if (moved.test(vm)) {
-                        sizes.accept(vm.restartBytes());
-                    }
-                }
-            }
-            if (sizes.getCount() == 0 || sizes.getMin() == 0) {
-                return OptionalLong.empty();
-            }
-            long slots = 0;
-            long certainBytes = 0;
-            for (int host : production) {
-                long usable = lost.contains(host) ? 0 : Math.max(0, free[host] - reserveBytes);
-                slots += usable / sizes.getMax();
-                certainBytes += Math.max(0, usable - sizes.getMax());
-            }
-            if (slots >= sizes.getCount() || certainBytes >= sizes.getSum()) {
-                return OptionalLong.of(0);
-            }
-            return sizes.getMin() == sizes.getMax() ? OptionalLong.of(sizes.getCount() - slots) : OptionalLong.empty();
-        }
-
-        /// Places VMs as a failover cluster does: by priority, on the node with the fewest roles that has enough
-        /// memory, and away from their anti-affinity classes if possible.
-        ///
-        /// @return how many fit nowhere
-        long evacuate(
-                List<Integer> lost,
-                Predicate<DesignVm> moved,
-                long reserveBytes,
-                Map<DesignVm, Integer> excluded,
-                BiConsumer<DesignVm, Integer> placed) {
-            int[] survivors = production.stream()
-                    .filter(host -> !lost.contains(host))
-                    .mapToInt(Integer::intValue)
-                    .toArray();
-            long[] left = free.clone();
-            int[] roles = residents.stream().mapToInt(List::size).toArray();
-            Map<String, BitSet> classHosts = new HashMap<>();
-            separated.forEach(vm -> mark(classHosts, vm, vm.host()));
-            long unplaced = 0;
-            for (DesignVm vm : lost.stream()
-                    .flatMap(host -> residents.get(host).stream())
-                    .filter(moved)
-                    .sorted(Comparator.comparingInt(
-                            one -> -one.settings().priority().orElse(VmSpec.MEDIUM)))
-                    .toList()) {
-                int best = -1;
-                int barred = excluded.isEmpty() ? -1 : excluded.getOrDefault(vm, -1);
-                int only = pinned.isEmpty() ? -1 : pinned.getOrDefault(vm, -1);
-                BitSet avoided = new BitSet(0);
-                vm.settings().antiAffinityClasses().forEach(name -> avoided.or(classHosts.getOrDefault(name, avoided)));
-                for (int host : survivors) {
-                    boolean better = best < 0
-                            || roles[host] < roles[best]
-                            || (roles[host] == roles[best] && left[host] > left[best]);
-                    if (best >= 0 && avoided.get(host) != avoided.get(best)) {
-                        better = avoided.get(best);
-                    }
-                    boolean allowed = host != barred && (only < 0 || host == only);
-                    if (better && allowed && left[host] - reserveBytes >= vm.restartBytes()) {
-                        best = host;
-                    }
-                }
-                if (best < 0) {
-                    unplaced++;
-                } else {
-                    left[best] -= vm.restartBytes();
-                    mark(classHosts, vm, best);
-                    roles[best]++;
-                    placed.accept(vm, best);
-                }
-            }
-            return unplaced;
-        }
+    private static HostOccupancy occupancyOf(InfrastructureDesign design) {
+        return new HostOccupancy(
+                design, freeMemory(design), design.isCurrent() ? ExistingReplicas.hosts(design, true) : Map.of());
     }
 }

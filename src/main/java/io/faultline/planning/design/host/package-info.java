@@ -1,4 +1,4 @@
-/// The names and the processors that the hosts of a design get. Only `design` uses them.
+/// The names, processors and occupancy of the hosts of a design. Only `design` uses them.
 @NullMarked
 package io.faultline.planning.design.host;
 
