@@ -3,7 +3,6 @@ package io.faultline.advisor.writes;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -11,10 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /// What some VMs wrote together in consecutive intervals. The measured period is taken to repeat. Thread-safe.
 public final class WriteSeries {
-    /// A replay tries so many starts of the replication cycle, at least this many seconds apart.
-    private static final int MOST_STARTS = 10;
-
-    private static final int SHORTEST_SHIFT = 10;
     private static final int MOST_REPLAYS = 1_000;
 
     /// The worst moments of replicating the series over a link.
@@ -118,23 +113,9 @@ public final class WriteSeries {
         if (replays.size() > MOST_REPLAYS) {
             replays.clear();
         }
-        return replays.computeIfAbsent(new Link(linkBytesPerSecond, frequency), link -> {
-            int starts = Math.clamp(frequency.toSeconds() / SHORTEST_SHIFT, 1, MOST_STARTS);
-            return IntStream.range(0, starts)
-                    .mapToObj(start -> replay(link, (double) frequency.toSeconds() * start / starts))
-                    .max(Comparator.comparingDouble(Replay::ageSeconds))
-                    .orElseThrow();
-        });
-    }
-
-    private Replay replay(Link link, double start) {
-        double[] worst = new double[2];
-        send(link.bytesPerSecond(), link.frequency(), start, (opened, _, arrival, _) -> {
-            worst[0] = Math.max(worst[0], arrival - opened);
-            worst[1] = Math.max(worst[1], bytes(opened, arrival));
-            return opened < 2 * seconds();
-        });
-        return new Replay(worst[0], worst[1], start);
+        return replays.computeIfAbsent(
+                new Link(linkBytesPerSecond, frequency),
+                link -> new ReplaySearch(this, link.bytesPerSecond(), link.frequency()).worst());
     }
 
     /// Sends the series in logs, from the start of a cycle on.
@@ -147,7 +128,7 @@ public final class WriteSeries {
                 receiver);
     }
 
-    private double seconds() {
+    double seconds() {
         return rates.length * intervalSeconds;
     }
 
