@@ -226,14 +226,17 @@ public final class DecisionReport {
                         ? "The simulation is repeatable: the failures were drawn with the random seed " + seed + "."
                         : "Not simulated: " + finished.problem())
                 .orElse("The verdicts are calculated; this record has no simulated runs for them."));
-        RequirementRows.write(design, proof.isPresent(), _ -> false, DecisionReport::recoveryPhases, out);
+        RequirementRows.write(design, proof.isPresent(), _ -> false, this::recoveryPhases, out);
     }
 
-    private static List<String> recoveryPhases(RequirementVerdict verdict) {
+    private List<String> recoveryPhases(RequirementVerdict verdict) {
         String phases = VerdictText.phases(verdict);
+        String method = design.design().replication().isMeasured()
+                ? "the oldest replica when the measured writes are replayed. The simulation writes at their average."
+                : "the calculated worst case of one replication cycle plus its transfer time, which is assumed unless the link and the write rate are specified. A simulated loss depends on the moment of the failure.";
         String dataLoss =
                 verdict.technology().filter(Technology.HYPER_V_REPLICA::equals).isPresent()
-                        ? " Expected RPO: the calculated worst case of one replication cycle plus its transfer time, which is assumed unless the link and the write rate are specified. A simulated loss depends on the moment of the failure."
+                        ? " Expected RPO: " + method
                         : "";
         return phases.isEmpty() ? List.of() : List.of("Expected RTO: " + phases + "." + dataLoss);
     }

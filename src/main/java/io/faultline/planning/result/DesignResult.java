@@ -329,15 +329,23 @@ public record DesignResult(
                 kinds);
     }
 
-    /// Returns a short name. It promises no purchases only if there are hosts to keep.
+    /// Returns a short name. It promises no purchases only if there are hosts to keep, and `buy` lists nothing.
     public String label() {
         return label(design, choice);
     }
 
     /// Returns the label of a design before its result is built.
     public static String label(InfrastructureDesign design, Optional<ArchitectureChoice> choice) {
-        return choice.map(ArchitectureChoice::label)
-                .orElse(design.values().isStated(ScenarioField.HOSTS) ? "No purchases" : "Existing hosts, if any");
+        return choice.map(ArchitectureChoice::label).orElseGet(() -> {
+            if (!design.values()
+                    .given()
+                    .get(ScenarioField.BUY)
+                    .orElse(List.of())
+                    .isEmpty()) {
+                return "Minimum purchases";
+            }
+            return design.values().isStated(ScenarioField.HOSTS) ? "No purchases" : "Existing hosts, if any";
+        });
     }
 
     /// Returns the breakdown, unless the design keeps its VMs on a SAN or a file server.

@@ -106,6 +106,16 @@ class ChoiceSectionsTest {
     }
 
     @Test
+    void aDesignWithPermittedPurchasesIsNotCalledNoPurchases() {
+        Report upgrade = DecisionReportTest.report("""
+                needs: {unplannedHostFailure: yes}
+                have: {hosts: 3, sharedStorage: yes, hostMemory: 256GB, vmMemory: 700GB, vcpus: 60, buy: [memory]}
+                """);
+
+        assertThat(ReportMarkdown.write(upgrade)).contains("Minimum purchases").doesNotContain("No purchases");
+    }
+
+    @Test
     void completePricesSayWhichOptionIsCheaper() {
         String unpriced = """
                 needs: {unplannedHostFailure: {rto: 10m}}
