@@ -27,6 +27,13 @@ public final class DesignAudit {
                 new PurchaseAudit(customer, design, about).run(designs.indexOf(design) == 0);
             }
         }
+        if (customer.knows("vmMemory")) {
+            List<Double> counts = designs.stream()
+                    .map(design -> design.value("vmCount", 0))
+                    .distinct()
+                    .toList();
+            scope.require("one workload for all designs", counts.size() == 1, counts);
+        }
         if (designs.getFirst().passes()) {
             passing.incrementAndGet();
         }

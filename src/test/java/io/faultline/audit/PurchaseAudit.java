@@ -241,8 +241,13 @@ record PurchaseAudit(Customer customer, Design design, Findings.Scope scope) {
                         + (1 + design.value("secondSiteHosts", 1)) * DECIMAL_TB,
                 ordered);
         if (design.isProposed("secondSiteStorage") || !capacity().ownsSecondSiteHosts()) {
+            // Storage Replica needs volumes of the same size as the source, which an owned pool may limit.
+            double source =
+                    BillAudit.sharedVolumes(design).mapToDouble(BillAudit::size).sum();
             scope.atLeast(
-                    "headroom of storage, second site", ordered + capacity().ownedStorage(), needed);
+                    "headroom of storage, second site",
+                    ordered + capacity().ownedStorage(),
+                    design.uses("STORAGE_REPLICA") && design.isPooled() ? Math.min(needed, source) : needed);
         }
     }
 

@@ -57,7 +57,8 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
         if (customer.source() == Source.TABLE || customer.source() == Source.TABLE_WITH_VOLUMES) {
             Design other = recommended(
                     customer.from(customer.source() == Source.TABLE ? Source.TABLE_WITH_VOLUMES : Source.TABLE));
-            same("a column of names changes nothing", other);
+            // The names decide the number of volumes, and each volume is rounded up.
+            same("a column of names changes nothing", other, 1);
             scope.require(
                     "a column of names keeps the headroom",
                     isClose(primaryStorage(base), primaryStorage(other), 1.1e12),
@@ -270,7 +271,7 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
         Demand second = new Demand(customer, base.vmsAtSecondSite());
         boolean used = switch (key) {
             case "hostMemory" -> Demand.ofAll(customer).memory() > base.value("hosts", 0) * 13 * Quantities.GB;
-            case "hostCores" -> Demand.ofAll(customer).vcpus() > base.value("hosts", 0) * 12;
+            case "hostCores" -> Demand.ofAll(customer).vcpus() > base.value("hosts", 0) * 12 + addedVcpus();
             case "capacityDriveSize" -> base.isPooled();
             case "toAzure" -> base.uses("AZURE_SITE_RECOVERY");
             case "secondSiteHostMemory" ->
@@ -286,10 +287,28 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
                 && base.origin(key).equals("given");
     }
 
+    /// Returns the vCPUs that the added hosts can run while one of them is down. They keep their size.
+    private double addedVcpus() {
+        return (double) Math.max(0, base.ordered(Design.PRIMARY, "Host") - 1)
+                * base.value("hostCores", 0)
+                * customer.number("policy.vcpusPerCore", 4);
+    }
+
     private void same(String relation, Design other) {
+        same(relation, other, 0);
+    }
+
+    private void same(String relation, Design other, long sharedTerabytes) {
+        Map<String, Long> expected = bill(base);
+        bill(other)
+                .forEach((item, quantity) -> expected.computeIfPresent(
+                        item,
+                        (_, own) -> item.startsWith("Shared storage") && Math.abs(own - quantity) <= sharedTerabytes
+                                ? quantity
+                                : own));
         scope.require(
                 relation,
-                other.verdict() == base.verdict() && bill(other).equals(bill(base)),
+                other.verdict() == base.verdict() && bill(other).equals(expected),
                 base.verdict(),
                 bill(base),
                 other.verdict(),

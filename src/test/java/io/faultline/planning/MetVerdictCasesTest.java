@@ -146,6 +146,54 @@ class MetVerdictCasesTest {
     }
 
     @Test
+    void aLinkIsNotSizedForAFrequencyThatMustChange() throws IOException {
+        String text = """
+                needs: { siteDisaster: { rpo: %s, rto: 4h } }
+                have: { hosts: 2, vmCount: 20, vmStorage: 8TB, writes: 40MB/s, averageWrites: 2MB/s, peakDuration: 1m,
+                  secondSite: yes, secondSiteHosts: 2, secondSiteCapacity: yes, betweenSites: 10Mbit/s, azure: no,
+                  replicationFrequency: 5m }
+                """;
+
+        assertThat(summary(text.formatted("5m"))).contains("frequency to 30 s", "WAN link (100 Mbit/s between");
+        assertThat(summary(text.formatted("10m"))).doesNotContain("frequency to");
+    }
+
+    @Test
+    void aShareWithoutAVmCountDoesNotDependOnTheHosts() throws IOException {
+        String text = """
+                needs: { unplannedHostFailure: { rto: 1h }, siteDisaster: { rpo: 1h, rto: 8h } }
+                have: { hosts: %s, hostMemory: 512GB, sharedStorage: yes, vmMemory: 480GB, secondSite: yes, secondSiteHosts: 1,
+                  secondSiteHostMemory: 256GB,
+                  betweenSites: 1Gbit/s, writes: 2MB/s, azure: no }
+                workloads: [{ name: Test, vms: 4, needs: { siteDisaster: exempt } }]
+                """;
+
+        assertThat(summary(text.formatted(3))).contains("for an estimated 448 GB of VMs");
+        assertThat(summary(text.formatted(9))).contains("for an estimated 448 GB of VMs");
+    }
+
+    @Test
+    void aSettingKeepsItsMarginAfterAnUpgradeThatSlowsDetection() throws IOException {
+        assertThat(summary("""
+                needs: { unplannedHostFailure: { rto: 10m } }
+                have: { hosts: 3, hostMemory: 1536GB, hostCores: 128, processors: [Ice Lake], domain: yes, windows: 2016,
+                  datacenterEdition: yes, sharedStorage: no, oneCluster: no, witness: yes, localDrives: no, guestBoot: 3m,
+                  growthPercent: 10, vcpus: 792, vmCount: 198, vmMemory: 1980GB, vmStorage: 86328GB }
+                """))
+                .contains("Windows Server 2025", "ResiliencyDefaultPeriod to 160 s", "RTO 9 min (target");
+    }
+
+    @Test
+    void upgradedEsxiHostsAreLicensedOnlyAsFarAsNeeded() throws IOException {
+        assertThat(summary("""
+                needs: { unplannedHostFailure: { rto: 10m } }
+                have: { domain: yes, sharedStorage: yes, witness: yes }
+                """, esxi(7, 96, 8, 72, 8)))
+                .contains("Use and license only 5 of the 7", "480 GB of memory (upgrade each host to 192 GB")
+                .doesNotContain("Add -");
+    }
+
+    @Test
     void aSiteThatDoesNotExistIsACondition() throws IOException {
         assertThat(summary("""
                 needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 1h, rto: 4h } }

@@ -50,11 +50,6 @@ public record PlanningValues(InfrastructureDesign design, ProductLimits limits) 
         return design.values().stated().get(field).orElseGet(() -> limits.get(planningValue));
     }
 
-    /// Returns the value that the user gave, whatever a change proposes, or else the planning value.
-    public <T> T given(ScenarioField<T> field, ProductLimit<T> planningValue) {
-        return design.values().given().get(field).orElseGet(() -> limits.get(planningValue));
-    }
-
     /// Returns whether neither the scenario nor a rule folder sets the value.
     public <T> boolean isDefault(ScenarioField<T> field, ProductLimit<T> planningValue) {
         return !design.values().isStated(field) && limits.changed(planningValue).isEmpty();

@@ -143,10 +143,22 @@ final class VmPopulation implements VmFigures {
                 groups.stream().mapToLong(group -> group.workload().vms().or(1)).toArray();
         int last = provisional.length - 1;
         if (!stated(last).vms().isKnown()) {
-            long total = have.get(VM_COUNT).orElse(bounds.usualVms());
+            long total = have.get(VM_COUNT).map(Integer::longValue).orElseGet(this::usualCount);
             provisional[last] = Math.max(1, total - (Arrays.stream(provisional).sum() - 1));
         }
         return provisional;
+    }
+
+    /// Returns the number of VMs to divide a total by. It follows the hosts of a design only if no memory is stated.
+    private long usualCount() {
+        long count = 0;
+        long rest = InputBounds.of(have, VM_MEMORY).least();
+        for (GroupOutline group : groups) {
+            count +=
+                    group.workload().memory().isKnown() ? group.workload().vms().or(1) : 0;
+            rest -= group.workload().memory().or(0L);
+        }
+        return have.has(VM_MEMORY) ? count + Math.min(bounds.mostVms(), rest / USUAL_VM_MEMORY) : bounds.usualVms();
     }
 
     private long statedVms() {

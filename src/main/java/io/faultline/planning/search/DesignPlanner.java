@@ -203,6 +203,11 @@ final class DesignPlanner {
             offered.forEach((change, its) -> needs.addAll(change.topic().equals(next.topic()) ? its : Set.of()));
             plan = evaluator.evaluate(scenario, architecture, changes.values(), accepted);
         }
+        List<Change> outdated = OutdatedSettings.of(plan);
+        if (!outdated.isEmpty()) {
+            outdated.forEach(change -> changes.remove(change.topic()));
+            return resolve(architecture, List.copyOf(changes.values()), needsByTopic, accepted);
+        }
         // The design simulates every VM as a clustered role, even if no requirement depends on it.
         Optional<Change> roles = plan.checks().stream()
                 .filter(check ->

@@ -50,11 +50,11 @@ final class FewerHosts {
                 || design.topology().stretched()
                 || plan.context().isPooled()
                 || design.technologies().contains(Technology.APPLICATION_AVAILABILITY)
-                || !design.scenario().actual().hasHostsAt(true)
-                || design.values().isProposed(ScenarioField.HOST_MEMORY)) {
+                || !design.scenario().actual().hasHostsAt(true)) {
             return Optional.empty();
         }
-        return fewest(plan, PRIMARY_SITE).filter(fewer -> hostsAt(fewer, true) <= hostsAt(plan, true) - 2);
+        return fewest(PlanCompletion.withHeadroom(plan), PRIMARY_SITE)
+                .filter(fewer -> hostsAt(fewer, true) <= hostsAt(plan, true) - 2);
     }
 
     /// Returns what a plan would save with only the hosts that it needs. A stretch cluster keeps equal sites, and a

@@ -8,7 +8,6 @@ import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.facts.Remedy;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.assessment.check.NewSiteHosts;
-import io.faultline.planning.assessment.check.OrderableSizes;
 import io.faultline.planning.assessment.check.Remedies;
 import io.faultline.planning.assessment.check.ReplicationLink;
 import io.faultline.planning.assessment.check.Requirement;
@@ -49,29 +48,7 @@ final class PlanCompletion {
         return plan.design().technologies().isEmpty()
                 ? plan
                 : withSizingFrequency(withWitness(
-                        withCurrentProcessors(withFinalHostSizes(withHeadroom(withLeastNewSiteMemory(plan))))));
-    }
-
-    /// If a later change raised the number of hosts of a new site, each of them needs less memory.
-    private static DesignPlan withLeastNewSiteMemory(DesignPlan plan) {
-        var newHosts = new NewSiteHosts(plan.context());
-        if (!newHosts.areProvided()) {
-            return plan;
-        }
-        int hosts = plan.design().get(ScenarioField.SECOND_SITE_HOSTS);
-        long least = newHosts.memoryOfEach(hosts);
-        long ordered = plan.design().get(ScenarioField.SECOND_SITE_HOST_MEMORY);
-        return plan.changes().stream()
-                .filter(order -> order.topic().equals(ScenarioField.SECOND_SITE_HOSTS.key()))
-                .flatMap(order -> OrderableSizes.HOST_MEMORY.stream()
-                        .filter(size -> size >= least && size < ordered)
-                        .map(size ->
-                                plan.withReplaced(newHosts.provide(hosts, size).replacing(order))))
-                .filter(smaller -> smaller.isAsGoodAs(plan)
-                        && smaller.shortagesAsNewHardware().size()
-                                <= plan.shortagesAsNewHardware().size())
-                .findFirst()
-                .orElse(plan);
+                        withCurrentProcessors(withFinalHostSizes(withHeadroom(NewSiteMemory.reduce(plan))))));
     }
 
     /// Enlarges each upgrade, and then the number of added hosts, until the rules would
@@ -128,6 +105,7 @@ final class PlanCompletion {
             ScenarioField<Integer> count = primary ? ScenarioField.HOSTS : ScenarioField.SECOND_SITE_HOSTS;
             ScenarioField<Long> memory = primary ? ScenarioField.HOST_MEMORY : ScenarioField.SECOND_SITE_HOST_MEMORY;
             if (change.topic().equals(count.key())
+                    && !change.piece().isFree()
                     && first.changes().stream().anyMatch(other -> other.topic().equals(memory.key()))
                     && !change.values().has(memory)) {
                 plan = plan.withReplaced(change.withText(

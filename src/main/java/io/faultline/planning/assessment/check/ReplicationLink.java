@@ -16,7 +16,6 @@ import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.GroupFigure;
 import io.faultline.planning.design.InfrastructureDesign;
-import io.faultline.planning.design.PlanningValues;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.Topology;
 import io.faultline.planning.design.VendorUnits;
@@ -138,33 +137,34 @@ public record ReplicationLink(
     /// Returns the bits per second that are required if the writes grow like the VMs. A backlog is calculated at the
     /// shortest frequency unless one is stated, since a setting costs less than bandwidth.
     public long requiredAfterGrowth(CheckContext context) {
-        return averaged.map(load -> load.requiredBitsPerSecond(sizingFrequency(context), growth(load, context)))
+        return averaged.map(load -> load.requiredAfterGrowth(context.values.stated(), sizingFrequency(context)))
                 .orElseGet(() -> LinkSizing.withHeadroom(context.grown(writes.amount()), context.limits));
     }
 
     /// Returns the bits per second that are required after growth if the design keeps its frequencies.
     public long requiredAfterGrowthAsConfigured(CheckContext context) {
-        return averaged.map(load -> load.requiredBitsPerSecond(growth(load, context)))
+        return averaged.map(load -> load.requiredAfterGrowth(context.values.stated()))
                 .orElseGet(() -> requiredAfterGrowth(context));
     }
 
-    /// Returns the frequency that [#requiredAfterGrowth] assumes. Windows Server 2012 has only the default one.
+    /// Returns the frequency that [#requiredAfterGrowth] assumes: the stated one, unless it misses an RPO on any link.
+    /// Windows Server 2012 has only the default one.
     public static Duration sizingFrequency(CheckContext context) {
         ProductLimit<Duration> shortest = context.values.get(ScenarioField.WINDOWS) == WindowsVersion.WS2012
                 ? ProductLimit.REPLICA_DEFAULT_FREQUENCY
                 : ProductLimit.REPLICA_SHORTEST_FREQUENCY;
-        return new PlanningValues(context.design, context.limits).given(REPLICATION_FREQUENCY, shortest);
+        return context.values
+                .given()
+                .get(REPLICATION_FREQUENCY)
+                .filter(stated -> context.design.replication().loads().values().stream()
+                        .allMatch(load -> load.canMeetTargetsAt(stated)))
+                .orElseGet(() -> context.limit(shortest));
     }
 
     /// Returns whether the link is fast enough after growth at the [#sizingFrequency], but not as configured.
     public boolean needsSizingFrequency(CheckContext context) {
         return requiredAfterGrowthAsConfigured(context) > bitsPerSecond
                 && requiredAfterGrowth(context) <= bitsPerSecond;
-    }
-
-    private static double growth(ReplicationLoad load, CheckContext context) {
-        long peak = load.traffic().peak();
-        return PlanningValues.ratio(context.grown(peak), peak);
     }
 
     /// Returns the changes that make the link at least this fast. A WAN link gets growth and a speed that is sold.

@@ -15,7 +15,6 @@ import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
 import io.faultline.fabric.Witness;
@@ -109,14 +108,8 @@ public final class Purchases {
     }
 
     private static String describeDemand(ReplicationLink link, CheckContext context) {
-        long configured = link.requiredAfterGrowthAsConfigured(context);
-        long least = link.requiredAfterGrowth(context);
-        String alternative = least < configured
-                ? " (" + LinkSizing.format(least) + " if it then runs every "
-                        + Times.words(ReplicationLink.sizingFrequency(context)) + ")"
-                : "";
         return " Replication requires " + LinkSizing.format(link.required()) + " today and "
-                + LinkSizing.format(configured) + " after growth" + alternative + ".";
+                + LinkSizing.format(link.requiredAfterGrowthAsConfigured(context)) + " after growth.";
     }
 
     private void addStorage() {

@@ -2,10 +2,12 @@ package io.faultline.planning.design.replication;
 
 import static io.faultline.advisor.ScenarioField.PEAK_DURATION;
 
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.LinkSizing;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.PlanningValues;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.design.workload.GroupWorkload;
@@ -181,14 +183,23 @@ public final class ReplicationLoad {
         return required(traffic, senders);
     }
 
-    /// Returns the same if the write rates are multiplied by a factor.
-    public long requiredBitsPerSecond(double growth) {
-        return required(traffic.scaled(growth), senders);
+    /// Returns the same if the write rates grow as a scenario states.
+    public long requiredAfterGrowth(Holdings stated) {
+        return required(grown(stated), senders);
     }
 
-    /// Returns the same if all groups have one frequency, and the write rates are multiplied by a factor.
-    public long requiredBitsPerSecond(Duration frequency, double growth) {
-        return required(traffic.scaled(growth), all(frequency));
+    /// Returns the same after growth if all groups have one frequency.
+    public long requiredAfterGrowth(Holdings stated, Duration frequency) {
+        return required(grown(stated), all(frequency));
+    }
+
+    private ReplicationTraffic grown(Holdings stated) {
+        return traffic.scaled(PlanningValues.ratio(stated.grown(traffic.peak()), traffic.peak()));
+    }
+
+    /// Returns whether every RPO is met at a frequency if the link carries the peak.
+    public boolean canMeetTargetsAt(Duration frequency) {
+        return meets(traffic, all(frequency), LinkSizing.withHeadroom(traffic.peak(), limits), sizingPeak());
     }
 
     /// Returns the slowest link on which one group meets an RPO, without headroom; empty if none does.

@@ -6,8 +6,8 @@ import static io.faultline.advisor.ScenarioField.TO_AZURE;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.fabric.replica.ReplicaGround;
-import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.design.ExistingReplicas;
 import io.faultline.planning.design.InfrastructureDesign;
@@ -34,7 +34,13 @@ public record ReplicationPlan(Map<Integer, Duration> longerFrequencies, Map<Repl
 
     /// Plans the replication of a design that has no plan yet.
     public static ReplicationPlan of(InfrastructureDesign design, ProductLimits limits) {
-        return design.replicatesVms() ? of(design, GroupFrequencies.longer(design, limits), limits) : NONE;
+        if (!design.replicatesVms()) {
+            return NONE;
+        }
+        ReplicationPlan plan = of(design, GroupFrequencies.longer(design, limits), limits);
+        return !plan.longerFrequencies.isEmpty() && plan.outgrowsOrderedLink(design)
+                ? of(design, Map.of(), limits)
+                : plan;
     }
 
     /// Plans it with frequencies that are already set.
@@ -48,6 +54,14 @@ public record ReplicationPlan(Map<Integer, Duration> longerFrequencies, Map<Repl
         return new ReplicationPlan(longer, Map.copyOf(loads));
     }
 
+    /// A link to buy is sized for the shortest frequency, and a longer one can need more after growth.
+    private boolean outgrowsOrderedLink(InfrastructureDesign design) {
+        return loads.entrySet().stream()
+                .anyMatch(link -> design.values().isProposed(speedField(link.getKey(), design))
+                        && link.getValue().requiredAfterGrowth(design.values().stated())
+                                > statedSpeed(link.getKey(), design));
+    }
+
     static List<ReplicaTarget> targets(InfrastructureDesign design) {
         return Stream.of(ReplicaTarget.values())
                 .filter(target -> target != ReplicaTarget.NONE && design.replicatesTo(target))
@@ -56,13 +70,14 @@ public record ReplicationPlan(Map<Integer, Duration> longerFrequencies, Map<Repl
 
     /// Returns the stated bits per second of the link to a target, or 0. The WAN link stands in for the link to Azure.
     static long statedSpeed(ReplicaTarget target, InfrastructureDesign design) {
-        DesignValues values = design.values();
+        return design.values().bounds(speedField(target, design)).figure();
+    }
+
+    private static ScenarioField<Long> speedField(ReplicaTarget target, InfrastructureDesign design) {
         if (target == ReplicaTarget.LOCAL_HOST) {
-            return values.bounds(STORAGE_NETWORK).figure();
+            return STORAGE_NETWORK;
         }
-        return values.bounds(
-                        target == ReplicaTarget.AZURE_REGION && values.isStated(TO_AZURE) ? TO_AZURE : BETWEEN_SITES)
-                .figure();
+        return target == ReplicaTarget.AZURE_REGION && design.values().isStated(TO_AZURE) ? TO_AZURE : BETWEEN_SITES;
     }
 
     /// Returns whether any RPO comes from replaying measured samples.

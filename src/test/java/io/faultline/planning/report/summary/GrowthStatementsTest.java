@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.planning.assessment.check.CheckContext;
+import io.faultline.planning.assessment.check.ReplicationLink;
 import io.faultline.planning.assessment.purchase.PurchaseList;
+import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.result.DesignAssumptions;
@@ -18,8 +21,10 @@ import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.workshop.analysis.DesignKey;
 import io.faultline.planning.workshop.edit.ScenarioProperty;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -40,9 +45,7 @@ class GrowthStatementsTest {
 
     @Test
     void bandwidthTodayAndAfterGrowthUseTheSameFrequency() {
-        assertThat(notes(SITE))
-                .anyMatch(note -> note.endsWith(
-                        "59 Mbit/s today and 73 Mbit/s after growth (60 Mbit/s if it then runs every 30 s)."));
+        assertThat(notes(SITE)).anyMatch(note -> note.endsWith("59 Mbit/s today and 73 Mbit/s after growth."));
         assertThat(notes(SITE.replace("azure: no", "azure: no, replicationFrequency: 5m")))
                 .anyMatch(note -> note.endsWith("59 Mbit/s today and 73 Mbit/s after growth."));
     }
@@ -56,6 +59,29 @@ class GrowthStatementsTest {
         assertThat(growthLimits(SITE.replace("40Mbit/s", "73Mbit/s"))).isEmpty();
         assertThat(growthLimits(SITE.replace("40Mbit/s", "72Mbit/s, replicationFrequency: 30s")))
                 .isEmpty();
+    }
+
+    @Test
+    void aGroupKeepsTheLongerFrequencyOnlyIfTheOrderedLinkCarriesItAfterGrowth() {
+        Set<Boolean> kept = new HashSet<>();
+        for (int peak = 10; peak <= 40; peak += 3) {
+            var design = assessor.assess(Scenario.of(
+                            "test.yaml",
+                            "format: faultline/scenario/1\n"
+                                    + SITE.replace("8MB/s", peak + "MB/s, vmCount: 20, vmStorage: 8TB")
+                                    + "workloads: [{name: Orders, vms: 8, writes: " + peak * 2 / 3
+                                    + "MB/s, needs: {siteDisaster: {rpo: 5m, rto: 1h}}}]"))
+                    .recommended()
+                    .design();
+            ReplicationLink link = ReplicationLink.to(ReplicaTarget.SECONDARY_SITE, design, design.limits())
+                    .orElseThrow();
+
+            assertThat(link.requiredAfterGrowthAsConfigured(new CheckContext(design, design.limits())))
+                    .as("a peak of %s MB/s", peak)
+                    .isLessThanOrEqualTo(link.bitsPerSecond());
+            kept.add(!design.groupsWithLongerFrequency().isEmpty());
+        }
+        assertThat(kept).containsExactlyInAnyOrder(true, false);
     }
 
     /// At 12 MB/s, 100 Mbit/s suffices today, but after growth only every 30 s, which 2012 does not offer.
