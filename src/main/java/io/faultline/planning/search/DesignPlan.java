@@ -1,5 +1,6 @@
 package io.faultline.planning.search;
 
+import java.util.HashMap;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 
 import io.faultline.advisor.Cost;
@@ -37,6 +38,7 @@ final class DesignPlan {
     private final DesignEvaluator evaluator;
     private final PlanChecks checks;
     private final List<Change> changes;
+    private final Map<Integer, List<RemediableCheck>> shortagesByHeadroom = new HashMap<>();
     private Map<String, Set<Need>> needsByTopic = Map.of();
     private List<RequirementResult> rejected = List.of();
     private InfrastructureDesign outline;
@@ -229,6 +231,10 @@ final class DesignPlan {
 
     /// Returns the failed checks if the design had to keep a headroom. One that the policy states wins.
     List<RemediableCheck> shortagesWithHeadroom(int percent) {
+        return shortagesByHeadroom.computeIfAbsent(percent, this::checkWithHeadroom);
+    }
+
+    private List<RemediableCheck> checkWithHeadroom(int percent) {
         Scenario built = design().scenario();
         return evaluator
                 .evaluate(
