@@ -17,7 +17,12 @@ record SeparationAudit(Customer customer, Design design, Findings.Scope scope) {
         } else if (customer.knows("vmStorage") && !design.hasLimit("DST-023")) {
             double volumes =
                     BillAudit.sharedVolumes(design).mapToDouble(BillAudit::size).sum();
-            design.known("secondSiteStorage").ifPresent(size -> scope.atLeast("whole volumes", size, volumes));
+            // A volume of unknown size is simulated larger than it is planned.
+            double planned = customer.source() == Customer.Source.TOTALS
+                    ? volumes
+                    : Demand.ofAll(customer).disks() / new CapacityAudit(customer, design, scope).newHardwareShare();
+            design.known("secondSiteStorage")
+                    .ifPresent(size -> scope.atLeast("whole volumes", size, Math.min(volumes, planned)));
         }
     }
 }

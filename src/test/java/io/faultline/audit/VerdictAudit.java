@@ -31,8 +31,7 @@ record VerdictAudit(Customer customer, Design design, Findings.Scope scope) {
         }
         scope.require("Met with its site", !design.isProposed("secondSite"));
         String permitted = customer.value("have.buy").orElse("");
-        scope.require(
-                "Met on a known link", design.origin("betweenSites").equals("given") || permitted.contains("line"));
+        scope.require("Met on a known link", customer.has("have.betweenSites") || permitted.contains("line"));
         Set<String> unchecked = requirement
                 .path("trace")
                 .valueStream()

@@ -194,6 +194,40 @@ class MetVerdictCasesTest {
     }
 
     @Test
+    void aDecisionTimeLeavesTheMarginForEveryGroup() throws IOException {
+        assertThat(summary("""
+                needs: { siteDisaster: { rpo: 8h, rto: 15m } }
+                have: { hosts: 2, vmCount: 12, writes: 1MB/s, secondSite: yes, secondSiteHosts: 2, secondSiteCapacity: yes,
+                  betweenSites: 1Gbit/s, roundTrip: 20ms, azure: no }
+                workloads: [{ name: Mail, kind: exchange, vms: 2, needs: { siteDisaster: { rpo: 15m } } }]
+                """)).contains("start the failover manually within 11 min");
+    }
+
+    @Test
+    void aLinkIsNotSizedForAStretchClusterThatIsSplit() throws IOException {
+        assertThat(summary("""
+                needs: { unplannedHostFailure: { rto: 5m }, siteDisaster: { rpo: 1h, rto: 48h } }
+                have: { hosts: 6, domain: yes, sharedStorage: yes, oneCluster: yes, stretched: yes, secondSite: yes, azure: no,
+                  secondSiteHosts: 1, betweenSites: 24Mbit/s, roundTrip: 3ms, vmCount: 31, vcpus: 124, vmMemory: 620GB,
+                  vmStorage: 4030GB, averageWrites: 3627KB/s, writes: 25389KB/s, peakDuration: 30m }
+                target: { strategy: replace, architecture: clusterWithReplica }
+                """)).contains("Split the stretch cluster", "WAN link (100 Mbit/s between");
+    }
+
+    @Test
+    void oneLargeVmNeedsAFreeHostInsteadOfManyMore() throws IOException {
+        String vms = IntStream.range(0, 72)
+                .mapToObj(vm -> "app" + vm + "," + (vm == 0 ? 192 : 9) + ",2,200\n")
+                .collect(Collectors.joining("", "VM,Memory (GB),vCPU,Disk (GB)\n", ""));
+
+        assertThat(summary("""
+                needs: { unplannedHostFailure: { rto: 10m } }
+                have: { hosts: 6, hostMemory: 256GB, hostCores: 32, sharedStorage: yes, oneCluster: yes, witness: yes,
+                  growthPercent: 30, growthYears: 2, buy: [hosts] }
+                """, write("vms.csv", vms))).contains("2 hosts (", "free for failover");
+    }
+
+    @Test
     void aSiteThatDoesNotExistIsACondition() throws IOException {
         assertThat(summary("""
                 needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 1h, rto: 4h } }

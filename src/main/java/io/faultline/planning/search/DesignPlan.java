@@ -1,6 +1,5 @@
 package io.faultline.planning.search;
 
-import java.util.HashMap;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 
 import io.faultline.advisor.Cost;
@@ -23,6 +22,7 @@ import io.faultline.planning.result.verdict.DesignFinding;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.sizing.HardwareOrder;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -203,7 +203,7 @@ final class DesignPlanner {
             offered.forEach((change, its) -> needs.addAll(change.topic().equals(next.topic()) ? its : Set.of()));
             plan = evaluator.evaluate(scenario, architecture, changes.values(), accepted);
         }
-        List<Change> outdated = OutdatedSettings.of(plan);
+        List<Change> outdated = OutdatedChanges.of(plan);
         if (!outdated.isEmpty()) {
             outdated.forEach(change -> changes.remove(change.topic()));
             return resolve(architecture, List.copyOf(changes.values()), needsByTopic, accepted);

@@ -154,6 +154,10 @@ final class HostCountSearch {
                 }
             }
         }
+        if (best.design().get(count) == planned - RANGE && planned - RANGE > owned && !solved.containsKey(site)) {
+            // The best count is the lowest that was tried.
+            best = new HostCountSearch(planner, best, primary).cheapest(new HashMap<>());
+        }
         solved.put(site, best.design().get(count));
         return best;
     }

@@ -132,9 +132,7 @@ final class TargetRemedies {
 
     private Optional<Change> forRto(Requirement requirement, Duration target) {
         RecoveryEstimate estimate = estimator.estimate(requirement);
-        Duration floor = estimate.phases().stream()
-                .map(part -> shortest(requirement, part))
-                .reduce(Duration.ZERO, Duration::plus);
+        Duration floor = shortestRto(requirement, estimate);
         if (floor.compareTo(target) > 0) {
             return estimate.phases().stream()
                     .flatMap(part -> purchase(requirement, part, floor.minus(target)).stream())
@@ -153,8 +151,31 @@ final class TargetRemedies {
                                 part,
                                 part.phase() == Phase.VM_BOOT
                                         ? excess.dividedBy(estimator.startBatches(requirement))
-                                        : excess,
+                                        : largestExcess(part.phase(), excess),
                                 shortest(requirement, part)));
+    }
+
+    /// One setting serves every requirement that has its phase and can be met.
+    private Duration largestExcess(Phase phase, Duration own) {
+        Duration largest = own;
+        for (Requirement other : context.requirements) {
+            RecoveryEstimate estimate = estimator.estimate(other);
+            Duration excess = other.demand()
+                    .rto()
+                    .optional()
+                    .filter(target -> estimate.phases().stream().anyMatch(part -> part.phase() == phase)
+                            && shortestRto(other, estimate).compareTo(target) <= 0)
+                    .map(target -> estimate.rto().minus(TargetMargin.aimFor(target)))
+                    .orElse(Duration.ZERO);
+            largest = excess.compareTo(largest) > 0 ? excess : largest;
+        }
+        return largest;
+    }
+
+    private Duration shortestRto(Requirement requirement, RecoveryEstimate estimate) {
+        return estimate.phases().stream()
+                .map(part -> shortest(requirement, part))
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     /// Settings can be shortened, and so can times that the scenario leaves open. A given boot or decision time cannot.
