@@ -231,7 +231,7 @@ public final class DecisionReport {
 
     private List<String> recoveryPhases(RequirementVerdict verdict) {
         String phases = VerdictText.phases(verdict);
-        String method = design.design().replication().isMeasured()
+        String method = design.replaysMeasuredWrites()
                 ? "the oldest replica when the measured writes are replayed. The simulation writes at their average."
                 : "the calculated worst case of one replication cycle plus its transfer time, which is assumed unless the link and the write rate are specified. A simulated loss depends on the moment of the failure.";
         String dataLoss =

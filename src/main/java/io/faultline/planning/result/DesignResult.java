@@ -329,6 +329,11 @@ public record DesignResult(
                 kinds);
     }
 
+    /// Returns whether an RPO comes from replaying measured samples.
+    public boolean replaysMeasuredWrites() {
+        return design.replication().isMeasured();
+    }
+
     /// Returns a short name. It promises no purchases only if there are hosts to keep, and `buy` lists nothing.
     public String label() {
         return label(design, choice);

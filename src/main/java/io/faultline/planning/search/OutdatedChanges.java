@@ -1,6 +1,7 @@
 package io.faultline.planning.search;
 
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
 import io.faultline.planning.assessment.check.RequirementResult;
 import io.faultline.planning.design.replication.TargetMargin;
 import io.faultline.planning.result.verdict.Change;
@@ -24,7 +25,7 @@ final class OutdatedChanges {
     }
 
     private static boolean splitsStretchCluster(Change change) {
-        return !change.values().get(ScenarioField.STRETCHED).orElse(true);
+        return change.values().told(ScenarioField.STRETCHED) == Told.NO;
     }
 
     /// Returns the times that were chosen for an RTO before a purchase, if that RTO has since lost its margin.

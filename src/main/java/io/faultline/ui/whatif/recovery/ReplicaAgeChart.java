@@ -48,7 +48,7 @@ final class ReplicaAgeChart extends Div {
     /// @param grows    whether replication never catches up
     ReplicaAgeChart(ReplicaAgeCurve curve, Optional<Duration> target, String peakRate, boolean grows) {
         Point oldest = curve.oldest();
-        Duration age = Duration.ofSeconds(Math.round(oldest.ageSeconds()));
+        Duration age = Duration.ofSeconds((long) Math.ceil(oldest.ageSeconds() - 1e-6));
         Optional<Duration> shownTarget = target.filter(time -> time.toSeconds() <= FARTHEST_TARGET * age.toSeconds());
         Duration highest = shownTarget.filter(time -> time.compareTo(age) > 0).orElse(age);
         start = curve.points().getFirst().second();
