@@ -323,6 +323,19 @@ class MetVerdictCasesTest {
     }
 
     @Test
+    void aLinkForMeasuredWritesHasOneSpeed() throws IOException {
+        String text = MEASURED.formatted("15m").replace("100Mbit/s, buy: nothing", "10Mbit/s");
+        String measured = scenario(text);
+        String file = samples(SAMPLES_PER_DAY, index -> index == 100 ? 60 : 2)[0];
+
+        assertThat(Ran.by("advise", measured, "--inventory", file).out())
+                .contains("Provide a WAN link of")
+                .doesNotContain("if write peaks are short");
+        String stated = scenario(text.replace("10Mbit/s", "10Mbit/s, writes: 60MB/s, averageWrites: 2MB/s"));
+        assertThat(Ran.by("advise", stated).out()).contains("if write peaks are short");
+    }
+
+    @Test
     void aBacklogOfSeveralDaysMissesTheRpo() throws IOException {
         String[] week = samples(7 * SAMPLES_PER_DAY, index -> index < 4 * SAMPLES_PER_DAY ? 13 : 1);
 

@@ -175,8 +175,9 @@ public record ReplicationLink(
         Piece piece = field.equals(BETWEEN_SITES) && context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.LINE;
         long sold = VendorUnits.linkSpeed(Math.max(speed, requiredAfterGrowth(context)));
         boolean shortPeaks = !context.values.isStated(ScenarioField.PEAK_DURATION)
-                && averaged.filter(load ->
-                                load.traffic().peakKnown() && load.traffic().peak() * Byte.SIZE > sold)
+                && averaged.filter(load -> !load.isMeasured()
+                                && load.traffic().peakKnown()
+                                && load.traffic().peak() * Byte.SIZE > sold)
                         .isPresent();
         String text = "Provide a " + name + " of " + LinkSizing.format(sold)
                 + (shortPeaks
