@@ -5,6 +5,7 @@ import static io.faultline.simulation.support.Reaction.onAny;
 
 import io.faultline.fabric.VhdPath;
 import io.faultline.fabric.VmId;
+import io.faultline.fabric.event.ClusterEvent;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HardwareEvent;
 import io.faultline.fabric.event.HardwareEvent.VmChangeRateSet;
@@ -16,6 +17,7 @@ import io.faultline.fabric.event.HostEvent.HostShutDown;
 import io.faultline.fabric.event.HostEvent.HostStarted;
 import io.faultline.fabric.event.HostEvent.HostStarting;
 import io.faultline.fabric.event.ReplicationEvent.ChangeRateSet;
+import io.faultline.fabric.event.StorageEvent;
 import io.faultline.fabric.event.Timer;
 import io.faultline.fabric.event.VmEvent;
 import io.faultline.fabric.event.VmEvent.VmLifeEvent;
@@ -39,6 +41,10 @@ public final class ReplicatedWrites {
             on(HostHung.class, (e, turn) -> e.vms().forEach(vm -> pace(vm, true, turn))),
             on(HostShutDown.class, (e, turn) -> e.vms().forEach(vm -> pace(vm, false, turn))),
             on(HostStarting.class, (e, turn) -> e.vms().forEach(vm -> pace(vm, true, turn))),
+            on(ClusterEvent.QuorumLost.class, (e, turn) -> e.stopped().forEach(vm -> pace(vm, false, turn))),
+            on(ClusterEvent.PartStopped.class, (e, turn) -> e.stopped().forEach(vm -> pace(vm, false, turn))),
+            on(ClusterEvent.ClusterStopped.class, (e, turn) -> e.saved().forEach(vm -> pace(vm, false, turn))),
+            on(StorageEvent.DiskMoveBegan.class, (e, turn) -> e.saving().forEach(vm -> pace(vm, false, turn))),
             on(VmCheckpointApplied.class, (e, turn) -> reverted(e.vm(), turn)),
             on(HardwareEvent.VhdAttached.class, (e, turn) -> ReplicatedDiskSet.track(e.vm(), e.path(), turn)),
             on(HardwareEvent.VhdDetached.class, (e, turn) -> ReplicatedDiskSet.track(e.vm(), e.path(), turn)),

@@ -71,6 +71,15 @@ class DesignPropertiesTest {
     }
 
     @Test
+    void vmsThatStopWithTheQuorumLoseNoLaterWrites() {
+        DesignProperties properties = new DesignProperties(2);
+        properties.check(168, RandomScenarios.kept("quorum-loss-with-replicas"));
+
+        assertThat(properties.violations()).isEmpty();
+        assertThat(properties.replayed()).containsKey(Technology.AZURE_SITE_RECOVERY);
+    }
+
+    @Test
     void aNewStretchClusterReplacesTheHostsOfBothSites() {
         DesignProperties properties = new DesignProperties(1);
         properties.check(53, RandomScenarios.kept("new-stretch-cluster"));

@@ -1,0 +1,3 @@
+format: faultline/scenario/1
+needs: { plannedHostMaintenance: yes, unplannedHostFailure: { rto: 2m }, siteDisaster: { rpo: 30m, rto: 2h } }
+have: { growthPercent: 20, growthYears: 2, hosts: 2, hostMemory: 1536GB, hostCores: 48, processors: ['Sapphire Rapids', 'Xeon E5-2680 v4'], domain: yes, windows: 2016, sharedStorage: yes, oneCluster: yes, witness: yes, storageNetwork: 10Gbit/s, secondSite: yes, azure: yes, toAzure: 679Mbit/s, betweenSites: 51Mbit/s, roundTrip: 8ms, secondSiteHosts: 1, secondSiteHostMemory: 1536GB, secondSiteHostCores: 96, secondSiteStorage: 34146GB, secondSiteWindows: 2019, drainWindow: 4h, witnessKind: cloud, stretched: yes, averageWrites: 2072KB/s, vcpus: 138, vmCount: 37, vmMemory: 571392MB, vmStorage: 17073GB }
