@@ -155,7 +155,7 @@ public final class DesignProperties {
                 RequirementVerdict after = applied.computeIfAbsent(
                                 verdict.conditions(),
                                 changes -> assessor.assess(
-                                        throughText(Change.applyAll(scenario, changes)),
+                                        throughText(withOrderedVersion(Change.applyAll(scenario, changes), design)),
                                         design.design().architecture()))
                         .requirements()
                         .get(i);
@@ -174,6 +174,20 @@ public final class DesignProperties {
                                 + after.reasons());
             }
         }
+    }
+
+    /// The bill gives the hosts of a new second site their Windows Server version, and no change repeats it.
+    private static Scenario withOrderedVersion(Scenario changed, DesignResult design) {
+        boolean ordered = design.design().values().isProposed(ScenarioField.SECOND_SITE)
+                && changed.have().secondSite() == Told.YES
+                && changed.have().has(ScenarioField.WINDOWS)
+                && !changed.have().has(ScenarioField.SECOND_SITE_WINDOWS);
+        return ordered
+                ? changed.withHoldings(changed.have()
+                        .with(
+                                ScenarioField.SECOND_SITE_WINDOWS,
+                                design.design().get(ScenarioField.SECOND_SITE_WINDOWS)))
+                : changed;
     }
 
     /// The totals of an inventory may be outside the range of a file, which never holds them.
@@ -224,7 +238,9 @@ public final class DesignProperties {
                 }
                 if (SECOND_SITE_HARDWARE.contains(field)
                         && HostReplacement.replacesHosts(scenario)
-                        && (design.topology().stretched() || scenario.have().stretched() == Told.YES)
+                        && (design.topology().stretched()
+                                || scenario.have().stretched() == Told.YES
+                                || design.topology().secondaryHosts() == 0)
                         && !design.values().given().has(field)) {
                     require(
                             design.hosts().stream().allMatch(DesignHost::isNew),

@@ -27,6 +27,7 @@ import io.faultline.advisor.facts.WindowsSupport;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.assessment.check.NewSiteHosts;
+import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.design.ExistingPool;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmPlacement;
@@ -126,8 +127,10 @@ public final class PlatformFigures {
         return areHostsRebuilt() ? Optional.of(context.values.get(WINDOWS)) : stated.get(WINDOWS);
     }
 
+    /// The bill licenses hosts that are bought or converted.
     private boolean areHostsRebuilt() {
-        return context.design.layout().esxi() && !context.design.isCurrent();
+        return (context.design.layout().esxi() && !context.design.isCurrent())
+                || context.design.hosts().stream().allMatch(DesignHost::isNew);
     }
 
     /// Hosts of a second site that the inventory does not list keep their operating system.
