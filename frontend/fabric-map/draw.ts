@@ -35,6 +35,15 @@ export function fit(name: string, room: number, font: string): string {
   return `${name.slice(0, 1)}…`;
 }
 
+/** Shortens a host name to its end, without the DNS suffix. Hosts of one cluster usually differ only there. */
+export function fitEnd(name: string, room: number, font: string): string {
+  const label = /^[\d.]+$/.test(name) ? name : name.replace(/\..*/, '');
+  if (textWidth(label, font) <= room) return label;
+  let keep = label.length - 1;
+  while (keep > 1 && textWidth(`…${label.slice(-keep)}`, font) > room) keep--;
+  return `…${label.slice(-keep)}`;
+}
+
 /** The longest of several ways to say it that has room. */
 export const firstThatFits = (ways: string[], room: number, font = condensed(12)): string =>
   ways.find((text) => textWidth(text, font) <= room) ?? fit(ways[ways.length - 1]!, room, font);

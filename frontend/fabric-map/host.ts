@@ -1,6 +1,6 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import { glyphAt, toneOf, colourOf } from '../glyphs/glyphs.js';
-import { coin, condensed, firstThatFits, fit, frame, fuse, fuseLeft, meter, paint, sans, textWidth, wordColour } from './draw.js';
+import { coin, condensed, firstThatFits, fit, fitEnd, frame, fuse, fuseLeft, meter, paint, sans, textWidth, wordColour } from './draw.js';
 import { rowKey, type HostBox, type Row } from './layout.js';
 import { drawSwitches } from './switches.js';
 import { seen, type CountView, type MapView, type SeenBy } from './view.js';
@@ -129,7 +129,7 @@ function named(b: Brush, box: HostBox): SVGTemplateResult {
   const { name, host, x, y, w, h } = box;
   const state = seen(host, b.by);
   // A narrow host leaves out the manufacturer before the generation.
-  const processor = [host.processor, host.processor?.replace(/^\S+ /, '')].find((text) => text && textWidth(state.word + text, condensed(12)) < w - 22);
+  const processor = [host.processor, host.processor?.replace(/^(?:AMD|Intel) /, '')].find((text) => text && textWidth(state.word + text, condensed(12)) < w - 22);
   return svg`
     ${glyphAt(state.mark, x + 8, y + 11, 11)}
     <text class="n2 w" x=${x + 23} y=${y + 21}>${fit(name, w - 52, condensed(14, 600))}</text>
@@ -160,7 +160,7 @@ function narrow(b: Brush, box: HostBox): SVGTemplateResult {
   const fits = Math.floor((h - 74) / 8) * columns;
   return svg`
     ${glyphAt(state.mark, x + 6, y + 9, 10)}
-    <text class="cd ink" x=${x + 19} y=${y + 18}>${fit(name, w - 23, condensed(12))}</text>
+    <text class="cd ink" x=${x + 19} y=${y + 18}><title>${name}</title>${fitEnd(name, w - 21, condensed(12))}</text>
     ${state.mark === 'up' ? nothing : svg`<text class="c cd" x=${x + 6} y=${y + 34} style="fill:${wordColour(state.mark)}">${fit(state.word, w - 12, condensed(12))}</text>`}
     ${more.slice(0, fits).map(([, vm], i) => {
       const mark = seen(vm, b.by).mark;

@@ -147,7 +147,7 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Integer> GROWTH_YEARS =
             field("growthYears", Group.VMS, "Years of growth at that rate", FieldType.count(1, 10, "year"), "1, 3, 5");
     public static final ScenarioField<Duration> GUEST_BOOT =
-            field("guestBoot", Group.VMS, "VM boot time", FieldType.DURATION, "30 s, 45 s, 1 min, 2 min, 5 min");
+            field("guestBoot", Group.VMS, "VM boot time", FieldType.DURATION, "20 s, 30 s, 45 s, 1 min, 2 min");
     public static final ScenarioField<Boolean> MACHINES_APART =
             field("machinesApart", Group.VMS, "Some VMs need anti-affinity", FieldType.YES_NO);
     public static final ScenarioField<Boolean> GUEST_CLUSTERS =

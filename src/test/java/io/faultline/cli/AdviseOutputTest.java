@@ -176,8 +176,7 @@ class AdviseOutputTest {
                 .out();
 
         assertThat(record)
-                .containsSubsequence(
-                        "| Target | Today |", "| Unknown |", "tabvInfo.csv", "## Appendix", "Quorum today: Met.")
+                .containsSubsequence("| Unknown |", "## Appendix", "tabvInfo.csv", "Quorum today: Met.")
                 .contains("| Number of VMs | 2 | From the inventory |", "| Quorum witness | yes | Given |")
                 .doesNotContain("targets are met", "| Quorum |");
     }
@@ -190,7 +189,7 @@ class AdviseOutputTest {
                 .containsPattern("N\\+1 headroom.*\\(DME-002\\)")
                 .contains("```yaml", "## Sources", "## Rule trace");
         assertThat(withInventory(tight, "--format", "markdown", "--as-printed").out())
-                .contains("## Options considered", "N+1 headroom")
+                .contains("## Why this option", "N+1 headroom")
                 .doesNotContainPattern("[A-Z]{2,3}-\\d{3}")
                 .doesNotContain("```yaml", "## Sources", "## Rule trace");
     }

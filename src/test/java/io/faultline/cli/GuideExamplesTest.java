@@ -89,7 +89,7 @@ class GuideExamplesTest {
                 "--date",
                 "2026-12-30");
 
-        assertThat(advise.out()).startsWith("Recommendation: ");
+        assertThat(advise.out()).startsWith("Use Failover Clustering");
         assertThat(page).contains("```text\n" + advise.out() + "```");
     }
 

@@ -158,7 +158,7 @@ class RewordedRulesTest {
             lines.add(AssessmentJson.of(assessment).toPrettyString());
             lines.add(AdviceSummary.write(assessment));
             AssessmentSummary summary = AssessmentSummary.of(assessment.designs());
-            lines.add(summary.headline() + " " + summary.reason());
+            lines.add(summary.headline());
             summary.designs().forEach(design -> addCard(lines, design));
         }
         for (Situation scenario : LabLibrary.in(Path.of("labs"))

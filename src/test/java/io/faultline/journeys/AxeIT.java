@@ -2,8 +2,6 @@ package io.faultline.journeys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Page.GetByRoleOptions;
-import com.microsoft.playwright.options.AriaRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -56,10 +54,7 @@ class AxeIT extends Journey {
         flow.awaitSimulation();
         check("an answer with its verdicts");
         flow.openWhy("Rules");
-        page.getByRole(AriaRole.REGION, new GetByRoleOptions().setName("Rules"))
-                .getByText("FC-001")
-                .first()
-                .click();
+        page.locator(".why-page details[open]").getByText("FC-001").first().click();
         page.getByText("Disable this rule").waitFor();
         check("a rule over an answer");
         page.getByText("Disable this rule").click();

@@ -28,7 +28,12 @@ class DesignFlowIT extends Journey {
         Hands keys = Hands.byKeys(page);
         open("/advisor");
         flow.assertStep("Requirements");
+        flow.checkbox("Host failure").press("Space");
+        assertThat(page.locator(".answer-card h2:visible")).hasText("Use Failover Clustering");
+        PageLayout.checkAdvisor(page, "first-answer");
         keys.fill(flow.field("Host failure RTO"), "10");
+        keys.act(flow.button("Enter hosts and VMs"));
+        assertThat(flow.field("Hosts at the primary site")).isFocused();
         keys.fill(flow.field("Hosts at the primary site"), "3");
         keys.act(flow.button("Yes").first());
         assertThat(page.locator(".flow:not(.outdated)")).containsText("Cluster on shared storage");
@@ -99,7 +104,7 @@ class DesignFlowIT extends Journey {
             checkLayout(step, 1280, 720, "16px");
         }
 
-        page.getByText(Pattern.compile("^Other options \\(")).press("Enter");
+        page.getByText(Pattern.compile("^\\d+ other options?$")).press("Enter");
         flow.button("Assess: Cluster with Storage Replica").press("Enter");
         assertThat(flow.button("Select: Cluster with Storage Replica")).isFocused();
     }

@@ -50,7 +50,7 @@ record DesignFlowPage(Page page) {
 
     void openWhy(String topic) {
         page.getByText("Why?").click();
-        button(topic).click();
+        page.locator(".why-page summary").getByText(topic).click();
     }
 
     void awaitSimulation() {

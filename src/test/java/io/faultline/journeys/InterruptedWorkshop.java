@@ -86,6 +86,7 @@ final class InterruptedWorkshop {
     private void importAndPrice(Path workbook) {
         mouse.act(flow.link("Advisor").first());
         mouse.act(flow.checkbox("Host failure"));
+        mouse.act(flow.checkbox("Site failure"));
         mouse.act(flow.field("Site failure RPO"));
         page.keyboard().type("15");
         mouse.act(flow.link("Today"));

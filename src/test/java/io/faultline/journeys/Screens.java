@@ -75,11 +75,16 @@ public final class Screens {
 
     private static void workshop(Page page) throws IOException {
         var flow = new DesignFlowPage(page);
-        for (String step : List.of("Today", "Requirements", "Options")) {
+        for (String step : List.of("Today", "Options")) {
             flow.goTo(step);
             flow.awaitSimulation();
             ScreenCapture.save(page, step.toLowerCase(Locale.ROOT) + ".png");
         }
+        page.navigate(demo.url() + "/advisor");
+        flow.checkbox("Site failure").check();
+        flow.link("Watch it in a new tab: Hyper-V Replica").waitFor();
+        flow.awaitSimulation();
+        ScreenCapture.save(page, "requirements.png");
     }
 
     /// Stops during the live migration whose command the first task shows.

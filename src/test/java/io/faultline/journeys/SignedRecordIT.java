@@ -75,7 +75,7 @@ class SignedRecordIT extends Journey {
         Decision decision = Decision.NONE.said("Our team can operate it.", "Ines and Marc", "", Optional.empty());
         open("/advisor/record?s=" + ScenarioLink.of(scenario) + "&n=" + decision.text());
 
-        assertThat(page.locator(".signed-part")).containsText("growth (20%)", patiently());
+        assertThat(page.locator(".signed-part")).containsText("20% growth", patiently());
         assertTwoPages(page, "record-refresh");
         for (int width : List.of(390, 1_440)) {
             page.setViewportSize(width, 900);

@@ -59,16 +59,18 @@ class MetVerdictCasesTest {
         assertThat(summary(SIXTY_VMS.formatted(64, "2TB", "200Mbit/s") + EXEMPT))
                 .contains("(Other VMs): Not met", "29.5 TiB");
         assertThat(summary(SIXTY_VMS.formatted(64, "40TB", "200Mbit/s") + EXEMPT))
-                .contains("(Other VMs): Met. RPO 9 min 33 s");
+                .contains("(Other VMs): Met;");
+        assertThat(record(SIXTY_VMS.formatted(64, "40TB", "200Mbit/s") + EXEMPT))
+                .contains("RPO 9 min 33 s");
     }
 
     @Test
     void aLinkThatCarriesAllVmsCarriesSomeOfThem() throws IOException {
         String all = SIXTY_VMS.formatted(64, "40TB", "180Mbit/s");
 
-        assertThat(summary(all)).contains("Site failure: Met.");
+        assertThat(summary(all)).contains("Site failure: Met;");
         assertThat(summary(all + EXEMPT))
-                .contains("Site failure (Other VMs): Met.")
+                .contains("Site failure (Other VMs): Met;")
                 .doesNotContain("peak writes stay below");
     }
 
@@ -85,7 +87,7 @@ class MetVerdictCasesTest {
     void whatIfCountsOnlyTheReplicatedVms() throws IOException {
         Ran whatIf = Ran.by("what-if", "recovery", "--scenario", scenario(ONE_GROUP.formatted("")));
 
-        assertThat(summary(ONE_GROUP.formatted(""))).contains("RPO 7 min 6 s");
+        assertThat(record(ONE_GROUP.formatted(""))).contains("RPO 7 min 6 s");
         assertThat(whatIf.out()).startsWith("All three targets are met").contains("7 min 6 s");
         assertThat(whatIf.err()).contains("Left out", "Other VMs");
     }
@@ -180,7 +182,7 @@ class MetVerdictCasesTest {
                   datacenterEdition: yes, sharedStorage: no, oneCluster: no, witness: yes, localDrives: no, guestBoot: 3m,
                   growthPercent: 10, vcpus: 792, vmCount: 198, vmMemory: 1980GB, vmStorage: 86328GB }
                 """))
-                .contains("Windows Server 2025", "ResiliencyDefaultPeriod to 160 s", "RTO 9 min (target");
+                .contains("Windows Server 2025", "ResiliencyDefaultPeriod to 160 s", "RTO about 9 min (target");
     }
 
     @Test
@@ -200,7 +202,7 @@ class MetVerdictCasesTest {
                 have: { hosts: 2, vmCount: 12, writes: 1MB/s, secondSite: yes, secondSiteHosts: 2, secondSiteCapacity: yes,
                   betweenSites: 1Gbit/s, roundTrip: 20ms, azure: no }
                 workloads: [{ name: Mail, kind: exchange, vms: 2, needs: { siteDisaster: { rpo: 15m } } }]
-                """)).contains("start the failover manually within 11 min");
+                """)).contains("Start the failover within 11 min");
     }
 
     @Test
@@ -211,7 +213,7 @@ class MetVerdictCasesTest {
                   secondSiteHosts: 1, betweenSites: 24Mbit/s, roundTrip: 3ms, vmCount: 31, vcpus: 124, vmMemory: 620GB,
                   vmStorage: 4030GB, averageWrites: 3627KB/s, writes: 25389KB/s, peakDuration: 30m }
                 target: { strategy: replace, architecture: clusterWithReplica }
-                """)).contains("Split the stretch cluster", "WAN link (100 Mbit/s between");
+                """)).contains("split the stretch cluster", "WAN link (100 Mbit/s between");
     }
 
     @Test
@@ -234,14 +236,14 @@ class MetVerdictCasesTest {
                 have: { domain: yes, sharedStorage: yes, vmCount: 30, vcpus: 90, vmMemory: 300GB, vmStorage: 5TB, writes: 8MB/s,
                   secondSite: no, azure: no }
                 target: replace
-                """)).contains("Host failure: Met.", "Site failure: Met if", "rack space");
+                """)).contains("Host failure: Met;", "Site failure: Met if", "rack space");
     }
 
     @Test
     void backupsOnTheReplicationLinkAreACondition() throws IOException {
         String text = """
                 have: { hosts: 2, vmCount: 10, secondSite: yes, secondSiteHosts: 2, secondSiteCapacity: yes, betweenSites: 100Mbit/s,
-                  peakDuration: 1h, restoreHosts: yes, azure: no, buy: nothing%s }
+                  peakDuration: 1h, restoreHosts: yes, azure: no, buy: [settings]%s }
                 workloads:
                   - { name: Design, vms: 6, writes: 9MB/s, averageWrites: 3MB/s, needs: { siteDisaster: { rpo: 5m, rto: 1h } } }
                   - { name: Files, vms: 4, writes: 14MB/s, averageWrites: 3MB/s, needs: { siteDisaster: { rpo: 24h, rto: 72h } } }
@@ -249,9 +251,9 @@ class MetVerdictCasesTest {
                 """;
 
         assertThat(summary(text.formatted("")))
-                .contains("Buy: backup storage", "replication has priority over backups");
+                .contains("backup storage at another location", "replication has priority over backups");
         assertThat(summary(text.formatted(", backupLink: 100Mbit/s")))
-                .contains("Buy: backup storage")
+                .contains("backup storage at another location")
                 .doesNotContain("priority");
     }
 
@@ -265,7 +267,7 @@ class MetVerdictCasesTest {
         // The planned volumes hold 30 TiB with 20% free.
         assertThat(summary(text.formatted(64, "32TB", "1Gbit/s")))
                 .contains("Site failure: Met if", "at most 32 TiB instead of");
-        assertThat(summary(text.formatted(64, "40TB", "1Gbit/s"))).contains("Site failure: Met.");
+        assertThat(summary(text.formatted(64, "40TB", "1Gbit/s"))).contains("Site failure: Met;");
         assertThat(summary(text.formatted(64, "40TB", "1Gbit/s") + EXEMPT)).contains("volumes of their own");
     }
 
@@ -293,11 +295,10 @@ class MetVerdictCasesTest {
                 """;
 
         assertThat(summary(text.formatted(20), esxi(8, 256, 192, 14, 24)))
-                .contains(
-                        "only 5 of the 8 hosts", "Keep one of the largest hosts free", "Convert a few hosts at a time")
+                .contains("only 5 of the 8 hosts", "Keep one large host free", "Convert a few hosts at a time")
                 .doesNotContain("temporary ESXi hosts");
         assertThat(summary(text.formatted(0), esxi(8, 256, 192, 18, 24)))
-                .contains("only 5 of the 8 hosts", "Keep one of the largest hosts free");
+                .contains("only 5 of the 8 hosts", "Keep one large host free");
         assertThat(summary(text.formatted(0), esxi(3, 256, 24, 14, 24)))
                 .contains("temporary ESXi hosts")
                 .doesNotContain("a few hosts at a time");
@@ -306,7 +307,7 @@ class MetVerdictCasesTest {
     @Test
     void theRtoCountsTheBootBatchesOfTheFullestRecoveryHost() throws IOException {
         // One large replica fills DR01, so DR02 starts 39 in two batches: 15 + 1 + 2 × 5 min.
-        assertThat(summary("""
+        assertThat(record("""
                 needs: { siteDisaster: { rpo: 15m, rto: 1h } }
                 have: { sharedStorage: yes, witness: yes, secondSite: yes, secondSiteHosts: 2, secondSiteHostMemory: 256GB,
                   betweenSites: 1Gbit/s, roundTrip: 20ms, writes: 2MB/s, guestBoot: 5m, azure: no }
@@ -318,8 +319,9 @@ class MetVerdictCasesTest {
         String[] day = samples(SAMPLES_PER_DAY, index -> index == 50 ? 40 : index >= 96 && index < 216 ? 8 : 1);
 
         // The burst's log is open for 300 s, and its 12,000 MB take 1,007 s on 100 Mbit/s.
-        assertThat(summary(MEASURED.formatted("30m"), day)).contains("Site failure: Met. RPO 21 min 47 s");
-        assertThat(summary(MEASURED.formatted("10m"), day)).contains("Site failure: Not met");
+        assertThat(summary(MEASURED.formatted("30m"), day)).contains("Site failure: Met;");
+        assertThat(record(MEASURED.formatted("30m"), day)).contains("RPO 21 min 47 s");
+        assertThat(summary(MEASURED.formatted("10m"), day)).contains("Not met:", "the RPO is 10 min");
     }
 
     @Test
@@ -339,12 +341,21 @@ class MetVerdictCasesTest {
     void aBacklogOfSeveralDaysMissesTheRpo() throws IOException {
         String[] week = samples(7 * SAMPLES_PER_DAY, index -> index < 4 * SAMPLES_PER_DAY ? 13 : 1);
 
-        assertThat(summary(MEASURED.formatted("8h"), week)).contains("Site failure: Not met");
-        assertThat(summary(MEASURED.formatted("24h"), week)).containsPattern("Site failure: Met\\. RPO 1[56] h");
+        assertThat(summary(MEASURED.formatted("8h"), week)).contains("Not met:", "the RPO is 8 h");
+        assertThat(summary(MEASURED.formatted("24h"), week)).containsPattern("Site failure: Met; RPO about 1[67] h");
     }
 
     private String summary(String text, String... inventory) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("advise", scenario(text), "--format", "summary"));
+        return advise("summary", text, inventory);
+    }
+
+    /// Its appendix has the exact figures.
+    private String record(String text, String... inventory) throws IOException {
+        return advise("markdown", text, inventory);
+    }
+
+    private String advise(String format, String text, String... inventory) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("advise", scenario(text), "--format", format));
         List.of(inventory).forEach(file -> arguments.addAll(List.of("--inventory", file)));
         Ran ran = Ran.by(arguments.toArray(String[]::new));
         assertThat(ran.code()).as(ran.err()).isZero();

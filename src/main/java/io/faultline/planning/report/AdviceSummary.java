@@ -1,32 +1,32 @@
 package io.faultline.planning.report;
 
-import io.faultline.advisor.Answer;
-import io.faultline.advisor.Demand;
-import io.faultline.advisor.Need;
-import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.report.price.PriceList;
+import io.faultline.planning.report.summary.PriceTotal;
 import io.faultline.planning.report.summary.PurchaseSummary;
-import io.faultline.planning.report.text.ArchitectureText;
-import io.faultline.planning.report.text.ArchitectureText.Alternative;
 import io.faultline.planning.report.text.EvidenceText;
-import io.faultline.planning.result.ArchitectureChoice;
+import io.faultline.planning.report.text.Rejection;
 import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ConfirmedAlternative;
-import io.faultline.planning.result.DecidingReason;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.DesignRisks;
+import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.TopicSummary;
+import io.faultline.planning.result.VerdictConditions;
+import io.faultline.planning.result.answer.ScenarioAnswer;
+import io.faultline.planning.result.answer.TechnologyAnswer;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
+import io.faultline.planning.result.verdict.Obstacle;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.result.verdict.VerdictText;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,72 +34,94 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the recommendation on one page of 40 lines for an ordinary scenario. It leaves out no change, condition,
-/// warning or alternative; conditions and the reasons of alternatives get their short forms if they do not fit.
+/// Writes the answer to a scenario for a terminal: the technologies first, and then whether the hardware suffices.
 public final class AdviceSummary {
-    private static final int MOST_LINES = 40;
+
+    private static final String DETAILS = "For details, use --format text.";
 
     private final DesignResult design;
-    private final Optional<ConfirmedAlternative> confirmed;
+    private final DecisionReasons reasons;
     private final PriceList prices;
-    private final boolean named;
-    private final boolean detailed;
+    private final ScenarioAnswer answer;
+    private final VerdictConditions conditions;
+    private final List<Rejection> rejections;
     private final List<String> lines = new ArrayList<>();
 
-    private AdviceSummary(Assessment assessment, boolean detailed) {
-        this.detailed = detailed;
-        design = assessment.recommended();
-        confirmed = ConfirmedAlternative.of(assessment.designs());
+    private AdviceSummary(Assessment assessment) {
         prices = PriceList.of(assessment);
-        named = assessment
-                .scenario()
-                .target()
-                .architecture()
-                .filter(type -> type == design.architecture().type()
-                        || design.choice().filter(ArchitectureChoice::isNamed).isPresent())
-                .isPresent();
+        reasons = new DecisionReasons(new AssessmentSummary(prices.designs()), 0);
+        design = reasons.chosen();
+        answer = ScenarioAnswer.of(design, assessment.screening());
+        conditions = VerdictConditions.of(design);
+        // Where a requirement is not met, its obstacles say why the other designs fail.
+        rejections = design.failed().isEmpty() || reasons.summary().isArchitectureNamed()
+                ? Rejection.ofDesigns(reasons, prices.prices())
+                : List.of();
     }
 
     public static String write(Assessment assessment) {
-        // The reasons for Not met already say why each architecture fails.
-        List<Alternative> alternatives =
-                assessment.designs().size() == 1 && assessment.recommended().finalState() == VerdictState.NOT_MET
-                        ? List.of()
-                        : ArchitectureText.alternatives(assessment.designs());
-        int explained = alternatives.size();
-        boolean detailed =
-                new AdviceSummary(assessment, true).write(alternatives, 0).size() <= MOST_LINES;
-        List<String> text = new AdviceSummary(assessment, detailed).write(alternatives, explained);
-        while (text.size() > MOST_LINES && explained > 0) {
-            explained--;
-            text = new AdviceSummary(assessment, detailed).write(alternatives, explained);
-        }
-        return String.join("\n", text) + "\n";
+        var summary = new AdviceSummary(assessment);
+        summary.write();
+        return String.join("\n", summary.lines) + "\n";
     }
 
-    private List<String> write(List<Alternative> alternatives, int explained) {
-        boolean built = design.isBuilt();
-        paragraph(
-                built
-                        ? (named ? "Named architecture: " : "Recommendation: ") + ArchitectureText.label(design)
-                                + (ArchitectureText.label(design)
-                                                .equals(design.architecture().text())
-                                        ? ". "
-                                        : ". Without it: ")
-                                + design.title() + "."
-                        : design.recommendation());
-        design.choice()
-                .filter(_ -> !design.requirements().isEmpty())
-                .ifPresent(choice -> paragraph("Why: "
-                        + DecidingReason.of(design)
-                                .map(clause -> Phrases.upperFirst(clause) + ". ")
-                                .orElse("") + choice.reason().text()));
-        confirmed.map(ConfirmedAlternative::text).ifPresent(this::paragraph);
+    private void write() {
+        answer.technologies().forEach(this::technology);
+        if (design.meetsNothing()) {
+            paragraph(
+                    reasons.summary().isArchitectureNamed()
+                            ? "The named architecture, " + design.name() + ", does not fit."
+                            : "No design fits.");
+        }
+        list("Not met", answer.obstacles().stream().map(Obstacle::text));
+        list("Exceptions", EvidenceText.exceptions(design).stream());
+        if (design.meetsNothing()) {
+            alternatives();
+            paragraph(DETAILS);
+        } else if (!answer.hardwareEntered() && !answer.technologies().isEmpty()) {
+            if (answer.technologies().size() > 1) {
+                paragraph("Together: " + design.name() + ".");
+            }
+            paragraph("Will it work with your hardware? To get your RPO and RTO and what to buy, add --inventory FILE,"
+                    + " or state hosts, hostMemory, vmCount and vmMemory under 'have'.");
+        } else {
+            results();
+            terms();
+            alternatives();
+            String unchecked = EvidenceText.subjects(design.unchecked());
+            paragraph((unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". ") + DETAILS);
+        }
+    }
+
+    private void technology(TechnologyAnswer use) {
+        paragraph(answer.hardwareEntered() ? use.line() : use.sentence());
+        if (answer.technologies().size() == 1 && !answer.hardwareEntered()) {
+            use.details().forEach((label, texts) -> list(label, texts.stream()));
+        }
+    }
+
+    private void results() {
+        if (!design.isBuilt()) {
+            paragraph(design.questions().isEmpty() ? design.recommendation() : "No recommendation yet.");
+            return;
+        }
+        paragraph((reasons.summary().isArchitectureNamed()
+                        ? "Named architecture: "
+                        : design.failed().isEmpty() ? "Recommendation: " : "Closest design: ")
+                + design.name()
+                + design.configuration()
+                        .map(hosts -> " (" + hosts.summary() + ")")
+                        .orElse("") + "."
+                + design.choice().map(choice -> " " + choice.reason().text()).orElse(""));
+        ConfirmedAlternative.of(prices.designs())
+                .map(ConfirmedAlternative::text)
+                .ifPresent(this::paragraph);
         design.requirements().stream()
                 .collect(Collectors.groupingBy(
                         verdict -> List.of(verdict.need(), result(verdict)), LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .forEach(this::requirement);
+
         list(
                 "Not protected",
                 design.coverage().unprotected().stream().map(vms -> vms.check().text()));
@@ -107,80 +129,65 @@ public final class AdviceSummary {
                 "Questions from VM names",
                 design.coverage().questions().stream()
                         .map(question -> question.check().text()));
-        if (built && TopicSummary.isCpuRelevant(design)) {
+        if (TopicSummary.isCpuRelevant(design)) {
             paragraph("CPU compatibility: " + TopicSummary.describeCpu(design));
         }
-        if (built && design.isRelevant(design.quorum())) {
+        if (design.isRelevant(design.quorum())) {
             paragraph("Quorum: " + TopicSummary.describeQuorum(design));
         }
-        list(
-                "Not met because",
-                design.requirements().stream()
-                        .flatMap(verdict -> verdict.reasons().stream())
-                        .map(Check::text));
+    }
+
+    /// Writes what the results require and rest on.
+    private void terms() {
         list("Buy", Stream.concat(PurchaseSummary.orders(design).stream(), upgradeReasons()));
-        list(
-                "Changes",
-                design.changes().stream()
-                        .filter(change -> !change.isPurchase())
-                        .map(change ->
-                                change.text() + "." + DesignCondition.remarkIfOptional(change, design.requirements())));
         list("Questions", design.questions().stream().map(Check::text));
-        list(
-                "Conditions",
-                Stream.concat(
-                        design.conditions().stream()
-                                // These are listed under Buy and Changes.
-                                .filter(condition -> condition.kind() != DesignCondition.Kind.CHANGE)
-                                .map(condition -> detailed && condition.kind() != DesignCondition.Kind.LIMIT
-                                        ? condition.detail()
-                                        : condition.text()),
-                        new DesignAssumptions(design).sentence().stream()));
-        String risks = new DesignRisks(design)
-                .singlePoints().stream().map(DesignRisks.Risk::title).collect(Collectors.joining(". "));
+        List<String> numbered = conditions.texts();
+        if (!numbered.isEmpty()) {
+            paragraph("Conditions:");
+        }
+        for (int index = 0; index < numbered.size(); index++) {
+            lines.addAll(ReportText.wrap("  " + (index + 1) + ". ", "    ", numbered.get(index), ReportText.WIDTH));
+        }
+        list("Setup and remarks", conditions.remarks().stream().map(DesignCondition::text));
+        var risks = new DesignRisks(design);
+        String single =
+                risks.singlePoints().stream().map(DesignRisks.Risk::title).collect(Collectors.joining(". "));
         list(
                 "Risks",
-                Stream.concat(
-                        Stream.of(risks + ".").filter(_ -> !risks.isEmpty()),
-                        new DesignRisks(design).longInitialReplications()));
-        list("Growth", Stream.of(new DesignAssumptions(design).growthSums()).filter(text -> !text.isEmpty()));
-        list("Exceptions", EvidenceText.exceptions(design).stream());
+                Stream.concat(Stream.of(single + ".").filter(_ -> !single.isEmpty()), risks.longInitialReplications()));
         list(
                 "Warnings",
                 Stream.concat(
                         design.scenario().processorWarnings(),
-                        design.checks(CheckOutcome.WARNING).stream().map(Check::text)));
-        Stream<String> brief = alternatives.stream()
-                .skip(explained)
-                .collect(Collectors.groupingBy(
-                        other -> other.reason().summary(),
-                        LinkedHashMap::new,
-                        Collectors.mapping(Alternative::name, Collectors.joining(" or "))))
-                .entrySet()
-                .stream()
-                .map(entry -> entry.getValue() + ": " + entry.getKey());
-        list(
-                "Alternatives",
-                Stream.concat(
-                        alternatives.stream()
-                                .limit(explained)
-                                .map(other ->
-                                        other.name() + ": " + other.reason().text()),
-                        brief));
-        if (prices.hasPrices()) {
-            list("Totals", prices.totals().entrySet().stream().map(total -> total.getKey() + ": " + total.getValue()));
-            prices.cheaperThan(prices.designs().getFirst()).ifPresent(cheaper -> paragraph(cheaper.sentence()));
+                        Phrases.withoutRepeatedSentences(design.checks(CheckOutcome.WARNING).stream()
+                                        .map(Check::text)
+                                        .toList())
+                                .stream()));
+        var assumptions = new DesignAssumptions(design);
+        list("Growth", Stream.of(assumptions.growthSums()).filter(text -> !text.isEmpty()));
+        boolean timed =
+                design.requirements().stream().anyMatch(verdict -> verdict.rto().isPresent());
+        String basis = (assumptions.sentence().orElse("") + (timed ? " " + VerdictText.RTO_SCOPE : "")).strip();
+        if (!basis.isEmpty()) {
+            paragraph(basis);
         }
-        String unchecked = EvidenceText.subjects(design.unchecked());
-        paragraph((unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". ") + "For details, use --format text.");
-        return lines;
+        if (prices.hasPrices() && design.isBuilt()) {
+            paragraph("Total: " + PriceTotal.describe(design, prices.prices()));
+        }
     }
 
-    /// An upgrade of something that the customer owns needs its reason.
+    private void alternatives() {
+        list("Alternatives", rejections.stream().map(Rejection::text));
+    }
+
+    /// An upgrade of something that the customer owns needs its reason, unless an alternative without it gives that.
     private Stream<String> upgradeReasons() {
         return design.changes().stream()
                 .filter(change -> change.kind() == ChangeKind.LINK || change.kind() == ChangeKind.HOST_PARTS)
                 .filter(change -> !change.reason().isEmpty())
+                .filter(change -> rejections.stream()
+                        .noneMatch(other -> change.causes().stream()
+                                .anyMatch(cause -> other.reason().contains(cause.statement()))))
                 .map(change -> "Reason for the " + change.piece().title() + ": " + change.reason());
     }
 
@@ -196,44 +203,23 @@ public final class AdviceSummary {
     }
 
     private String result(RequirementVerdict verdict) {
-        Demand demand = verdict.demand();
-        VerdictState state = verdict.finalState();
-        return verdict.finalVerdict() + (state == VerdictState.MET_IF ? " " + VerdictText.proviso(verdict) : "") + ". "
-                + verdict.expected()
-                        .map(expected -> expected.phases().isEmpty()
-                                ? (state == VerdictState.UNKNOWN
-                                        ? "See the questions below."
-                                        : "No interruption"
-                                                + (verdict.need() == Need.NO_EXTERNAL_SAN
-                                                        ? " when a drive fails."
-                                                        : "."))
-                                : against("RPO " + Times.words(expected.rpo()), demand.rpo()) + ", "
-                                        + against(
-                                                expected.knownRto()
-                                                        .map(rto -> "RTO " + Times.words(rto))
-                                                        .orElse(VerdictText.RTO_NOT_MEASURED),
-                                                demand.rto())
-                                        + (expected.isManual() ? ", manual." : "."))
-                        .orElse(
-                                demand.rpo().isKnown() || demand.rto().isKnown()
-                                        ? "Target: " + VerdictText.target(verdict) + "."
-                                        : "")
-                + (verdict.isSimulated() ? " Simulated: " + VerdictText.simulated(verdict) + "." : "");
-    }
-
-    private static String against(String figure, Answer<Duration> target) {
-        return figure
-                + target.optional()
-                        .map(time -> " (target " + Times.words(time) + ")")
-                        .orElse("");
+        String provisional = verdict.finalState() == VerdictState.UNKNOWN ? "provisional " : "";
+        Optional<String> figures = verdict.rpo()
+                .map(rpo -> provisional + "RPO " + rpo.textWithTarget() + ", "
+                        + verdict.rto()
+                                .map(rto -> "RTO " + rto.textWithTarget())
+                                .orElse(VerdictText.RTO_NOT_MEASURED))
+                .or(() -> RequirementSummary.of(design, verdict).outcome().map(Phrases::lowerFirst));
+        return conditions.describe(verdict) + figures.map(text -> "; " + text).orElse("") + ".";
     }
 
     private void list(String heading, Stream<String> entries) {
         List<String> items = entries.distinct().toList();
+        String label = heading.endsWith("?") ? heading : heading + ":";
         if (items.size() == 1) {
-            paragraph(heading + ": " + items.getFirst());
+            paragraph(label + " " + items.getFirst());
         } else if (!items.isEmpty()) {
-            paragraph(heading + ":");
+            paragraph(label);
             items.forEach(item -> lines.addAll(ReportText.wrap("  - ", "    ", item, ReportText.WIDTH)));
         }
     }

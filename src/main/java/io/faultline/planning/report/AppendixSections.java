@@ -4,6 +4,9 @@ import io.faultline.advisor.Sentence;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.environment.migration.VmReadiness;
 import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.VerdictConditions;
+import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.VmCoverage;
 import io.faultline.units.Units;
@@ -29,7 +32,7 @@ record AppendixSections(SectionWriter out) {
                 .collect(Collectors.joining("; ", "Contents: ", "."));
         String omitted = out.isFull()
                 ? ""
-                : " The Markdown download of this record adds the rule IDs, the lists of VMs, the sources and the"
+                : " The Markdown download of this record adds the rule IDs, the lists of VMs, the limits, the sources and the"
                         + " scenario file.";
         return Stream.concat(
                         Stream.of(new ReportSection(2, "Appendix", List.of(new ReportBlock.Prose(contents + omitted)))),
@@ -45,6 +48,11 @@ record AppendixSections(SectionWriter out) {
                         .map(position -> TableRow.of(
                                 position.participant(), Phrases.upperFirst(position.stance()), position.reason()))
                         .toList());
+        out.section("Rehearsals");
+        out.bullets(notes.rehearsals().stream()
+                .filter(rehearsal -> !rehearsal.figures().isEmpty())
+                .map(rehearsal -> rehearsal.procedure() + ", in one run: " + rehearsal.figures())
+                .toList());
         out.section("Actions");
         out.table(
                 List.of("Action", "Owner", "Due"),
@@ -54,6 +62,25 @@ record AppendixSections(SectionWriter out) {
                                 action.owner().isBlank() ? "Not assigned" : action.owner(),
                                 action.due().map(DecisionReport::day).orElse("No date")))
                         .toList());
+    }
+
+    /// Gives the conditions in full where the signed part has a short form, and the steps and remarks that it omits.
+    void conditions(DesignResult design, Optional<MigrationPlan> migration) {
+        List<DesignCondition> remarks = VerdictConditions.of(design).remarks();
+        out.section("Conditions in full");
+        out.bullets(design.conditions().stream()
+                .filter(condition ->
+                        !remarks.contains(condition) && !condition.detail().equals(condition.text()))
+                .map(DesignCondition::detail)
+                .toList());
+        out.section("Setup and remarks");
+        out.bullets(remarks.stream()
+                .map(remark -> remark.detail()
+                        + migration
+                                .filter(_ -> remark.kind() == DesignCondition.Kind.CONVERSION)
+                                .map(plan -> " " + plan.summary())
+                                .orElse(""))
+                .toList());
     }
 
     /// In the full appendix, lists every VM of which the signed part names the first few.

@@ -4,6 +4,7 @@ import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Silenced;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.report.text.EvidenceText;
+import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.units.Plural;
 import java.util.List;
@@ -23,17 +24,12 @@ record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings)
         String unchecked = EvidenceText.subjects(design.checks(CheckOutcome.NOT_CHECKED).stream()
                 .filter(check -> !design.scenario().off().contains(check.rule()))
                 .toList());
-        out.prose((unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". " + total())
-                + "Nothing was tested on real hosts.");
-    }
-
-    /// Returns the count that the screens show, which includes the open questions.
-    private String total() {
-        int open = design.questions().size();
-        return open == 0
-                ? ""
-                : "With " + Plural.of(open, "open question") + ", "
-                        + (open + design.checks(CheckOutcome.NOT_CHECKED).size()) + " items are not checked. ";
+        out.prose(new DesignAssumptions(design)
+                        .sentence()
+                        .map(assumed -> assumed + " ")
+                        .orElse("")
+                + (unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". ")
+                + "Nothing was tested on real hosts. The appendix has specifications and further risks.");
     }
 
     /// Names the rules by their titles. The full appendix has their IDs.
@@ -64,6 +60,10 @@ record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings)
     private static String source(EnvironmentFindings found) {
         int warnings = found.importWarnings().size();
         return " " + InventoryText.source(found)
-                + (warnings == 0 ? "" : " The appendix lists " + Plural.of(warnings, "import warning") + ".");
+                + (warnings == 0 ? "" : " " + Plural.of(warnings, "import warning") + ".")
+                + found.environment()
+                        .capacityNotice()
+                        .map(notice -> " " + notice)
+                        .orElse("");
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 ///
 /// @param title  of the workshop; if empty, the record uses the scenario's name
 /// @param review when the decision is to be reviewed
-/// @param rehearsals the result of each rehearsed procedure of the design, as sentences
+/// @param rehearsals the result of each rehearsed procedure of the design
 /// @param version under which a workshop freezes the record; 0 if it is not frozen
 public record DecisionNotes(
         String title,
@@ -19,7 +19,7 @@ public record DecisionNotes(
         Optional<LocalDate> review,
         List<Position> positions,
         List<Action> actions,
-        List<String> rehearsals,
+        List<Rehearsal> rehearsals,
         int version) {
 
     public static final DecisionNotes NONE =
@@ -29,6 +29,12 @@ public record DecisionNotes(
     ///
     /// @param stance follows the name, such as `agrees` or `prefers Stretch cluster`
     public record Position(String participant, boolean agrees, String stance, String reason) {}
+
+    /// A rehearsed procedure.
+    ///
+    /// @param outcome sentences that say whether it passed, without a figure
+    /// @param figures sentences with what this one run measured; may be empty
+    public record Rehearsal(String procedure, String outcome, String figures) {}
 
     public record Action(String text, String owner, Optional<LocalDate> due) {}
 
@@ -55,7 +61,7 @@ public record DecisionNotes(
                 title, date, decidedBy, reason, objections, review, positions, actions, rehearsals, number);
     }
 
-    public DecisionNotes withRehearsals(List<String> results) {
+    public DecisionNotes withRehearsals(List<Rehearsal> results) {
         return new DecisionNotes(
                 title, date, decidedBy, reason, objections, review, positions, actions, results, version);
     }

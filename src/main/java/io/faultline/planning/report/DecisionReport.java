@@ -21,7 +21,8 @@ import io.faultline.planning.result.DesignFindings;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.TechnologyReasons;
 import io.faultline.planning.result.WeakPoints;
-import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.answer.RoughEstimates;
+import io.faultline.planning.result.bill.PurchaseNote;
 import io.faultline.planning.result.verdict.DesignFinding;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
@@ -50,9 +51,6 @@ public final class DecisionReport {
 
     static final String UNKNOWN = "Unknown";
 
-    /// These scenario rules quote their own rough recovery time, which the results of the design replace.
-    private static final Set<String> ROUGH_ESTIMATES = Set.of("TG-004", "TG-016", "TG-017");
-
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.UK);
 
     private final Scenario scenario;
@@ -69,6 +67,7 @@ public final class DecisionReport {
             Optional<DesignProof> proof,
             long seed,
             WeakPoints weakPoints,
+            List<String> furtherRisks,
             Optional<EnvironmentFindings> findings,
             Optional<MigrationPlan> migration) {}
 
@@ -122,7 +121,9 @@ public final class DecisionReport {
         BillOfMaterials bill = BillOfMaterials.of(design, scenario.prices());
         Optional<MigrationPlan> migration =
                 findings.flatMap(found -> MigrationPlan.of(found.environment(), design.design()));
-        var evidence = new Evidence(designs, bill, proof, seed, weakPoints, findings, migration);
+        WeakPoints.Ranking risks = weakPoints.rank(
+                migration.flatMap(SummaryPages::unsupportedGuests).stream().toList());
+        var evidence = new Evidence(designs, bill, proof, seed, weakPoints, risks.further(), findings, migration);
         String name = notes.title().isBlank() ? scenario.name() : notes.title();
         String subject = (name.isBlank() ? "" : name.strip() + " · ") + "Decision record, "
                 + (notes.version() > 0 ? "version " + notes.version() : "unversioned")
@@ -131,8 +132,7 @@ public final class DecisionReport {
                 screens.recordTitle(selected),
                 subject,
                 "",
-                new SummaryPages(reasons, design, weakPoints, bill, findings, migration, notes)
-                        .write(subject + " · " + design.name()),
+                new SummaryPages(reasons, risks.signed(), bill, findings, notes).write(subject),
                 new DecisionReport(scenario, reasons, false).appendix(evidence, notes),
                 new DecisionReport(scenario, reasons, true).appendix(evidence, notes),
                 findings.map(VmTableBuilder::build),
@@ -148,7 +148,8 @@ public final class DecisionReport {
         var appendix = new AppendixSections(out);
         appendix.participation(notes);
         design();
-        new PurchaseSections(evidence.bill(), out).notes();
+        appendix.conditions(design, evidence.migration());
+        new PurchaseSections(evidence.bill(), out).notes(design.bill().notes(PurchaseNote.Kind.QUOTE));
         requirements(evidence.proof(), evidence.seed());
         appendix.coverage(design.coverage(), this::cite);
         evidence.findings().ifPresent(found -> {
@@ -161,9 +162,7 @@ public final class DecisionReport {
         });
         sizing(evidence.designs());
         assumptions();
-        weakestPoints(
-                evidence.weakPoints(),
-                evidence.findings().map(EnvironmentFindings::currentFailures).orElse(List.of()));
+        weakestPoints(evidence);
         new OptionSections(out, advice, this::cite).write(reasons);
         if (out.isFull()) {
             new RuleTrace(design, out, this::cite).write();
@@ -246,6 +245,7 @@ public final class DecisionReport {
         if (!design.changes().isEmpty()) {
             out.prose("This section describes the design after the required changes, not what exists today.");
         }
+        out.prose(design.isBuilt() ? new DesignAssumptions(design).allowances() : "");
         out.bullets(design.sizing().stream()
                 .filter(check -> !check.isLimit())
                 .map(this::cite)
@@ -274,7 +274,7 @@ public final class DecisionReport {
                         // The assumed times are listed under Assumptions.
                         .filter(finding ->
                                 finding.weight() != Finding.Weight.UNKNOWN || finding.about() != Finding.About.TIMES)
-                        .filter(finding -> !ROUGH_ESTIMATES.contains(finding.rule()))
+                        .filter(finding -> !RoughEstimates.isOne(finding))
                         .toList());
         Stream.concat(design.limits().stream(), design.checks(CheckOutcome.WARNING).stream())
                 .forEach(check -> sources.add(check.source()));
@@ -333,16 +333,21 @@ public final class DecisionReport {
         out.bullets(EvidenceText.exceptions(design));
     }
 
-    private void weakestPoints(WeakPoints weakPoints, List<FailureResult> today) {
+    private void weakestPoints(Evidence evidence) {
+        WeakPoints weakPoints = evidence.weakPoints();
         out.section("Weakest points");
-
+        out.subsection("Further risks");
+        out.bullets(evidence.furtherRisks());
         out.subsection("Current state");
-        out.bullets(WeakPoints.failures(today).toList());
+        out.bullets(evidence.findings().stream()
+                .flatMap(found -> WeakPoints.failures(found.currentFailures()))
+                .toList());
         out.subsection("Limits of this design");
         out.table(
                 List.of("Value", "Limit", "Otherwise not met"),
                 weakPoints
                         .inputs()
+                        .filter(_ -> out.isFull())
                         .map(threshold -> new TableRow(
                                 List.of(threshold.qualifiedLabel(), threshold.limit(), threshold.lostRequirements()),
                                 Optional.empty(),
@@ -376,7 +381,7 @@ public final class DecisionReport {
     private void lines(String title, List<Line> lines) {
         out.subsection(title);
         out.bullets(lines.stream()
-                .filter(line -> !ROUGH_ESTIMATES.contains(line.rule()))
+                .filter(line -> !RoughEstimates.isOne(line))
                 .map(this::cite)
                 .toList());
     }

@@ -29,7 +29,8 @@ final class EnvironmentSections {
         out.section("Current environment");
         out.prose(environment.title() + " has " + InventoryText.size(environment)
                 + ". This section describes what exists today, before any required change"
-                + (environment.source().isVmware() ? ", as if the ESXi hosts ran Hyper-V." : "."));
+                + (environment.source().isVmware() ? ", as if the ESXi hosts ran Hyper-V. " : ". ")
+                + InventoryText.files(findings));
         out.table(
                 List.of("Figure", "Today", "Basis"),
                 findings.figures().stream()
@@ -49,6 +50,9 @@ final class EnvironmentSections {
                     environment::assumesNoReplication,
                     verdict -> EvidenceText.details(verdict, out::cite),
                     out);
+            if (today.requirements().stream().anyMatch(environment::assumesNoReplication)) {
+                out.prose("Existing replication is unknown, so these verdicts assume none.");
+            }
             out.bullets(DecisionReport.topics(today, " today"));
         });
         out.subsection("Import warnings");

@@ -14,18 +14,21 @@ final class InventoryText {
 
     private InventoryText() {}
 
-    /// Returns the format, date and files of the inventory.
+    /// Returns the format and date of the inventory.
     static String source(EnvironmentFindings findings) {
-        List<String> files = findings.inventory().map(Inventory::files).orElse(List.of());
         return "Inventory: " + findings.environment().source().title() + ", "
                 + findings.inventory()
                         .map(Inventory::collected)
                         .map(day -> "collected on " + DecisionReport.day(day))
                         .orElse("date of collection unknown")
-                + ". "
-                + (files.isEmpty()
-                        ? "The file names are unknown."
-                        : (files.size() == 1 ? "File: " : "Files: ") + String.join(", ", files) + ".");
+                + ".";
+    }
+
+    static String files(EnvironmentFindings findings) {
+        List<String> files = findings.inventory().map(Inventory::files).orElse(List.of());
+        return files.isEmpty()
+                ? "The file names are unknown."
+                : (files.size() == 1 ? "File: " : "Files: ") + String.join(", ", files) + ".";
     }
 
     static String size(Environment environment) {

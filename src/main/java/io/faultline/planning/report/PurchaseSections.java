@@ -5,6 +5,7 @@ import static io.faultline.planning.result.bill.PurchaseKind.CAPACITY_DRIVE;
 import static io.faultline.planning.result.bill.PurchaseKind.WITNESS;
 
 import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.report.price.PriceRow;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseNote;
 import java.util.ArrayList;
@@ -55,14 +56,10 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
         return item.title() + (includedElsewhere ? site : "") + BillOfMaterialsText.reason(item);
     }
 
-    void lines(List<PurchaseNote> onQuote) {
+    void lines() {
         out.section("Purchases");
         table(bill.oneTime());
-        if (bill.items().stream().anyMatch(item -> item.kind().isStorage() || item.kind() == CAPACITY_DRIVE)) {
-            out.prose(
-                    "Storage is sold in decimal TB (0.91 TiB). Data and volumes are in TiB, which Windows writes as TB.");
-        }
-        onQuote.forEach(note -> out.prose(note.text()));
+
         out.section("Recurring charges, per " + bill.period());
         table(bill.recurring());
     }
@@ -74,12 +71,22 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
                 BillOfMaterialsText.columns(bill),
                 Stream.concat(part.items().stream().map(this::row), total.stream())
                         .toList());
-        out.prose(BillOfMaterialsText.fallbackPrices(part).strip());
     }
 
     /// Leaves out the notes that only concern entering prices. A sentence is written once for each kind of item.
-    void notes() {
+    void notes(List<PurchaseNote> onQuote) {
+        out.section("Specifications");
+        out.bullets(bill.items().stream()
+                .filter(item -> !signedName(item).contains(item.specification()) && item.kind() != WITNESS)
+                .map(item -> item.site().title() + ", " + BillOfMaterialsText.name(item) + ".")
+                .toList());
         out.section("Notes on the purchases");
+        out.prose(BillOfMaterialsText.fallbackPrices(bill).strip());
+        onQuote.forEach(note -> out.prose(note.text()));
+        if (bill.items().stream().anyMatch(item -> item.kind().isStorage() || item.kind() == CAPACITY_DRIVE)) {
+            out.prose(
+                    "Storage is sold in decimal TB (0.91 TiB). Data and volumes are in TiB, which Windows writes as TB.");
+        }
         Set<List<String>> written = new HashSet<>();
         List<String> notes = new ArrayList<>();
         for (BillLine item : bill.items()) {
@@ -96,9 +103,7 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
 
     /// Marks the amount of an item that is still to be confirmed, so that the column adds up to the total.
     private TableRow row(BillLine item) {
-        // The specification of a witness is the instruction that stands under Conditions.
-        String name = item.kind() == WITNESS ? item.title() + " (see Conditions)" : BillOfMaterialsText.name(item);
-        List<String> cells = new ArrayList<>(BillOfMaterialsText.cells(bill, item, name));
+        List<String> cells = new ArrayList<>(BillOfMaterialsText.cells(bill, item, signedName(item)));
         if (item.kind().isStorage() && item.isQuantified()) {
             int quantity = BillOfMaterialsText.columns(bill).indexOf("Quantity");
             cells.set(quantity, cells.get(quantity) + " (decimal)");
@@ -107,5 +112,25 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
             cells.add("Not in the total: " + cells.removeLast());
         }
         return TableRow.of(cells);
+    }
+
+    /// Gives the specification only where it says what the item is. The appendix has the others.
+    private static String signedName(BillLine item) {
+        return switch (item.kind()) {
+            case HOST, CAPACITY_DRIVE, CACHE_DRIVE, WAN_LINK, SWITCH -> PriceRow.shortName(item);
+            case MEMORY, PROCESSOR, NETWORK_ADAPTER, BACKUP, PROJECT, APPLICATION_INSTANCE ->
+                BillOfMaterialsText.name(item);
+            case SECOND_SITE,
+                    AZURE_ADOPTION,
+                    AZURE_PROTECTION,
+                    AZURE_RESOURCES,
+                    BOOT_DRIVE,
+                    SHARED_STORAGE,
+                    STORAGE,
+                    CONVERSION_STORAGE,
+                    DATACENTER_LICENSE,
+                    STANDARD_LICENSE,
+                    WITNESS -> item.title();
+        };
     }
 }

@@ -19,6 +19,9 @@ public sealed interface ReportBlock {
 
     record Bullets(List<Bullet> items) implements ReportBlock {}
 
+    /// Items that other text refers to by their numbers, from 1.
+    record Numbered(List<String> items) implements ReportBlock {}
+
     record Bullet(String text, List<String> details) {}
 
     record Table(List<String> columns, List<TableRow> rows) implements ReportBlock {}
@@ -66,6 +69,9 @@ public sealed interface ReportBlock {
     record Signatures(List<String> roles) implements ReportBlock {
         public static final List<String> FIELDS = List.of("Name", "Date", "Signature");
     }
+
+    /// Starts the next section on a new printed page. The text before and after it may take any number of pages.
+    record NewPage() implements ReportBlock {}
 
     /// Ends a printed page of the summary after this section. Only frozen records of earlier releases have it.
     record PageBreak() implements ReportBlock {}

@@ -119,6 +119,8 @@ public final class ReportJson {
         switch (block) {
             case ReportBlock.Prose(String text) -> node.put("type", "paragraph").put("text", text);
             case ReportBlock.Notice(String text) -> node.put("type", "notice").put("text", text);
+            case ReportBlock.NewPage _ -> node.put("type", "newPage");
+            case ReportBlock.Numbered(List<String> items) -> putTexts(node.put("type", "numbered"), "items", items);
             case ReportBlock.PageBreak _ -> node.put("type", "pageBreak");
             case ReportBlock.Signatures(List<String> roles) -> putTexts(node.put("type", "signatures"), "roles", roles);
             case ReportBlock.Quote(String text) -> node.put("type", "quote").put("text", text);
@@ -145,6 +147,8 @@ public final class ReportJson {
         return switch (text(node, "type")) {
             case "paragraph" -> new ReportBlock.Prose(text(node, "text"));
             case "notice" -> new ReportBlock.Notice(text(node, "text"));
+            case "newPage" -> new ReportBlock.NewPage();
+            case "numbered" -> new ReportBlock.Numbered(texts(node, "items"));
             case "pageBreak" -> new ReportBlock.PageBreak();
             case "signatures" -> new ReportBlock.Signatures(texts(node, "roles"));
             case "quote" -> new ReportBlock.Quote(text(node, "text"));

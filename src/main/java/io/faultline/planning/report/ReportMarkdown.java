@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Writes a report as Markdown, for a repository or a wiki. User text stays text.
@@ -68,7 +69,11 @@ public final class ReportMarkdown {
             case ReportBlock.Table(List<String> columns, List<TableRow> rows) ->
                 cells(columns) + "|" + "---|".repeat(columns.size()) + "\n"
                         + rows.stream().map(ReportMarkdown::row).collect(Collectors.joining());
-            case ReportBlock.PageBreak _ -> "---\n";
+            case ReportBlock.Numbered(List<String> items) ->
+                IntStream.range(0, items.size())
+                        .mapToObj(index -> (index + 1) + ". " + line(items.get(index)) + "\n")
+                        .collect(Collectors.joining());
+            case ReportBlock.PageBreak _, ReportBlock.NewPage _ -> "---\n";
             case ReportBlock.Signatures(List<String> roles) ->
                 block(new ReportBlock.Table(
                         Stream.concat(Stream.of("Role"), ReportBlock.Signatures.FIELDS.stream())

@@ -42,7 +42,9 @@ public final class ReportText {
         line(top ? section.title().toUpperCase(Locale.ROOT) : section.title());
         line((top ? "=" : "-").repeat(section.title().length()));
         for (int index = 0; index < section.blocks().size(); index++) {
-            if (index > 0 && !(section.blocks().get(index) instanceof ReportBlock.PageBreak)) {
+            if (index > 0
+                    && !(section.blocks().get(index) instanceof ReportBlock.PageBreak
+                            || section.blocks().get(index) instanceof ReportBlock.NewPage)) {
                 line("");
             }
             block(section.blocks().get(index));
@@ -59,6 +61,9 @@ public final class ReportText {
                     paragraph("- ", "  ", item.text());
                     item.details().forEach(detail -> paragraph("  - ", "    ", detail));
                 });
+            case ReportBlock.Numbered(List<String> items) ->
+                IntStream.range(0, items.size())
+                        .forEach(index -> paragraph((index + 1) + ". ", "   ", items.get(index)));
             case ReportBlock.Table table -> table(table);
             case ReportBlock.Diagram diagram -> diagram(diagram);
             case ReportBlock.Links(List<String> addresses) ->
@@ -69,7 +74,7 @@ public final class ReportText {
                     ReportBlock.Signatures.FIELDS.forEach(
                             field -> line(GAP + field + ": " + "_".repeat(40 - field.length())));
                 });
-            case ReportBlock.ScenarioFile _, ReportBlock.PageBreak _ -> {}
+            case ReportBlock.ScenarioFile _, ReportBlock.PageBreak _, ReportBlock.NewPage _ -> {}
         }
     }
 

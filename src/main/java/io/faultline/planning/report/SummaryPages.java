@@ -3,80 +3,66 @@ package io.faultline.planning.report;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.environment.migration.VmReadiness;
-import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.WeakPoints;
-import io.faultline.planning.result.bill.PurchaseNote;
+import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.diagram.DesignDiagram;
 import io.faultline.planning.result.verdict.Check;
-import io.faultline.planning.result.verdict.DesignCondition;
-import io.faultline.planning.result.verdict.Phrases;
-import io.faultline.planning.result.verdict.RequirementVerdict;
-import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/// Writes the part of a record that is signed. It is never shortened: a larger design takes more pages.
+/// Writes the part of a record that is signed: the decision on its first page, and its terms on the second. It is never
+/// shortened: long objections or bills take more pages.
+///
+/// @param risks those that are signed
 record SummaryPages(
         DecisionReasons reasons,
-        DesignResult design,
-        WeakPoints weakPoints,
+        List<String> risks,
         BillOfMaterials bill,
         Optional<EnvironmentFindings> findings,
-        Optional<MigrationPlan> migration,
         DecisionNotes notes) {
 
     /// Returns the sections.
     ///
     /// @param subject identifies the record beside the signatures, which are on another page than the title
     List<ReportSection> write(String subject) {
+        DesignResult design = reasons.chosen();
+        VerdictConditions conditions = VerdictConditions.of(design);
         var out = new SectionWriter();
-        decision(out);
-        new ChoiceSections(reasons, bill.prices(), notes).write(out);
+        decision(design, conditions, out);
         out.section("Results");
-        new WorstCaseTable(design, findings, out).write();
-        out.bullets(design.coverage().notes());
-        out.section("Rehearsals");
-        out.bullets(notes.rehearsals());
+        new WorstCaseTable(design, conditions, out).write();
+        notes.rehearsals().forEach(rehearsal -> out.prose(rehearsal.outcome()));
+        new ChoiceSections(reasons, bill.prices(), notes).write(out);
+        out.newPage();
+
+        new PurchaseSections(bill, out).lines();
         out.section("Open questions");
         out.bullets(design.questions().stream().map(Check::text).toList());
         out.section("Conditions");
-        out.bullets(conditions());
-        if (design.finalState() == VerdictState.MET_IF
-                && conditions().isEmpty()
-                && !bill.items().isEmpty()) {
-            out.prose("The only condition of “Met if” is that the purchases below are made.");
-        }
+        out.numbered(conditions.texts());
         out.section("Risks");
-        out.bullets(Stream.concat(
-                        weakPoints.ofDesign().stream(), migration.flatMap(SummaryPages::unsupportedGuests).stream())
-                .toList());
-        new PurchaseSections(bill, out).lines(design.bill().notes(PurchaseNote.Kind.QUOTE));
+        out.bullets(risks);
         new BasisSection(design, findings).write(out);
         out.section("Approval");
-        out.prose(subject + ": " + design.title());
+        out.prose(subject);
         out.add(new ReportBlock.Signatures(List.of("Approved for the customer", "Prepared by")));
         return out.finish();
     }
 
-    /// The total precedes the user's reason, so that a long reason cannot push it off page 1.
-    private void decision(SectionWriter out) {
+    private void decision(DesignResult design, VerdictConditions conditions, SectionWriter out) {
         boolean built = design.isBuilt();
         out.section("Decision");
-        out.prose((built ? outcome() : design.recommendation())
-                + findings.map(SummaryPages::scope).orElse(""));
+        out.prose(((built ? outcome(design, conditions) : design.recommendation())
+                        + findings.map(SummaryPages::scope).orElse("") + " "
+                        + (built ? new DesignAssumptions(design).growthSentence() : ""))
+                .strip());
         if (built || !bill.items().isEmpty()) {
             new PurchaseSections(bill, out).total();
-            new PriceList(reasons.summary().designs(), bill.prices())
-                    .cheaperThan(design)
-                    .ifPresent(cheaper -> out.prose(cheaper.sentence()));
-            out.prose(new DesignAssumptions(design).allowances());
         }
+        // Marking finds the rationale and the names by these paragraphs.
         out.prose(notes.reason().isBlank() ? "" : "Rationale:");
         out.quote(notes.reason());
         if (!notes.decidedBy().isBlank()) {
@@ -91,44 +77,20 @@ record SummaryPages(
         }
     }
 
-    private String outcome() {
-        long all = needs(_ -> true);
+    private static String outcome(DesignResult design, VerdictConditions conditions) {
+        int all = design.byNeed().size();
         String every = all == 1 ? "the requirement" : all == 2 ? "both requirements" : "all " + all + " requirements";
-        List<String> terms = Stream.of(
-                        bill.items().isEmpty() ? "" : "purchases", conditions().isEmpty() ? "" : "conditions")
-                .filter(term -> !term.isEmpty())
-                .toList();
-
-        long failed = needs(verdict -> verdict.finalState() == VerdictState.NOT_MET);
         return switch (design.finalState()) {
             case MET, MET_IF ->
                 "This design meets " + every + design.coverage().qualifier()
-                        + (terms.isEmpty() ? "." : ", with the " + Phrases.list(terms) + " below.");
+                        + (conditions.items().isEmpty() ? "." : ", under the conditions below.");
             case UNKNOWN ->
                 "Whether this design meets " + every + " depends on "
                         + Plural.of(design.questions().size(), "open question") + ".";
             case NOT_MET ->
-                "This design does not meet " + (all == 1 ? every : failed + " of " + all + " requirements") + ".";
+                "This design does not meet "
+                        + (all == 1 ? every : design.failed().size() + " of " + all + " requirements") + ".";
         };
-    }
-
-    /// A requirement that several workloads have counts once.
-    private long needs(Predicate<RequirementVerdict> selected) {
-        return design.requirements().stream()
-                .filter(selected)
-                .map(RequirementVerdict::need)
-                .distinct()
-                .count();
-    }
-
-    private List<String> conditions() {
-        return design.conditions().stream()
-                .map(condition -> condition.detail()
-                        + migration
-                                .filter(_ -> condition.kind() == DesignCondition.Kind.CONVERSION)
-                                .map(plan -> " " + plan.summary())
-                                .orElse(""))
-                .toList();
     }
 
     private static String scope(EnvironmentFindings found) {
@@ -140,14 +102,13 @@ record SummaryPages(
                 + InventoryText.secondSite(environment);
     }
 
-    private static Optional<String> unsupportedGuests(MigrationPlan plan) {
+    static Optional<String> unsupportedGuests(MigrationPlan plan) {
         long count = plan.vms().stream()
                 .filter(vm -> vm.support() == VmReadiness.Support.NOT_SUPPORTED)
                 .count();
         return count == 0
                 ? Optional.empty()
-                : Optional.of("Unsupported guests: Microsoft does not list " + Plural.grouped(count, "guest")
-                        + " for Windows Server " + plan.windows()
-                        + ". Upgrade, reconfigure or retire each before the conversion.");
+                : Optional.of("Microsoft does not support " + Plural.grouped(count, "guest") + " on Windows Server "
+                        + plan.windows() + ".");
     }
 }

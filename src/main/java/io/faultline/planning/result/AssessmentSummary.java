@@ -50,13 +50,8 @@ public record AssessmentSummary(List<DesignResult> designs) {
 
     /// Returns the answer and its reason.
     public String headline() {
-        return hasRequirements() ? new RecommendationText(designs).headline() : reason();
-    }
-
-    /// Returns the reason alone, to be shown below the name of the first design.
-    public String reason() {
         return hasRequirements()
-                ? new RecommendationText(designs).reason()
+                ? new RecommendationText(designs).headline()
                 : "Select a requirement to get a recommendation.";
     }
 

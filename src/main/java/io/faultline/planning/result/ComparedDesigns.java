@@ -1,7 +1,6 @@
 package io.faultline.planning.result;
 
 import io.faultline.planning.result.ArchitectureChoice.Role;
-import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.Comparator;
 import java.util.List;
@@ -61,13 +60,14 @@ public record ComparedDesigns(
                 cards.stream().skip(MOST_CARDS - 1L).findFirst());
     }
 
-    /// Returns the condition that a card shows: the first that not all compared designs share, or else the first.
-    public static Optional<DesignCondition> leadingCondition(DesignResult design, List<DesignResult> compared) {
-        return design.conditions().stream()
-                .filter(own -> !compared.stream()
-                        .allMatch(other -> other.conditions().stream().anyMatch(own::equals)))
-                .findFirst()
-                .or(() -> design.conditions().stream().findFirst());
+    /// Returns the first condition of a design that not all compared designs share.
+    public static Optional<String> distinguishingCondition(DesignResult design, List<DesignResult> compared) {
+        List<List<String>> all = compared.stream()
+                .map(other -> VerdictConditions.of(other).besidePurchases())
+                .toList();
+        return VerdictConditions.of(design).besidePurchases().stream()
+                .filter(own -> !all.stream().allMatch(others -> others.contains(own)))
+                .findFirst();
     }
 
     private static boolean listsConfirmedArchitecture(DesignResult first) {

@@ -2,16 +2,15 @@ package io.faultline.planning.result;
 
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.planning.result.ArchitectureChoice.OtherArchitecture;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.ReasonKind;
+import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,8 +23,14 @@ import java.util.stream.Stream;
 /// @param selected index into the designs of `summary`
 public record DecisionReasons(AssessmentSummary summary, int selected) {
 
-    /// An option that was not chosen. Architectures without a design share an entry if they have the same reason.
-    public record RejectedOption(String name, Optional<DesignResult> design, boolean recommended, String reason) {}
+    /// Stands in for a reason where an option is no worse than the chosen design.
+    public static final String NO_ADVANTAGE = "The chosen design has no advantage over it.";
+
+    /// An option that was not chosen.
+    ///
+    /// @param reason empty if it is no worse than the chosen design, whatever its price
+    public record RejectedOption(
+            String name, Optional<DesignResult> design, boolean recommended, Optional<String> reason) {}
 
     public DesignResult chosen() {
         return summary.designs().get(selected);
@@ -78,93 +83,70 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
             options.add(new RejectedOption(
                     other.name(), Optional.of(other), recommended.equals(Optional.of(index)), against(other)));
         });
-        Map<String, List<String>> byReason = new LinkedHashMap<>();
         summary.designs().getFirst().choice().stream()
                 .flatMap(choice -> choice.others().stream())
-                .forEach(other -> byReason.computeIfAbsent(
-                                objection(other.reason(), other.trace()).orElseGet(() -> sharedReason(other.reason())),
-                                _ -> new ArrayList<>())
-                        .add(other.name().text()));
-        byReason.forEach((reason, names) ->
-                options.add(new RejectedOption(String.join("; ", names), Optional.empty(), false, reason)));
+                .forEach(other ->
+                        options.add(new RejectedOption(other.name().text(), Optional.empty(), false, against(other))));
         return options;
     }
 
-    /// Returns the requirement on which another design does worse than the chosen one, with the cause. It outweighs
-    /// every other reason against that design.
-    public Optional<String> shortfall(DesignResult other) {
-        return Optional.of(new DesignAdvantages(chosen(), other).shortfallsOfOther())
-                .filter(shortfalls -> !shortfalls.isEmpty())
-                .map(DecisionReasons::describe);
-    }
-
-    private String against(DesignResult other) {
-        return shortfall(other).orElseGet(() -> withoutShortfall(other));
-    }
-
-    private String withoutShortfall(DesignResult other) {
-        String status = Phrases.upperFirst(other.status()) + ". ";
-        return status
-                + other.choice()
+    /// Returns the weightiest way in which a design is worse than the chosen one; empty if there is none. An open
+    /// question counts last, because its answer may be yes.
+    public Optional<String> against(DesignResult other) {
+        List<RequirementSummary> shortfalls = new DesignAdvantages(chosen(), other).shortfallsOfOther();
+        return unmet(shortfalls)
+                .or(() -> other.choice()
                         .filter(_ -> !other.isSameDesign(summary.designs().getFirst()))
-                        .flatMap(choice -> objection(choice.reason(), choice.trace()))
-                        .or(() -> advantages(other).map(list -> "The chosen design " + list + "."))
-                        .orElseGet(() -> withoutObjection(other));
+                        .flatMap(choice -> objection(choice.reason(), choice.trace())))
+                .or(() -> advantages(other).map(list -> "The chosen design " + list + "."))
+                .or(() -> new DesignAdvantages(chosen(), other).furtherPurchasesOfOther())
+                .or(() -> shortfalls.stream().findFirst().map(open -> "It has an open question: " + open.problem()));
     }
 
-    /// Gives the cause of the worst result, and names the other requirements with that result.
-    private static String describe(List<RequirementSummary> shortfalls) {
-        RequirementSummary worst = Collections.max(shortfalls, Comparator.comparing(RequirementSummary::state));
-        boolean open = worst.state() == VerdictState.UNKNOWN;
-        String result =
-                open ? " not assessed" : " " + Phrases.lowerFirst(worst.state().title());
-        List<String> further = shortfalls.stream()
-                .filter(other -> other.need() != worst.need() && other.state() == worst.state())
-                .map(other -> Phrases.lowerFirst(ScenarioTerms.title(other.need())))
+    /// Returns the same for an architecture that has no design in the assessment.
+    public Optional<String> against(OtherArchitecture other) {
+        return objection(other.reason(), other.trace())
+                .or(() -> other.best().flatMap(best -> DesignAdvantages.furtherPurchases(best.changes(), chosen())));
+    }
+
+    /// Names the requirements that are not met, with the cause of the first.
+    private static Optional<String> unmet(List<RequirementSummary> shortfalls) {
+        List<RequirementSummary> failed = shortfalls.stream()
+                .filter(result -> result.state() == VerdictState.NOT_MET)
                 .toList();
-        String opening = open
-                ? "The requirement “" + worst.title() + "” could not be assessed. Open question: "
-                : worst.title() + " is" + result + ". ";
-        return opening
-                + worst.problem()
-                + (further.isEmpty() ? "" : " Also" + result + ": " + Phrases.list(further) + ".");
-    }
-
-    /// Another size of the recommendation says what sets it apart, and other designs have a main drawback.
-    private String withoutObjection(DesignResult other) {
-        return other.choice()
-                .filter(choice -> !choice.qualifier().isEmpty() && !isObjection(choice.reason()))
-                .map(choice ->
-                        choice.reason().text() + (selected == 0 ? " The advisor ranks the chosen size first." : ""))
-                .orElseGet(() -> "The assessment finds it no worse than the chosen design."
-                        + (other.drawback().isEmpty() ? "" : " Main drawback: " + other.drawback()));
+        List<String> needs = failed.stream()
+                .map(result -> Phrases.lowerFirst(ScenarioTerms.title(result.need())))
+                .toList();
+        return failed.stream()
+                .findFirst()
+                .map(first -> "It misses the " + Phrases.list(needs)
+                        + (needs.size() == 1 ? " requirement. " : " requirements. ")
+                        + first.verdicts().getFirst().reasons().stream()
+                                .findFirst()
+                                .orElse(RequirementVerdict.MISSED_IN_SWEEP)
+                                .statement());
     }
 
     /// Returns the weightiest objection that does not apply to the chosen design too.
     private Optional<String> objection(Check reason, List<Check> trace) {
-        if (selected == 0 && !summary.isArchitectureNamed()) {
-            return Optional.of(reason).filter(DecisionReasons::isObjection).map(Check::text);
-        }
         return Stream.concat(Stream.of(reason), trace.stream())
                 .filter(check -> isObjection(check) && !appliesToChosen(check))
                 .findFirst()
                 // A warning such as "More complex" compares with the recommendation.
                 .map(check ->
                         (check.result() == CheckOutcome.WARNING && recommended().isPresent() && !followsRecommendation()
-                                        ? "Ranked below the recommendation. "
-                                        : "")
-                                + check.text());
+                                ? "Ranked below the recommendation: " + Phrases.lowerFirst(check.text())
+                                : check.text()));
     }
 
     private boolean appliesToChosen(Check objection) {
+        if (objection.kind() == ReasonKind.SHARED_FAILURE) {
+            return !chosen().failed().isEmpty();
+        }
         return chosen().choice().stream()
                 .flatMap(choice -> Stream.concat(Stream.of(choice.reason()), choice.trace().stream()))
                 .filter(own -> own.result() == objection.result())
                 .anyMatch(own -> own.rule().equals(objection.rule()) && own.kind() == objection.kind());
-    }
-
-    private static String sharedReason(Check reason) {
-        return reason.text() + (isObjection(reason) ? " The chosen design has a similar drawback." : "");
     }
 
     private Optional<String> advantages(DesignResult other) {
@@ -174,7 +156,8 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
     }
 
     private static boolean isObjection(Check check) {
-        return check.result() == CheckOutcome.WARNING || check.result() == CheckOutcome.FAILED;
+        return check.kind() != ReasonKind.TIE
+                && (check.result() == CheckOutcome.WARNING || check.result() == CheckOutcome.FAILED);
     }
 
     private Stream<Integer> indexes() {

@@ -1,5 +1,9 @@
 package io.faultline.planning.result;
 
+import io.faultline.advisor.Piece;
+import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
+import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.ScenarioTerms;
@@ -7,6 +11,7 @@ import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Finds what one design does better than another. It compares their results and decides no verdict.
 record DesignAdvantages(DesignResult design, DesignResult other) {
@@ -34,7 +39,8 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
                 .map(theirs -> Phrases.lowerFirst(ScenarioTerms.title(theirs.need())))
                 .toList();
         if (!met.isEmpty()) {
-            found.add("meets the " + Phrases.list(met) + (met.size() == 1 ? " requirement" : " requirements"));
+            found.add("meets the " + Phrases.list(met) + (met.size() == 1 ? " requirement" : " requirements")
+                    + (other.failed().isEmpty() ? " without an open question" : ""));
         }
         for (RequirementSummary ours : design.byNeed()) {
             other.requirement(ours.need())
@@ -56,6 +62,31 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
         return found;
     }
 
+    /// Names what only the other design has on its bill; empty if there is nothing.
+    Optional<String> furtherPurchasesOfOther() {
+        List<PurchaseKind> own =
+                design.bill().lines().stream().map(BillLine::kind).toList();
+        return alsoNeeds(other.bill().lines().stream()
+                .map(BillLine::kind)
+                .filter(kind -> !own.contains(kind))
+                .map(kind -> kind == PurchaseKind.HOST ? "hosts" : kind.noun())
+                .filter(noun -> !noun.isEmpty()));
+    }
+
+    /// Names what only some changes of an architecture without a bill would buy; empty if there is nothing.
+    static Optional<String> furtherPurchases(List<Change> changes, DesignResult chosen) {
+        List<Piece> own = chosen.changes().stream().map(Change::piece).toList();
+        return alsoNeeds(changes.stream()
+                .filter(change -> change.isPurchase() && !own.contains(change.piece()))
+                .map(change -> change.piece().title()));
+    }
+
+    private static Optional<String> alsoNeeds(Stream<String> purchases) {
+        return Optional.of(purchases.distinct().toList())
+                .filter(nouns -> !nouns.isEmpty())
+                .map(nouns -> "It needs further purchases: " + String.join(", ", nouns) + ".");
+    }
+
     private static void compare(RequirementSummary ours, RequirementSummary theirs, List<String> found) {
         String need = Phrases.lowerFirst(ScenarioTerms.title(ours.need()));
         if (unprotected(ours) < unprotected(theirs)) {
@@ -71,17 +102,16 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
         return ours.flatMap(own -> theirs.filter(longer -> longer.value().isPositive()
                         && own.value().toMillis()
                                 <= CLEARLY_SHORTER * longer.value().toMillis())
+                .filter(longer -> !longer.text().equals(own.text()))
                 .map(longer -> own.text() + " instead of " + longer.text()));
     }
 
     /// The aim of least cost rests on cost classes, which entered prices can contradict.
     private static Optional<String> predicate(DesignAim aim) {
         return switch (aim) {
-            case LEAST_CHANGE -> Optional.of("needs the least change");
-
             case SMALLER_HOSTS, SMALLEST_HOSTS -> Optional.of("uses smaller hosts");
             case MATCHING_HOSTS -> Optional.of("adds hosts that match the existing ones");
-            case LEAST_COST, FEWEST_HOSTS, BEST_RECOVERY, OTHER_STORAGE, AS_SPECIFIED -> Optional.empty();
+            case LEAST_COST, LEAST_CHANGE, FEWEST_HOSTS, BEST_RECOVERY, OTHER_STORAGE, AS_SPECIFIED -> Optional.empty();
         };
     }
 

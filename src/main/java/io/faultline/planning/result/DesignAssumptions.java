@@ -125,7 +125,9 @@ public record DesignAssumptions(DesignResult design) {
 
     /// Returns the sums if the design includes growth and they are known, and otherwise [#growthSentence()].
     public String growthSums() {
-        return design.figures().sums().stream().anyMatch(sum -> sum.growth() > 0) ? sums() : growthSentence();
+        return design.figures().sums().stream().anyMatch(sum -> sum.growth() > 0)
+                ? sums() + roundedVolumes()
+                : growthSentence();
     }
 
     private Optional<String> growth(String noun) {

@@ -13,6 +13,7 @@ import io.faultline.advisor.facts.DesignFact;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.result.bill.Bill;
+import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
@@ -122,6 +123,15 @@ public record DesignResult(
         return used;
     }
 
+    /// Lists its technologies, including the pool that a cluster runs on.
+    public String technologyNames() {
+        Set<Technology> used = technologies();
+        if (isBuilt() && hasPool()) {
+            used.add(Technology.STORAGE_SPACES_DIRECT);
+        }
+        return String.join(", ", used.stream().map(Technology::displayName).toList());
+    }
+
     /// Returns the design's name, such as `Failover Clustering and Live Migration`. The wording may change.
     public String title() {
         return DesignTitle.of(design)
@@ -224,6 +234,14 @@ public record DesignResult(
                 .toList();
     }
 
+    /// Returns whether every requirement is not met, and none is met for even one workload.
+    public boolean meetsNothing() {
+        return !requirements.isEmpty()
+                && failed().size() == byNeed().size()
+                && requirements.stream()
+                        .noneMatch(verdict -> verdict.finalState().compareTo(VerdictState.MET_IF) <= 0);
+    }
+
     /// Returns the state in words, such as `1 of 3 requirements not met`.
     public String status() {
         return new DesignStatus(this).text();
@@ -260,16 +278,6 @@ public record DesignResult(
     /// Returns one statement of each rule that judged the design, in the order of the rule IDs.
     public List<Sentence> appliedRules() {
         return new DesignChecks(this).appliedRules();
-    }
-
-    /// Returns what must be bought for a requirement although the user did not ask for it, such as `memory`.
-    public List<String> additionalPurchases(RequirementSummary result) {
-        return result.verdicts().stream()
-                .flatMap(verdict -> verdict.conditions().stream())
-                .filter(change -> change.isPurchase() && !change.isRequested(scenario()))
-                .map(change -> change.piece().title())
-                .distinct()
-                .toList();
     }
 
     /// Returns the design with verdicts that take its simulation into account, one for each requirement in order.
@@ -334,13 +342,13 @@ public record DesignResult(
         return design.replication().isMeasured();
     }
 
-    /// Returns a short name. It promises no purchases only if there are hosts to keep, and `buy` lists nothing.
+    /// Returns a short name. It promises no purchases only if there are hosts to keep, and the bill has no main item.
     public String label() {
-        return label(design, choice);
+        return label(design, choice, bill);
     }
 
     /// Returns the label of a design before its result is built.
-    public static String label(InfrastructureDesign design, Optional<ArchitectureChoice> choice) {
+    public static String label(InfrastructureDesign design, Optional<ArchitectureChoice> choice, Bill bill) {
         return choice.map(ArchitectureChoice::label).orElseGet(() -> {
             if (!design.values()
                     .given()
@@ -349,7 +357,10 @@ public record DesignResult(
                     .isEmpty()) {
                 return "Minimum purchases";
             }
-            return design.values().isStated(ScenarioField.HOSTS) ? "No purchases" : "Existing hosts, if any";
+            if (!design.values().isStated(ScenarioField.HOSTS)) {
+                return "Existing hosts, if any";
+            }
+            return bill.lines().stream().anyMatch(BillLine::isMain) ? "Existing hardware" : "No purchases";
         });
     }
 

@@ -2,10 +2,12 @@ package io.faultline.planning.result;
 
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.InitialReplication;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.UncoveredFailures.Exposure;
@@ -13,28 +15,22 @@ import io.faultline.planning.result.failure.FailureImpact.Location;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure.Kind;
 import io.faultline.planning.result.verdict.Phrases;
-import io.faultline.planning.result.verdict.RecoveryEstimate;
-import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.units.Plural;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Names the components of which a design has only one, and the recoveries that wait for a person. It describes the
+/// Names the components of which a design has only one, and what its replication leaves open. It describes the
 /// design and decides no verdict.
 public record DesignRisks(DesignResult assessed) {
 
     /// A component of which there is only one, or a failure without a recovery.
-    public record Risk(String title, String explanation) {}
-
-    List<String> sentences() {
-        return Stream.concat(
-                        singlePoints().stream().map(risk -> risk.title() + ": " + risk.explanation()),
-                        longInitialReplications())
-                .toList();
+    public record Risk(String title, String explanation) {
+        String text() {
+            return title + ": " + explanation;
+        }
     }
 
     /// Returns the single points of failure.
@@ -56,9 +52,8 @@ public record DesignRisks(DesignResult assessed) {
             risks.add(new Risk(
                     (design.storage().kind() == StorageLayout.Kind.SAN ? "Single SAN" : "Single file server")
                             + (design.assumesArray() ? " (assumed)" : ""),
-                    "the design counts on one storage system for " + vms(design.groups())
-                            + ". If it fails, they stop on every host."
-                            + (replicated ? " Replicated VMs can be failed over." : "")));
+                    "its failure stops " + vms(design.groups())
+                            + (replicated ? "; replicated VMs can be failed over." : ".")));
         }
         if (design.topology().clustered()
                 && design.values().find(ScenarioField.CLUSTER_NETWORKS).equals(Optional.of(1))) {
@@ -96,6 +91,12 @@ public record DesignRisks(DesignResult assessed) {
             risks.add(new Risk(
                     "Single host at the second site" + assumed(ScenarioField.SECOND_SITE_HOSTS),
                     "after a site failure, every recovered VM depends on it."));
+        } else if (design.replicatesTo(ReplicaTarget.SECONDARY_SITE)
+                && design.technologies().contains(Technology.HYPER_V_REPLICA)
+                && design.layout().second().cluster().isEmpty()) {
+            risks.add(new Risk(
+                    "Standalone hosts at the second site",
+                    "the design plans neither a cluster nor a spare host there."));
         }
         return risks;
     }
@@ -114,12 +115,16 @@ public record DesignRisks(DesignResult assessed) {
                         && copy.copySeconds() <= copy.windowSeconds())
                 .map(copy -> "Initial replication takes " + (copy.complete() ? "up to " : "at least ")
                         + Times.roundedUp(copy.copySeconds()) + " on the " + copy.name()
-                        + ". A VM cannot fail over until its copy has finished.");
+                        + "; VMs are unprotected until then.");
     }
 
-    Stream<String> manualRecoveries() {
-        return Stream.of(Need.UNPLANNED_HOST_FAILURE, Need.SITE_DISASTER)
-                .flatMap(need -> manualFailover(need).stream());
+    /// Replication copies deletions and damage too.
+    Optional<String> missingBackup() {
+        boolean replicated = !new DesignDrawbacks(assessed)
+                .withoutReplica()
+                .equals(assessed.design().groups());
+        return Optional.of("Replication is no backup: it also copies deleted or encrypted data.")
+                .filter(_ -> replicated);
     }
 
     /// Returns whether a sentence already states what this simulated failure shows.
@@ -146,19 +151,6 @@ public record DesignRisks(DesignResult assessed) {
                         || assessed.design().topology().stretched()
                 ? Optional.empty()
                 : new UncoveredFailures(assessed).exposure(Kind.SITE);
-    }
-
-    private Optional<String> manualFailover(Need need) {
-        return assessed.requirements().stream()
-                .filter(verdict -> verdict.need() == need)
-                .flatMap(verdict -> verdict.expected().stream())
-                .flatMap(expected -> expected.phases().stream())
-                .filter(part -> part.phase() == RecoveryEstimate.Phase.FAILOVER_DECISION)
-                .findFirst()
-                .map(part -> "Manual recovery from a "
-                        + ScenarioTerms.title(need).toLowerCase(Locale.ROOT)
-                        + ": the results count on an operator who starts it within " + Times.words(part.length())
-                        + (part.assumed() ? " (assumed)" : "") + ", at any hour.");
     }
 
     private List<VmGroup> without(Need need) {

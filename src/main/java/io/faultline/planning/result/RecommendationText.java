@@ -19,23 +19,17 @@ record RecommendationText(List<DesignResult> designs) {
 
     boolean isRecommended() {
         DesignResult first = designs.getFirst();
-        return first.isBuilt()
-                && failures(first) < first.byWorkload().size()
-                && betterDesign().isEmpty();
+        return first.isBuilt() && !first.meetsNothing() && betterDesign().isEmpty();
     }
 
     String headline() {
         DesignResult first = designs.getFirst();
         if (!first.isBuilt() && !isNamed()) {
-            return reason();
+            return endSentence(Phrases.upperFirst(clause()));
         }
         boolean advised =
                 !isNamed() && (first.finalState() == VerdictState.MET || first.finalState() == VerdictState.MET_IF);
         return (advised ? "Use " + withArticle(first) : first.name()) + ": " + endSentence(clause());
-    }
-
-    String reason() {
-        return endSentence(Phrases.upperFirst(decidingReason().orElseGet(this::clause)));
     }
 
     private String clause() {
@@ -65,10 +59,6 @@ record RecommendationText(List<DesignResult> designs) {
     /// A clause can end with a rule's question.
     private static String endSentence(String clause) {
         return clause.endsWith("?") ? clause : clause + ".";
-    }
-
-    private Optional<String> decidingReason() {
-        return DecidingReason.of(designs.getFirst()).map(clause -> clause + openQuestions(designs.getFirst()));
     }
 
     private String advantage(DesignResult first) {

@@ -3,7 +3,6 @@ package io.faultline.planning.result;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.result.hardware.PoolBreakdown;
-import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
@@ -46,16 +45,16 @@ public record RequirementSummary(
             .thenComparingInt(summary -> summary.coverage.vms())
             .reversed();
 
-    static RequirementSummary of(DesignResult design, RequirementVerdict verdict) {
+    public static RequirementSummary of(DesignResult design, RequirementVerdict verdict) {
         VerdictState state = verdict.finalState();
         String problem = switch (state) {
             case MET, MET_IF -> "";
             case UNKNOWN -> verdict.questions().getFirst().text();
             case NOT_MET ->
                 verdict.reasons().stream()
-                        .map(Check::text)
                         .findFirst()
-                        .orElse("Some VMs missed the target in a simulated failure.");
+                        .orElse(RequirementVerdict.MISSED_IN_SWEEP)
+                        .text();
         };
         return new RequirementSummary(
                 verdict.need(),
@@ -131,6 +130,12 @@ public record RequirementSummary(
         return figure + (state == VerdictState.UNKNOWN && rpo.isPresent() ? " (provisional)" : "");
     }
 
+    /// Returns the qualified figures; empty if they would only repeat the verdict.
+    public Optional<String> outcome() {
+        boolean decided = rpo.isPresent() || state.compareTo(VerdictState.MET_IF) <= 0;
+        return Optional.of(qualifiedFigure()).filter(_ -> decided);
+    }
+
     /// Returns whether another workload has the same outcome, with figures that are no worse.
     private boolean covers(RequirementSummary other) {
         return technology.equals(other.technology)
@@ -154,6 +159,7 @@ public record RequirementSummary(
         Need need = verdict.need();
         if (verdict.rpo().isPresent()) {
             boolean lossless = need != Need.SITE_DISASTER
+                    && !verdict.demand().rpo().isKnown()
                     && millis(verdict.rpo()) == 0
                     && verdict.rto().isPresent();
             return lossless ? "RTO " + verdict.rto().orElseThrow().text() : VerdictText.worstCase(verdict);

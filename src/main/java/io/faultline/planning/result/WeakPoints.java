@@ -9,11 +9,9 @@ import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.Obstacle;
 import io.faultline.planning.result.verdict.Phrases;
-import io.faultline.planning.result.verdict.RequirementVerdict;
-import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.Threshold;
-import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.units.Units;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The weakest points of a design, as sentences.
@@ -30,20 +27,42 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
     /// An assumed value with less headroom than this is a risk of its own.
     private static final double LITTLE_HEADROOM = 0.25;
 
-    /// Returns the risks that remain with the selected design, the most serious first.
-    public List<String> ofDesign() {
-        return Stream.of(
-                        unmet(),
+    /// A record is signed with about this many risks.
+    private static final int SIGNED_RISKS = 5;
+
+    /// The risks that remain with a design, by kind.
+    ///
+    /// @param signed all unmet requirements, lost VMs and single points of failure, filled up to five
+    /// @param further the rest
+    public record Ranking(List<String> signed, List<String> further) {}
+
+    /// Orders the risks of the design.
+    ///
+    /// @param ofMigration the risks of converting its VMs
+    public Ranking rank(List<String> ofMigration) {
+        var risks = new DesignRisks(design);
+        List<String> serious = Stream.of(
+                        Obstacle.of(design.requirements()).stream().map(Obstacle::text),
                         designFailures(),
-                        new DesignRisks(design).sentences().stream(),
-                        inputs().flatMap(threshold -> tightAssumption(threshold).stream()),
-                        new DesignRisks(design).manualRecoveries(),
-                        design.checks(CheckOutcome.WARNING).stream().map(Check::text),
-                        nearlyFull(),
-                        tightestLimit())
+                        design.coverage().entries().stream()
+                                .map(vms -> vms.check().text()),
+                        risks.singlePoints().stream().map(DesignRisks.Risk::text))
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
+        List<String> all = Phrases.withoutRepeatedSentences(Stream.of(
+                        serious.stream(),
+                        risks.missingBackup().stream(),
+                        ofMigration.stream(),
+                        inputs().flatMap(threshold -> tightAssumption(threshold).stream()),
+                        risks.longInitialReplications(),
+                        nearlyFull(),
+                        design.checks(CheckOutcome.WARNING).stream().map(Check::text))
+                .flatMap(Function.identity())
+                .distinct()
+                .toList());
+        int signed = Math.min(all.size(), Math.max(SIGNED_RISKS, serious.size()));
+        return new Ranking(all.subList(0, signed), all.subList(signed, all.size()));
     }
 
     /// Several checks bound a link, so its limit can exceed the bandwidth that the writes require.
@@ -70,18 +89,6 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
                 .map(use -> "Little spare capacity: " + use.resource() + " at " + use.text() + ".");
     }
 
-    /// Returns the limits that stated values come closest to, if they are close and the hosts were not sized.
-    private Stream<String> tightestLimit() {
-        List<Threshold> tight = inputs().filter(threshold -> threshold.headroom() < LITTLE_HEADROOM
-                        && tightAssumption(threshold).isEmpty())
-                .filter(_ -> design.configuration().isEmpty())
-                .toList();
-        return tight.stream()
-                .takeWhile(threshold -> threshold.headroom() <= tight.getFirst().headroom())
-                .map(threshold -> "Smallest margin: " + threshold.qualifiedLabel() + " must be " + threshold.limit()
-                        + ". " + threshold.consequence());
-    }
-
     /// Returns the limits of the inputs, the tightest first. That a target could be made stricter is no risk.
     public Stream<Threshold> inputs() {
         return thresholds.stream()
@@ -100,35 +107,10 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
                         + ". " + threshold.consequence());
     }
 
-    private Stream<String> unmet() {
-        return Stream.of(Need.values()).flatMap(need -> unmet(need).stream());
-    }
-
     private Stream<String> designFailures() {
         return failures(design.failures().stream()
                 .filter(result -> !new DesignRisks(design).explains(result))
                 .toList());
-    }
-
-    private Optional<String> unmet(Need need) {
-        List<RequirementVerdict> unmet = design.requirements().stream()
-                .filter(verdict -> verdict.need() == need && verdict.state() == VerdictState.NOT_MET)
-                .toList();
-        if (unmet.isEmpty()) {
-            return Optional.empty();
-        }
-        List<String> names = unmet.stream()
-                .map(RequirementVerdict::workload)
-                .filter(name -> !name.isEmpty())
-                .toList();
-        String workloads =
-                names.isEmpty() || names.size() == design.design().groups().size() ? "" : " for " + Phrases.list(names);
-        String reason =
-                Check.select(unmet.stream().flatMap(verdict -> verdict.reasons().stream()), CheckOutcome.FAILED)
-                        .stream()
-                        .map(Check::text)
-                        .collect(Collectors.joining(" "));
-        return Optional.of((ScenarioTerms.title(need) + " is not met" + workloads + ". " + reason).strip());
     }
 
     /// Describes the worst failure of each kind after which VMs do not return or miss their targets.

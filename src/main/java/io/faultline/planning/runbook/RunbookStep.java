@@ -54,6 +54,11 @@ public record RunbookStep(
                 commands);
     }
 
+    /// Returns whether the script is dot-sourced: it defines functions and variables, and changes nothing on the hosts.
+    public boolean definesSession() {
+        return script.startsWith(". {");
+    }
+
     /// Returns the script, or the commands of a manual step.
     public String code() {
         return isManual() ? commands : script;

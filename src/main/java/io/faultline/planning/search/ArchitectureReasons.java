@@ -127,9 +127,10 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                 .orElseGet(() -> other.unmet() > best.unmet()
                         ? statement(CheckOutcome.WARNING, "It meets fewer requirements.")
                         : statement(
-                                CheckOutcome.WARNING,
-                                "It is equally suitable, but ranks lower by purchases, open questions or recovery.",
-                                "Also suitable."));
+                                        CheckOutcome.WARNING,
+                                        "It is equally suitable, but ranks lower by purchases, open questions or recovery.",
+                                        "Also suitable.")
+                                .withKind(ReasonKind.TIE));
     }
 
     /// Prefers a requirement that the best plan meets. The short text of a design rule is a heading for Today only.
@@ -142,9 +143,12 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                 .min(Comparator.comparing((RequirementResult result) ->
                                 shared.contains(result.requirement().key()))
                         .thenComparing(result -> result.requirement().need() != Need.SITE_DISASTER))
-                .flatMap(result -> result.decidingObstacle(planner::permits))
-                .map(check -> check.withText(check.text(), ""))
-                .map(check -> StretchClusterLimit.explain(check, other.outline(), evaluator.limits()));
+                .flatMap(result -> result.decidingObstacle(planner::permits)
+                        .map(check -> check.withText(check.text(), ""))
+                        .map(check -> StretchClusterLimit.explain(check, other.outline(), evaluator.limits()))
+                        .map(check -> shared.contains(result.requirement().key())
+                                ? check.withKind(ReasonKind.SHARED_FAILURE)
+                                : check));
     }
 
     private static Stream<RequirementResult> failures(DesignPlan plan) {

@@ -55,6 +55,7 @@ final class ConversionHosts {
                 ? Optional.empty()
                 : Optional.of(
                         condition(
+                                Kind.REMARK,
                                 "Convert a few hosts at a time.",
                                 "Convert a few hosts at a time: the " + Units.memory(bytes) + " of VMs fit on "
                                         + holding + " of the " + hosts
@@ -63,13 +64,14 @@ final class ConversionHosts {
 
     private static DesignCondition temporaryHosts(long bytes) {
         return condition(
+                Kind.INTERIM,
                 "Provide temporary ESXi hosts for the conversion.",
                 "Provide temporary ESXi hosts for " + Units.memory(bytes) + " of VM memory, with storage that "
                         + "the rebuild does not erase. The reused hosts are rebuilt before the VMs are "
                         + "converted. The purchases do not include temporary hosts, so borrow or rent them.");
     }
 
-    private static DesignCondition condition(String text, String detail) {
-        return new DesignCondition(Kind.INTERIM, text, detail, "", List.of());
+    private static DesignCondition condition(Kind kind, String text, String detail) {
+        return new DesignCondition(kind, text, detail, "", List.of());
     }
 }

@@ -49,7 +49,8 @@ final class DesignConditions {
                                         limit.fields())),
                         ofChanges(design, changes, requirements, Change::isUncertain),
                         secondSiteProcessors(design),
-                        bill.notes(PurchaseNote.Kind.HOSTS).stream().map(DesignConditions::ofNote),
+                        bill.notes(PurchaseNote.Kind.HOSTS, PurchaseNote.Kind.HOST_ADVICE).stream()
+                                .map(DesignConditions::ofNote),
                         ofChanges(design, changes, requirements, change -> !change.isUncertain()),
                         longerFrequencies(design),
                         design.activeTransfers().map(DesignConditions::activeTransfers).stream(),
@@ -59,16 +60,13 @@ final class DesignConditions {
                         quorum.trace().stream()
                                 .filter(Check::advisesWitness)
                                 .map(advice -> new DesignCondition(
-                                        Kind.EQUIPMENT,
-                                        advice.summary(),
-                                        advice.text(),
-                                        advice.rule(),
-                                        advice.fields())),
+                                        Kind.REMARK, advice.summary(), advice.text(), advice.rule(), advice.fields())),
                         unsizedHosts(design, changes),
                         emptySecondSite(design),
                         conversion(design),
                         conversion(design).flatMap(_ -> ConversionHosts.conditions(design)),
-                        bill.notes(PurchaseNote.Kind.EQUIPMENT).stream().map(DesignConditions::ofNote))
+                        bill.notes(PurchaseNote.Kind.EQUIPMENT, PurchaseNote.Kind.PREPARATION).stream()
+                                .map(DesignConditions::ofNote))
                 .flatMap(Function.identity())
                 .collect(Collectors.toMap(
                         DesignCondition::text, Function.identity(), DesignConditions::merge, LinkedHashMap::new))
@@ -111,7 +109,8 @@ final class DesignConditions {
     }
 
     private static DesignCondition ofNote(PurchaseNote note) {
-        return new DesignCondition(Kind.EQUIPMENT, note.summary(), note.text(), "", List.of());
+        boolean remark = note.kind() == PurchaseNote.Kind.HOST_ADVICE || note.kind() == PurchaseNote.Kind.PREPARATION;
+        return new DesignCondition(remark ? Kind.REMARK : Kind.EQUIPMENT, note.summary(), note.text(), "", List.of());
     }
 
     private static DesignCondition merge(DesignCondition first, DesignCondition sameText) {

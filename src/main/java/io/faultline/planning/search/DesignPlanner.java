@@ -86,8 +86,14 @@ final class DesignPlanner {
     }
 
     boolean permits(Change change) {
+
         return (change.piece().isFree() || mayBuy.test(change.piece()))
+                && !(buysNothing() && change.isNewService(scenario))
                 && scenario.target().allows(change.values());
+    }
+
+    private boolean buysNothing() {
+        return scenario.have().get(BUY).filter(List::isEmpty).isPresent();
     }
 
     /// Returns the plan for an architecture if it has been made already.
@@ -115,6 +121,7 @@ final class DesignPlanner {
                     && requirement.group().applicationReplicated();
             if ((failure || plannedFailover)
                     && requirement.group().kind().copiesItself()
+                    && (requirement.group().applicationReplicated() || !buysNothing())
                     && !requirement.uses(Technology.APPLICATION_AVAILABILITY)
                     && result.state() == VerdictState.NOT_MET) {
                 fallbacks.put(requirement.key(), Technology.APPLICATION_AVAILABILITY);

@@ -59,7 +59,7 @@ public final class DesignResults {
             ProductLimits limits) {
         Bill bill = PurchaseList.bill(design, changes, facts, savings);
         return new DesignResult(
-                DesignResult.label(design, choice),
+                DesignResult.label(design, choice, bill),
                 aims,
                 design,
                 changes,

@@ -32,6 +32,7 @@ import io.faultline.ui.shell.HasHead;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.PageGuard;
+import io.faultline.ui.shell.signin.TourLink;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Drafts;
 import io.faultline.workbench.SavedEnvironments;
@@ -73,6 +74,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     private @Nullable BenchFace shown;
     private @Nullable Feed feed;
     private @Nullable ExamBanner banner;
+    private Optional<TourLink> chapter = Optional.empty();
     private String title = "Lab";
     private long visits;
     private boolean emptiedByDetach;
@@ -127,6 +129,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
             if (id.isEmpty()) {
                 add(ClosedBench.unknown());
             } else {
+                chapter = TourLink.of(event.getLocation().getQueryParameters());
                 enter(event.getUI(), workbench.enter(id.get()), at(event));
             }
         } catch (RestrictedException withheld) {
@@ -171,7 +174,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     private void showTour(Attempt attempt) {
         ManualLink.assign(this, ManualSections.TOUR);
         head.add(new LabPosition(attempt, labs), new TitleBar(attempt, attempt.title()));
-        add(new TourPage(attempt.id(), tour, labs.course()));
+        add(new TourPage(attempt.id(), tour, labs.course(), chapter));
     }
 
     private void open(UI ui, BenchFace bench) {

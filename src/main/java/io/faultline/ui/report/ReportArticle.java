@@ -14,6 +14,7 @@ import com.vaadin.flow.component.html.NativeTableBody;
 import com.vaadin.flow.component.html.NativeTableCell;
 import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
+import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Pre;
 import com.vaadin.flow.component.html.Span;
@@ -39,7 +40,7 @@ public final class ReportArticle extends Article {
 
     /// No line ends within the ID of a rule, an RPO or an RTO.
     private static final Pattern UNBROKEN =
-            Pattern.compile("\\([A-Z0-9]{2,3}-\\d{3}\\)|R[PT]O(?: [\\d.]+ (?:d|h|min|s|ms)\\b){1,4}");
+            Pattern.compile("\\([A-Z0-9]{2,3}-\\d{3}\\)|R[PT]O(?: about)?(?: [\\d.]+ (?:d|h|min|s|ms)\\b){1,4}");
 
     private static final int FEW_BULLETS = 6;
     private static final int HALF_A_LINE = 70;
@@ -119,6 +120,10 @@ public final class ReportArticle extends Article {
                                 .toArray(Component[]::new));
             case ReportBlock.ScenarioFile(String yaml) -> new Pre(yaml);
             case ReportBlock.Signatures(List<String> roles) -> signatures(roles);
+            case ReportBlock.Numbered(List<String> items) ->
+                new OrderedList(
+                        items.stream().map(item -> new ListItem(text(item))).toArray(ListItem[]::new));
+            case ReportBlock.NewPage _ -> Pieces.div("new-page");
             case ReportBlock.PageBreak _ -> new Text("");
         };
     }

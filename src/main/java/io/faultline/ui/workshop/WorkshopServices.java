@@ -15,6 +15,7 @@ import io.faultline.ui.shell.Visitor;
 import io.faultline.ui.shell.signin.GuestEntry;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
+import io.faultline.workbench.library.Labs;
 import java.time.InstantSource;
 
 /// The application services that workshop pages use.
@@ -31,6 +32,7 @@ public record WorkshopServices(
         FailureSweeps sweeps,
 
         Workbench workbench,
+        Labs labs,
         Visitor visitor,
         GuestEntry guests,
         InstantSource clock) {

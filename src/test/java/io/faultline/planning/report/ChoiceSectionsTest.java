@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.report.DecisionNotes.Position;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.testing.SharedAssessments;
 import java.util.List;
@@ -36,11 +37,11 @@ class ChoiceSectionsTest {
 
         assertThat(signed(report))
                 .contains("The decision differs from the advisor's recommendation, Cluster with Site Recovery.");
-        assertThat(option(report, "Cluster with Replica"))
-                .contains("Chosen", "Compared with Cluster with Site Recovery, it meets the site failure requirement")
+        assertThat(signed(report))
+                .contains("Compared with Cluster with Site Recovery, it ")
                 .doesNotContain(LOST_BECAUSE);
         assertThat(option(report, "Cluster with Site Recovery (recommended)"))
-                .contains("Rejected", "The requirement “Site failure” could not be assessed. Open question: ");
+                .doesNotContain(DecisionReasons.NO_ADVANTAGE);
         assertThat(ReportMarkdown.write(report))
                 .contains("### Reasons\n\nCompared with " + RECOMMENDED, "Rationale:\n\n> Our data stays here.")
                 .containsSubsequence("### Trade-offs", "Why the advisor did not rank it first: " + LOST_BECAUSE);
@@ -51,9 +52,9 @@ class ChoiceSectionsTest {
         Report report = report(NO_SECOND_SITE, RECOMMENDED, DecisionNotes.NONE);
 
         assertThat(signed(report))
-                .contains("The decision follows the advisor's recommendation. No objection is recorded.")
+                .contains("The decision follows the advisor's recommendation.", "No objection is recorded.")
                 .doesNotContain("## Objections", "(recommended)", "rationale", "Rationale");
-        assertThat(option(report, "Cluster with Replica")).contains("Rejected", LOST_BECAUSE);
+        assertThat(option(report, "Cluster with Replica")).contains(LOST_BECAUSE);
     }
 
     @Test
@@ -62,8 +63,7 @@ class ChoiceSectionsTest {
         Report report = report(named, "Stretch cluster", DecisionNotes.NONE);
 
         assertThat(signed(report)).contains("differs from the advisor's recommendation, Cluster with Site Recovery.");
-        assertThat(option(report, "Stretch cluster"))
-                .contains("The scenario names this architecture.", "No rationale is recorded.");
+        assertThat(signed(report)).contains("The scenario names this architecture.", "No rationale is recorded.");
         // Both need a second site, so that is no reason against the other.
         assertThat(option(report, "Cluster with Replica"))
                 .contains("The chosen design loses less data in a site failure (RPO 0 s instead of ")
@@ -82,7 +82,7 @@ class ChoiceSectionsTest {
                 report(NO_SECOND_SITE, RECOMMENDED, notes("Cheap.", "Legal objects.", dissents, silent, agrees));
 
         assertThat(signed(report))
-                .containsSubsequence("## Objections", "2 objections among the 3 stated positions:", "> Legal objects.")
+                .containsSubsequence("## Objections", "> Legal objects.")
                 .doesNotContain("No objection", "Ada");
         assertThat(bullets(report, "Objections"))
                 .containsExactly(
@@ -102,7 +102,7 @@ class ChoiceSectionsTest {
 
         assertThat(ReportMarkdown.write(newBuild)).doesNotContain("Existing hosts, if any");
         assertThat(ReportMarkdown.write(newBuild.asPrinted())).doesNotContain("Existing hosts, if any");
-        assertThat(option(upgrade, "No purchases")).contains("Rejected", " is not met. ");
+        assertThat(option(upgrade, "No purchases")).contains("It misses the host failure requirement.");
     }
 
     @Test
@@ -131,14 +131,11 @@ class ChoiceSectionsTest {
         assertThat(option(report(priced, fewer, DecisionNotes.NONE), smaller))
                 .containsPattern("The chosen design costs [\\d,]+ EUR less to buy");
         assertThat(option(report(priced, smaller, DecisionNotes.NONE), fewer + " (recommended)"))
-                .containsPattern("This option costs [\\d,]+ EUR less to buy");
-        assertThat(List.of(fewer, smaller))
-                .allSatisfy(name -> assertThat(option(report(priced, fewer, DecisionNotes.NONE), name))
-                        .containsPattern("\\|[\\d,]+ EUR[^|]*\\|"));
-        assertThat(signed(report(unpriced, fewer, DecisionNotes.NONE))).contains("| Option | Decision | Why |\n");
+                .containsPattern("It costs [\\d,]+ EUR less to buy");
+
         assertThat(option(report(unpriced, fewer, DecisionNotes.NONE), smaller)).doesNotContain("costs");
         assertThat(signed(report(priced.replace("host: 20000, ", ""), fewer, DecisionNotes.NONE)))
-                .contains("| Option | Decision | Why |\n", "No total. Not priced: Host")
+                .contains("No total. Not priced: Host")
                 .doesNotContain("less to buy");
     }
 
@@ -159,8 +156,8 @@ class ChoiceSectionsTest {
     }
 
     private static String option(Report report, String name) {
-        return rows(report, "Options considered").stream()
-                .filter(row -> row.cells().getFirst().equals(name))
+        return rows(report, "Why this option").stream()
+                .filter(row -> List.of(row.cells().getFirst().split("; ", -1)).contains(name))
                 .map(row -> String.join("|", row.cells()))
                 .findFirst()
                 .orElseThrow();

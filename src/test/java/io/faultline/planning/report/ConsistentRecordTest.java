@@ -89,7 +89,7 @@ class ConsistentRecordTest {
                 .extracting(Threshold::limit)
                 .contains("at most 16% (20% with more storage)");
         assertThat(ReportMarkdown.write(report(office)))
-                .contains("meets the requirement, with the purchases below")
+                .contains("This design meets the requirement")
                 .doesNotContain("Met if", "heartbeats: 2");
     }
 
@@ -106,7 +106,8 @@ class ConsistentRecordTest {
         String constant = SITES.replace("averageWrites: 5MB/s", "averageWrites: 15MB/s");
 
         assertThat(TWO_SITES.summary().toString()).doesNotContain("After growth");
-        assertThat(report(constant).summary().toString())
+        assertThat(report(constant).summary().toString()).contains("media for seeding");
+        assertThat(report(constant).details().toString())
                 .contains("it needs 197 Mbit/s", "reserve it for replication", "media to seed 20 TiB");
         assertThat(report(constant.replace("200Mbit", "180Mbit")).summary().toString())
                 .contains("is upgraded as the VMs grow");
@@ -141,15 +142,16 @@ class ConsistentRecordTest {
 
     @Test
     void anUnknownVerdictPromisesNoWorstCase() {
-        assertThat(report("needs: {plannedHostMaintenance: yes}").summary().toString())
+        assertThat(report("needs: {unplannedHostFailure: yes}").summary().toString())
                 .contains("(provisional)");
         assertThat(TWO_SITES.summary().toString()).doesNotContain("(provisional)");
     }
 
     @Test
     void onlyUnsupportedGuestsAreARisk() {
-        assertThat(summaryWithGuest("Microsoft Windows Server 2003")).contains("Unsupported guests", "1 guest ");
-        assertThat(summaryWithGuest("Microsoft Windows Server 2022")).doesNotContain("Unsupported guests");
+        assertThat(summaryWithGuest("Microsoft Windows Server 2003"))
+                .contains("Microsoft does not support", "1 guest ");
+        assertThat(summaryWithGuest("Microsoft Windows Server 2022")).doesNotContain("Microsoft does not support");
     }
 
     @Test

@@ -37,6 +37,12 @@ class DecisionReportTest {
                 .toList();
     }
 
+    static List<String> conditions(Report report) {
+        return blocks(report, "Conditions", ReportBlock.Numbered.class)
+                .flatMap(list -> list.items().stream())
+                .toList();
+    }
+
     static List<TableRow> rows(Report report, String title) {
         return blocks(report, title, ReportBlock.Table.class)
                 .flatMap(table -> table.rows().stream())
@@ -50,7 +56,7 @@ class DecisionReportTest {
                 have: { hosts: 2, hostMemory: 128GB, vmCount: 8, vmMemory: 200GB, largestVm: 32GB, sharedStorage: yes }
                 """);
 
-        assertThat(rows(report, "Results").getFirst().cells()).endsWith("Met if");
+        assertThat(rows(report, "Results").getFirst().cells()).endsWith("Met if 1, 2, 3");
         assertThat(String.join("|", rows(report, "Options").getFirst().cells()))
                 .contains("Least cost", "(among designs that cover the most requirements)", "1 requirement met with");
     }
@@ -61,13 +67,14 @@ class DecisionReportTest {
                 .containsSubsequence(
                         "## Decision",
                         "```mermaid",
-                        "## Options considered",
-                        "## Objections",
                         "## Results",
+                        "## Why this option",
+                        "## Objections",
+                        "\n---\n",
+                        "## Purchases",
+                        "Windows Server Datacenter",
                         "## Conditions",
                         "## Risks",
-                        "## Purchases",
-                        "2 reused ESXi hosts",
                         "Inventory: RVTools, date of collection unknown.",
                         "Not checked: ",
                         "| Role | Name | Date | Signature |",
@@ -113,7 +120,7 @@ class DecisionReportTest {
             assertThat(cells.getFirst()).startsWith("Site failure");
             assertThat(cells.getLast()).startsWith("Not met");
         }
-        assertThat(bullets(report, "Risks").getFirst()).startsWith("Site failure is not met.");
+        assertThat(bullets(report, "Risks").getFirst()).startsWith("Site failure: There is no second site.");
     }
 
     @Test
@@ -165,7 +172,7 @@ class DecisionReportTest {
         assertThat(rows(report, "Results"))
                 .extracting(row -> row.cells().getFirst())
                 .hasSize(11)
-                .startsWith("Host failure (10 workloads)", "Site failure: Tier 0")
+                .startsWith("Host failure", "Site failure: Tier 0")
                 .endsWith("Site failure: Tier 9");
         assertThat(rows(report, "Requirements and results"))
                 .hasSize(11)

@@ -23,14 +23,15 @@ class DesignConditionsTest {
     /// Returns what the signed part says about the chosen design.
     private static String summary(String needs, String have) {
         return report(needs, have).summary().stream()
-                .filter(section -> !section.title().equals("Options considered"))
+                .filter(section -> !section.title().equals("Why this option"))
                 .toList()
                 .toString();
     }
 
     @Test
     void aWitnessComesWithItsPrerequisitesAndAlternative() {
-        assertThat(summary(HOST, SAN)).contains("internet access", "a disk witness is equally suitable");
+        assertThat(report(HOST, SAN).details().toString())
+                .contains("internet access", "a disk witness is equally suitable");
         assertThat(summary(HOST, SAN + ", witnessKind: disk"))
                 .contains("Configure a disk witness")
                 .doesNotContain("Azure", "equally suitable");
@@ -41,7 +42,7 @@ class DesignConditionsTest {
         String needs = HOST + ", siteDisaster: {rpo: 0s, rto: 10m}";
 
         assertThat(summary(needs, SITES + ", buy: nothing"))
-                .contains("start the failover manually within 7 min", "at any hour")
+                .contains("Start the failover within 7 min", "at any hour")
                 .doesNotContain("Third location");
         assertThat(summary(needs, SITES + ", stretched: yes"))
                 .contains("Third location")
@@ -77,10 +78,10 @@ class DesignConditionsTest {
         Report pool = report(HOST + ", noExternalSan: yes", "hosts: 2, localDrives: no, vmStorage: 2TB, windows: 2025");
         Report newSite = report("siteDisaster: {rpo: 0s}", SAN + ", secondSite: no, azure: no");
 
-        assertThat(DecisionReportTest.bullets(pool, "Conditions"))
+        assertThat(DecisionReportTest.conditions(pool))
                 .anyMatch(line -> line.startsWith("Create the volumes as nested"))
                 .noneMatch(line -> line.startsWith("Equip"));
-        assertThat(DecisionReportTest.bullets(newSite, "Conditions"))
+        assertThat(DecisionReportTest.conditions(newSite))
                 .anyMatch(line -> line.contains("within a round trip"))
                 .doesNotContain("Provide a second site.");
         assertThat(ReportMarkdown.write(newSite))

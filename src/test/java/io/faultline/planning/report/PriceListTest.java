@@ -138,19 +138,18 @@ class PriceListTest {
     }
 
     @Test
-    void theSummaryHasEachTotalAndKeepsItsRecommendation() {
+    void theSummaryHasTheTotalAndKeepsItsRecommendation() {
         DesignResult first = UNPRICED.designs().getFirst();
         PurchaseKind own = first.equals(AZURE) ? PurchaseKind.AZURE_RESOURCES : PurchaseKind.SECOND_SITE;
         Assessment priced = assess(ASSESSMENT.scenario().withPrices(prices(Map.of(own, 900))));
 
         assertThat(priced.recommended().title()).isEqualTo(first.title());
         assertThat(AdviceSummary.write(priced).replaceAll("\\s+", " "))
-                .containsSubsequence("Totals:", first.name() + ": 0 EUR, plus 900 EUR per month", "900 EUR less")
-                .contains(REPLICA.name() + ": 0 EUR", AZURE.name() + ": 0 EUR");
+                .containsSubsequence("Total: 0 EUR, plus 900 EUR per month", "Alternatives", "900 EUR less");
         assertThat(TestReports.of(priced.scenario(), Optional.empty(), DecisionNotes.NONE)
                         .summary()
                         .toString())
-                .contains("it costs 900 EUR less per month");
+                .contains("It costs 900 EUR less per month");
     }
 
     private static PriceList list(Map<PurchaseKind, Integer> amounts) {

@@ -47,7 +47,7 @@ class RecoveryClusterReportTest {
 
     @Test
     void theConversionCoversTheSecondSite() {
-        assertThat(ASSUMED.summary().toString())
+        assertThat(ASSUMED.details().toString())
                 .contains(
                         "replace 3 ESXi hosts",
                         "At the second site, rebuild 2 ESXi hosts and convert 2 VMs with 200 GiB");
@@ -57,11 +57,11 @@ class RecoveryClusterReportTest {
     }
 
     @Test
-    void aMissingWitnessAndATightAssumptionAreInTheSummary() {
+    void aMissingWitnessAndATightAssumptionArePrinted() {
         String[] risks = {"Add a quorum witness to the recovery cluster", "assumed to be 45 s, and must be at most 50 s"
         };
 
-        assertThat(ASSUMED.summary().toString()).contains(risks);
+        assertThat(ReportMarkdown.write(ASSUMED.asPrinted())).contains(risks);
         assertThat(ReportMarkdown.write(STATED)).doesNotContain(risks);
     }
 

@@ -11,9 +11,11 @@ import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
+import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.RandomScenarios;
 import java.math.BigDecimal;
@@ -62,14 +64,18 @@ class SignedPartPropertiesTest {
 
             assertLinesAndTotal(signed, "Purchases", bill.oneTime());
             assertLinesAndTotal(signed, "Recurring charges", bill.recurring());
-            bill.notes().forEach(note -> assertThat(signed.summary().toString()).containsOnlyOnce(note));
-            assertConditions(signed, design, bill);
+            String printed = full.summary().toString() + full.details();
+            design.bill().notes().forEach(note -> assertThat(printed).contains(note.text()));
+            bill.items().stream()
+                    .filter(item -> item.kind() != PurchaseKind.WITNESS)
+                    .forEach(item -> assertThat(printed).contains(item.specification()));
+            assertConditions(signed, printed, design, bill);
             assertNoQuestionOnPurchasedEdition(design);
-            assertThat(ReportMarkdown.write(signed)).doesNotContain("…").contains("| Chosen | ");
+            assertThat(ReportMarkdown.write(signed)).doesNotContain("…");
             assertThat(ReportMarkdown.write(full.asPrinted()))
                     .doesNotContainPattern("\\b[A-Z]{2,3}-\\d{3}\\b")
                     .doesNotContain("```yaml", "https://", "Values not specified", "Rule trace");
-            assertThat(DecisionReportTest.rows(signed, "Options considered"))
+            assertThat(DecisionReportTest.rows(signed, "Why this option"))
                     .allSatisfy(row -> assertThat(row.cells().getLast()).containsPattern("[.?]$"));
         }
     }
@@ -101,10 +107,7 @@ class SignedPartPropertiesTest {
         for (BillLine item : bill.items()) {
             assertThat(rows)
                     .anySatisfy(row -> assertThat(String.join("|", row.cells()))
-                            .contains(
-                                    item.title(),
-                                    item.title().equals("Witness") ? "see Conditions" : item.specification(),
-                                    item.site().title()));
+                            .contains(item.kind().title(), item.site().title()));
         }
         Optional<BigDecimal> sum = rows.stream()
                 .map(row -> row.cells().getLast().replace(",", ""))
@@ -119,23 +122,29 @@ class SignedPartPropertiesTest {
                 total -> assertThat(signed.summary().getFirst().toString()).contains(": " + total));
     }
 
-    private static void assertConditions(Report signed, DesignResult design, BillOfMaterials bill) {
-        List<String> conditions = DecisionReportTest.bullets(signed, "Conditions");
+    /// Every change is printed, and those on which a verdict depends are signed.
+    private static void assertConditions(Report signed, String printed, DesignResult design, BillOfMaterials bill) {
+        List<String> conditions = DecisionReportTest.conditions(signed);
         for (Change change : design.changes()) {
-            if (change.text().startsWith("Order the new hosts with ") && !conditions.contains(change.text() + ".")) {
-                String processor = change.text().replaceAll("Order the new hosts with | processors.*", "");
-                assertThat(bill.items()).anyMatch(item -> item.specification().contains(processor));
-                continue;
-            }
-            boolean billed =
-                    change.isOnBill() && !change.text().matches("(Choose a second site|Order the replacement).*");
-            String sentence = change.text() + "." + DesignCondition.remarkIfOptional(change, design.requirements());
-            assertThat(conditions.contains(sentence)).as(sentence).isEqualTo(!billed);
-            if (billed) {
+            Optional<DesignCondition> work = DesignCondition.of(change);
+            boolean decisive = !change.isRequested(design.scenario())
+                    && design.requirements().stream()
+                            .anyMatch(verdict -> verdict.finalState() != VerdictState.NOT_MET
+                                    && verdict.conditions().contains(change));
+            if (work.isEmpty()) {
                 assertThat(bill.items()).as(change.text()).isNotEmpty();
+                assertThat(!decisive || conditions.contains("Make the listed purchases."))
+                        .as(change.text())
+                        .isTrue();
+            } else {
+                String start = work.get().text().replaceFirst("\\.$", "");
+                assertThat(printed).contains(work.get().detail());
+                assertThat(!decisive || conditions.stream().anyMatch(text -> text.startsWith(start)))
+                        .as(start)
+                        .isTrue();
             }
         }
-        design.limits().forEach(limit -> assertThat(conditions).contains(limit.text()));
+        design.limits().forEach(limit -> assertThat(conditions).anyMatch(text -> text.contains(limit.condition())));
         assertThat(DecisionReportTest.bullets(signed, "Open questions"))
                 .isEqualTo(design.questions().stream().map(Check::text).toList());
     }

@@ -66,7 +66,7 @@ class SummaryPagesTest {
                 .anyMatch(line -> line.startsWith(
                         "Hyper-V Replica, for site failure (each cluster requires the Hyper-V Replica Broker role): "));
         assertThat(REPORT.summary().toString())
-                .contains("assumed times: VM boot 45 s, failover decision 15 min")
+                .contains("VM boot 45 s, failover decision 15 min")
                 .doesNotContain("shortened", "…");
     }
 
@@ -74,7 +74,13 @@ class SummaryPagesTest {
     void theRisksAreThoseOfTheDesign() {
         assertThat(bullets(REPORT, "Risks"))
                 .extracting(risk -> risk.substring(0, risk.indexOf(':')))
-                .containsExactly("Single SAN", "Single heartbeat network", "Manual recovery from a site failure");
+                .containsExactly(
+                        "Single SAN",
+                        "Single heartbeat network",
+                        "Standalone hosts at the second site",
+                        "Replication is no backup");
+        assertThat(DecisionReportTest.conditions(REPORT))
+                .anyMatch(text -> text.startsWith("Someone starts the recovery from a site failure"));
         Report pooled = report("""
                 needs: {unplannedHostFailure: yes, noExternalSan: yes}
                 have: {hosts: 4, localDrives: yes, witness: yes, clusterNetworks: 2}
@@ -91,11 +97,11 @@ class SummaryPagesTest {
         Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
 
         assertThat(worstCase(site.with(new SimulatedResult(20, 0, minute, minute, "")), List.of()))
-                .isEqualTo(VerdictText.expected(site));
+                .isEqualTo("RPO about 8 min, RTO about 17 min");
         assertThat(worstCase(
                         site.with(new SimulatedResult(20, 0, Optional.of(Duration.ofMinutes(50)), minute, "")),
                         List.of()))
-                .endsWith(", RTO 50 min");
+                .endsWith(", RTO about 50 min");
         assertThat(worstCase(site.with(new SimulatedResult(20, 1, Optional.empty(), minute, "")), List.of()))
                 .isEqualTo("VMs did not recover");
     }
@@ -120,10 +126,8 @@ class SummaryPagesTest {
         assertThat(report.subject()).contains("version 3");
         assertThat(REPORT.subject()).contains("unversioned");
         assertThat(report.summary().toString())
-                .contains(
-                        "collected on 5 November 2026. Files: lyon.xlsx, turin.xlsx.",
-                        "40 import warnings",
-                        "with 3 hosts and 6 VMs");
+                .contains("collected on 5 November 2026.", "40 import warnings", "with 3 hosts and 6 VMs");
+        assertThat(report.details().toString()).contains("Files: lyon.xlsx, turin.xlsx.");
         assertThat(bullets(report, "Import warnings")).isEqualTo(notes);
         assertThat(bullets(report, "Notes on the files")).hasSize(1);
     }
@@ -143,11 +147,11 @@ class SummaryPagesTest {
     }
 
     @Test
-    void aMissInTheFailureResultsIsNotedBesideTheVerdict() {
+    void aMissInTheFailureResultsIsTheFirstRisk() {
         Report report = recordOf(findings(TestInventories.cluster(3, 6), hostFailure(VmOutcome.Target.MISSED)));
 
-        assertThat(rows(report, "Results").getFirst().note()).startsWith("Some VMs missed");
-        assertThat(rows(report, "Results").getFirst().cells()).contains("RPO 0 s, RTO 5 min 5 s");
+        assertThat(bullets(report, "Risks").getFirst()).startsWith("Host failure: Some VMs missed");
+        assertThat(rows(report, "Results").getFirst().cells()).contains("RTO about 6 min", "Not met");
         assertThat(recordOf(findings(TestInventories.cluster(3, 6), hostFailure(VmOutcome.Target.MET)))
                         .summary()
                         .toString())
@@ -155,7 +159,7 @@ class SummaryPagesTest {
     }
 
     @Test
-    void newHardwareHasItsTotalAndItsAllowancesInTheDecision() {
+    void newHardwareHasItsTotalAndItsAllowances() {
         Environment environment = TestInventories.environment(TestInventories.cluster(3, 6), """
                 needs: {unplannedHostFailure: {rto: 10m}}
                 target: {strategy: replace, hosts: 3, hostCores: 32, hostMemory: 128GB}
@@ -166,9 +170,10 @@ class SummaryPagesTest {
         Report report = recordOf(TestReports.findings(environment, List.of(), List.of(), List.of()));
 
         assertThat(report.summary().getFirst().toString())
-                .contains("No total. Not priced: ", "GB growth (20%) + ", "GB headroom (10% free) = ");
+                .contains("No total. Not priced: ", "Sizes include 20% growth.");
+        assertThat(report.details().toString()).contains("GB growth (20%) + ", "GB headroom (10% free) = ");
         assertThat(ReportMarkdown.write(report)).doesNotContain("same hardware", "licenses for the ESXi hosts");
-        assertThat(REPORT.summary().getFirst().toString()).contains("Growth included: none. No headroom was added.");
+        assertThat(REPORT.details().toString()).contains("Growth included: none. No headroom was added.");
     }
 
     private static String worstCase(RequirementVerdict verdict, List<VmOutcome> swept) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportMarkdown;
@@ -64,12 +65,9 @@ class RecoveryCaveatsTest {
         Assessment assessment = assess(scenario("10Mbit/s", ""));
 
         assertThat(signedPart(assessment))
-                .contains(
-                        "Does Exchange Server run on EXCH1?",
-                        "Does Active Directory run on DC1 and DC2?",
-                        "Initial replication takes up to",
-                        "Met if you ")
+                .contains("Does Exchange Server run on EXCH1?", "Does Active Directory run on DC1 and DC2?", "Met if 1")
                 .containsPattern("Not checked: .*Workload types");
+        assertThat(AdviceSummary.write(assessment)).contains("Initial replication takes up to");
         assertThat(runbook(assessment))
                 .contains(
                         "Does Exchange Server run on EXCH1?",

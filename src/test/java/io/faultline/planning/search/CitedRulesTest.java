@@ -33,6 +33,7 @@ import tools.jackson.databind.JsonNode;
 class CitedRulesTest {
     private static final Set<ReasonKind> WITHOUT_RULE = EnumSet.of(
             ReasonKind.SIMULATION,
+            ReasonKind.TIE,
             ReasonKind.NO_RULE,
             ReasonKind.RANKING,
             ReasonKind.NAMED,

@@ -61,7 +61,7 @@ class ComparedArchitecturesTest {
                 .contains("Cluster with Replica has no open question: All 2 met, 1 with conditions.");
         assertThat(new DecisionReasons(AssessmentSummary.of(open.designs()), 0).rejected())
                 .anyMatch(option -> option.name().equals("Cluster with Replica")
-                        && option.reason().startsWith("All 2 met, 1 with conditions."));
+                        && option.reason().orElseThrow().contains("second site"));
         assertThat(ConfirmedAlternative.of(assess(ANSWERED, "target: replace").designs()))
                 .isEmpty();
     }

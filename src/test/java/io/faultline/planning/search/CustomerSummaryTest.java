@@ -97,7 +97,7 @@ class CustomerSummaryTest {
     @Test
     void onlyAnotherVendorShutsDownEveryVm() {
         assertThat(summary(scenario("", "", "target: {strategy: replace, processor: 'EPYC 9354'}")))
-                .contains("Host maintenance: Met.", "CPU compatibility: Met if")
+                .contains("Host maintenance: Met;", "CPU compatibility: Met if")
                 .containsOnlyOnce("40 VMs can be shut down for the move from Intel to AMD");
         assertThat(summary(scenario("", "", "target: replace")))
                 .contains("CPU compatibility: Met.")
@@ -123,9 +123,9 @@ class CustomerSummaryTest {
 
     @Test
     void storageInUseIsConfirmedOnlyForGrowth() {
-        assertThat(summary(scenario("", "", ""))).doesNotContain("shared storage provides", "TB of shared storage");
+        assertThat(summary(scenario("", "", ""))).doesNotContain("B of shared storage");
         assertThat(summary(scenario("", "growthPercent: 10, growthYears: 3", "")))
-                .contains("shared storage provides");
+                .contains("B of shared storage at the primary site");
     }
 
     @Test
@@ -168,8 +168,7 @@ class CustomerSummaryTest {
         String needs = FORMAT
                 + "needs: {unplannedHostFailure: {rto: 10m}, noExternalSan: yes}\nhave: {vmMemory: 900GB, vmStorage: 20TB, processors: ['Xeon Gold 6326']}\npolicy: {spareHosts: 2}\n";
 
-        assertThat(flatSummary(needs))
-                .contains("The hosts are not sized", "No external SAN: Unknown. See the questions");
+        assertThat(flatSummary(needs)).contains("The hosts are not sized", "No external SAN: Unknown.");
         assertThat(flatSummary(needs + "target: replace")).doesNotContain("The hosts are not sized");
     }
 
@@ -191,7 +190,8 @@ class CustomerSummaryTest {
         assertThat(flatSummary(scenario("noExternalSan: no", "newHosts: EPYC 9354", "")))
                 .contains("Buy: 2 hosts", "40 VMs can be shut down for the move from Intel to AMD")
                 .doesNotContain("new hosts copy")
-                .isEqualTo(flatSummary(scenario("noExternalSan: no", "newHosts: EPYC 9354", "target: replace")));
+                .startsWith(flatSummary(scenario("noExternalSan: no", "newHosts: EPYC 9354", "target: replace"))
+                        .split(" Alternatives| Not checked", -1)[0]);
         assertThat(flatSummary(scenario("noExternalSan: no", "newHosts: Xeon Gold 6430", "")))
                 .doesNotContain("Buy: 2 hosts");
         assertThat(flatSummary(scenario("noExternalSan: no", "azure: no", "")))

@@ -228,11 +228,12 @@ class InventoryDesignTest {
                 "unplannedHostFailure: { rto: 5m }",
                 CLUSTER + ", guestBoot: 40s, peakCpuCores: 172");
 
-        assertThat(new WeakPoints(design, ASSESSOR.thresholds(design).finish()).ofDesign())
-                .filteredOn(risk -> risk.startsWith("Smallest margin"))
+        assertThat(new WeakPoints(design, ASSESSOR.thresholds(design).finish())
+                        .inputs()
+                        .limit(2))
                 .satisfiesExactly(
-                        risk -> assertThat(risk).contains("at most 172"),
-                        risk -> assertThat(risk).contains("boot time"));
+                        limit -> assertThat(limit.limit()).contains("at most 172"),
+                        limit -> assertThat(limit.label()).contains("boot time"));
     }
 
     @Test

@@ -100,7 +100,7 @@ class MissingFigureTest {
                 DecisionNotes.NONE);
 
         assertThat(report.summary().toString())
-                .contains("with the conditions below", "Holds while peak writes stay below 91 MB/s");
+                .contains("under the conditions below", "Confirm that peak writes stay below 91 MB/s");
         assertThat(ReportMarkdown.write(report)).contains("Peak write rate of all VMs (writes)");
     }
 

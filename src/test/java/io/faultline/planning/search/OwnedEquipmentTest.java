@@ -23,9 +23,9 @@ class OwnedEquipmentTest {
     void aStretchClusterBuysOnlyTheStorageThatTheSecondSiteLacks() {
         assertThat(summary(STRETCH + "}")).contains("Second site: 13 TB of shared storage");
         assertThat(summary(STRETCH + ", secondSiteStorage: 10TB}"))
-                .contains("Second site: 2 TB of shared storage", "The bill counts on the 10 TiB");
+                .contains("Second site: 2 TB of shared storage", "the second site's storage is shared");
         assertThat(summary(STRETCH + ", secondSiteStorage: 20TB}"))
-                .contains("Recommendation: Stretch cluster", "The bill counts on the 20 TiB")
+                .contains("Recommendation: Stretch cluster", "the second site's storage is shared")
                 .doesNotContain("TB of shared storage");
     }
 
@@ -51,7 +51,7 @@ class OwnedEquipmentTest {
         String office = "needs: {unplannedHostFailure: {rpo: 15m, rto: 2h}}\n"
                 + "have: {vmCount: 6, vcpus: 16, vmMemory: 80GB, vmStorage: 3TB, domain: yes";
 
-        assertThat(summary(office + "}")).contains("Host failure: Met. ").doesNotContain("writes stay below");
+        assertThat(summary(office + "}")).contains("Host failure: Met; ").doesNotContain("writes stay below");
         assertThat(summary(office + ", averageWrites: 20GB/day}")).doesNotContain("writes stay below");
         assertThat(summary(office + ", storageNetwork: 1Gbit/s}")).contains("peak writes stay below 91 MB/s");
     }

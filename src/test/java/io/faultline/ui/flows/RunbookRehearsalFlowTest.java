@@ -63,9 +63,7 @@ class RunbookRehearsalFlowTest extends AbstractBrowserlessFlow {
         page.follow("/workshops");
         removeFromMemory(new AttemptId(id(path)));
         awaitStatus(page.open(path), "Rehearsal: Failed", "HV01 is paused.");
-        runStep(page.press("Previous"));
-        runStep(page.press("Next"));
-        goToStep(page, "Resume-ClusterNode");
+        goToStep(page.press("Previous"), "Resume-ClusterNode");
         awaitStatus(page.enterCommand("Resume-ClusterNode HV01"), "Its changes have been made.");
         awaitStatus(page.press("Finish"), "Rehearsal: Failed", "Checks that were skipped");
         runChecks(page.press("Previous"), checks, "no such cmdlet");
@@ -98,7 +96,7 @@ class RunbookRehearsalFlowTest extends AbstractBrowserlessFlow {
         awaitStatus(page.open(sandbox), "No result yet");
         awaitStatus(page.press("Finish"), "Rehearsal: Failed");
 
-        assertThat(record(page, 2)).contains("Rehearsals", ": failed in the simulator on ", FIGURES);
+        assertThat(record(page, 2)).contains("Rehearsals", "was rehearsed in the simulator on ", ": failed.", FIGURES);
         assertThat(page.follow("/workshops/" + workshop.value() + "/record/1").text())
                 .doesNotContain("Rehearsals");
     }

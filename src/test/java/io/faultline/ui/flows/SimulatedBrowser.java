@@ -7,8 +7,11 @@ import com.vaadin.browserless.BrowserlessUIContext;
 import com.vaadin.flow.component.AbstractField;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.ComponentUtil;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.button.Button;
+import com.vaadin.flow.component.checkbox.Checkbox;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.radiobutton.RadioButtonGroup;
 import com.vaadin.flow.component.select.Select;
@@ -20,6 +23,7 @@ import com.vaadin.flow.server.VaadinResponse;
 import com.vaadin.flow.server.VaadinServletRequest;
 import com.vaadin.flow.server.VaadinServletResponse;
 import com.vaadin.flow.server.VaadinSession;
+import io.faultline.testing.Screens;
 import io.faultline.workbench.model.Subscription;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletException;
@@ -86,6 +90,21 @@ public final class SimulatedBrowser {
                         "button '" + name + "'",
                         button -> (button instanceof NativeButton || button instanceof Button) && is(button, name)))
                 .click());
+    }
+
+    /// Opens the last disclosure with this summary.
+    public SimulatedBrowser expand(String summary) {
+        return act(_ -> Screens.all(UI.getCurrent(), NativeDetails.class).stream()
+                .filter(details -> details.getSummaryText().equals(summary))
+                .toList()
+                .getLast()
+                .setOpen(true));
+    }
+
+    /// Sets the check box that has this label.
+    public SimulatedBrowser check(String label) {
+        return act(page -> page.find(Checkbox.class, "check box '" + label + "'", box -> label.equals(box.getLabel()))
+                .setValue(true));
     }
 
     /// Selects the item of an open menu whose text begins with these words.

@@ -56,6 +56,18 @@ class TourFlowTest extends BrowserlessFlow {
     }
 
     @Test
+    void aLinkToAChapterLeavesTheStoredPosition() {
+        SimulatedBrowser learner = newLearner("Carla Chapter").open(TOUR);
+        next(learner, 3);
+
+        assertThat(narration(learner.open(TOUR + "=hyper-v-replica"))).contains("Chapter 3 of 5", "A fire or flood");
+        next(learner, 1);
+
+        assertThat(narration(learner.open(TOUR))).contains("Chapter 1 of 5", "had neither");
+        assertThat(narration(learner.open(TOUR + "=no-such-chapter"))).contains("had neither");
+    }
+
+    @Test
     void aWrongAnswerIsExplainedAndCanBeCorrected() {
         SimulatedBrowser learner = newLearner("Quinn Question").open(TOUR).press("Which one when");
         assertThat(learner.texts(".tour-cards h3")).hasSize(5);

@@ -4,6 +4,7 @@ import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ProductLimits;
@@ -22,6 +23,7 @@ import io.faultline.planning.design.workload.GroupWorkload;
 import io.faultline.planning.result.verdict.Change;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The design under review, with its requirements and the limits that it is calculated with.
@@ -107,7 +109,22 @@ public final class CheckContext {
 
     /// Returns how many hosts may be down at once: as the policy says, or one if a requirement needs a spare host.
     public int spareHosts() {
-        return policy().spareHosts().orElse(any(Requirement::needsSpareHost) ? 1 : 0);
+        return policySpareHosts().orElse(any(Requirement::needsSpareHost) ? 1 : 0);
+    }
+
+    /// Returns the spare hosts that the policy demands; empty if it only repeats what the requirements demand, whether
+    /// or not the design meets them.
+    public Optional<Integer> policySpareHosts() {
+        return policy().spareHosts()
+                .filter(count -> count != 1 || !(any(Requirement::needsSpareHost) || leavesHostsUncovered()));
+    }
+
+    private boolean leavesHostsUncovered() {
+        return design.groups().stream()
+                .anyMatch(group -> group.demands().stream()
+                        .map(Demand::need)
+                        .filter(need -> need == Need.PLANNED_HOST_MAINTENANCE || need == Need.UNPLANNED_HOST_FAILURE)
+                        .anyMatch(need -> !group.technologies().containsKey(need)));
     }
 
     /// Returns an amount after the stated growth, rounded up.

@@ -51,7 +51,8 @@ public final class RemediableCheck {
                 result.inputs(compared),
                 result.source(),
                 result.conditionText(),
-                result.fields());
+                result.fields(),
+                "");
         this.finder = finder;
     }
 

@@ -107,7 +107,7 @@ public final class RequiredEvidence {
     }
 
     private static boolean restricts(OrganizationPolicy policy, CheckContext context) {
-        return policy.spareHosts().isPresent()
+        return context.policySpareHosts().isPresent()
                 || !policy.allowCloudServices()
                 || policy.oldestWindows().isPresent()
                 || policy.requireSupportedWindows()

@@ -56,8 +56,8 @@ public record RequirementResult(
                 .map(failed -> {
                     String purchase = failed.remedies().stream()
                             .limit(1)
-                            .filter(change -> !change.piece().isFree())
-                            .map(change -> " It would require: " + change.text() + ".")
+                            .filter(change -> !change.piece().isFree() || change.isService())
+                            .map(Change::text)
                             .collect(Collectors.joining());
                     return failed.check().against(requirement.technology(), purchase);
                 })

@@ -190,7 +190,7 @@ final class MemoryFigures {
                         : isSized(remaining) && context.design.memory(_ -> true).complete();
                 boolean allMove = context.topology.clustered()
                         || context.design.technologies().contains(Technology.LIVE_MIGRATION)
-                        || context.policy().spareHosts().isPresent();
+                        || context.policySpareHosts().isPresent();
                 yield reliable
                         ? VmPlacement.unplacedAfterHostLoss(
                                 placed,

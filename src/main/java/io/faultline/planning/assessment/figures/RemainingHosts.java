@@ -45,7 +45,7 @@ record RemainingHosts(
                                 _ -> true,
                                 requirement -> requirement.needsSpareHost()
                                         || requirement.failsOverToLocalInstance()
-                                        || context.policy().spareHosts().isPresent()));
+                                        || context.policySpareHosts().isPresent()));
         if (context.any(Requirement::usesSecondSite)) {
             boolean stretched = context.topology.stretched();
             cases.add(new RemainingHosts(

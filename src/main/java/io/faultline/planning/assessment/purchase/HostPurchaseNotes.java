@@ -41,7 +41,7 @@ public final class HostPurchaseNotes {
                 .limit(1)
                 .map(
                         generation -> new PurchaseNote(
-                                PurchaseNote.Kind.HOSTS,
+                                PurchaseNote.Kind.HOST_ADVICE,
                                 generation + " is no longer sold: consider Hardware > Replace.",
                                 generation
                                         + " is no longer sold, so the added hosts have current processors. Live migration between the generations needs compatibility mode. Before ordering, compare with replacing all hosts."));
@@ -77,7 +77,7 @@ public final class HostPurchaseNotes {
         int load = design.layout().readings().cpuLoadPercent();
         return Optional.of(
                 new PurchaseNote(
-                        PurchaseNote.Kind.HOSTS,
+                        PurchaseNote.Kind.HOST_ADVICE,
                         assumption + (load == 0 ? "." : "; measured load is " + load + "%."),
                         assumption + ", a planning value and not a Hyper-V limit. "
                                 + (load == 0

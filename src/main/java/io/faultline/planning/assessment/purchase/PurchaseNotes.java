@@ -22,6 +22,7 @@ import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Says what a purchase list expects of the owned equipment, and what a quote adds.
 final class PurchaseNotes {
@@ -45,6 +46,7 @@ final class PurchaseNotes {
         result.notes.addAll(HostPurchaseNotes.of(design, changes));
         result.addSeedingMedia(facts);
 
+        result.addLogSpace();
         result.addVolumes(lines);
         result.notes.addAll(new ExistingStorageNotes(design).list());
         result.addStatedSecondSiteStorage();
@@ -79,6 +81,16 @@ final class PurchaseNotes {
                         + " TB as drives are sold (decimal). They are not on the bill.")
                 .distinct()
                 .forEach(text -> add("Provide encrypted media for seeding.", text));
+    }
+
+    /// Headroom is what leaves room for the logs, which grow while a copy or a backlog is sent.
+    private void addLogSpace() {
+        if (design.replicatesVms()
+                && design.scenario().policy().headroomPercent().equals(Optional.of(0))) {
+            add(
+                    "Provide free space for the replication logs.",
+                    "Provide free space for the replication logs: the policy leaves none, and a full volume pauses its VMs.");
+        }
     }
 
     private void addVolumes(List<BillLine> lines) {
@@ -176,7 +188,7 @@ final class PurchaseNotes {
             if (fact instanceof LinkGrowth(String name, long owned, long grown)
                     && grown <= owned
                     && (double) grown > NEARLY_FULL * (double) owned) {
-                add(
+                addPreparation(
                         "Plan more bandwidth for growth.",
                         "The existing " + name + " carries today's writes. After growth, it needs "
                                 + LinkSizing.format(grown) + ". It has " + LinkSizing.format(owned)
@@ -188,7 +200,7 @@ final class PurchaseNotes {
     private void addSwitchPorts(SiteHosts second, List<BillLine> lines) {
         if (!second.bought().isEmpty()
                 && lines.stream().noneMatch(line -> line.kind() == PurchaseKind.SWITCH && !line.primarySite())) {
-            add(
+            addPreparation(
                     "Check for free switch ports at the second site.",
                     "Check that the second site has " + HostPurchases.ADAPTERS + " free switch ports of "
                             + LinkSizing.format(design.get(ScenarioField.STORAGE_NETWORK)) + " for each new host.");
@@ -197,5 +209,9 @@ final class PurchaseNotes {
 
     private void add(String summary, String text) {
         notes.add(new PurchaseNote(PurchaseNote.Kind.EQUIPMENT, summary, text));
+    }
+
+    private void addPreparation(String summary, String text) {
+        notes.add(new PurchaseNote(PurchaseNote.Kind.PREPARATION, summary, text));
     }
 }

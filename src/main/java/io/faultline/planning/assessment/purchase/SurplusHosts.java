@@ -48,7 +48,7 @@ public record SurplusHosts(CheckContext context, List<Change> changes) {
                 && context.values.get(VM_COUNT)
                         <= (needed - context.spareHosts()) * CoreLicenses.mostVmsForStandard(context.limits);
         return Optional.of(new PurchaseNote(
-                PurchaseNote.Kind.HOSTS,
+                PurchaseNote.Kind.HOST_ADVICE,
                 "Using only " + needed + " of the " + hosts + " would save " + saved + " core licenses.",
                 "The bill licenses all " + hosts + ". With the VMs in scope, the design passes the same checks on the "
                         + needed + " that have the most memory"

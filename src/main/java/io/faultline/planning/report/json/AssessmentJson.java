@@ -18,6 +18,7 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.hardware.DesignSizing;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.result.verdict.TopicVerdict;
@@ -123,7 +124,7 @@ public final class AssessmentJson {
         assessed.conditions()
                 .forEach(condition -> conditions
                         .addObject()
-                        .put("kind", AdviceJson.word(condition.kind()))
+                        .put("kind", AdviceJson.word(releasedKind(condition)))
                         .put("text", condition.text())
                         .put("detail", condition.detail())
                         .put("rule", condition.rule()));
@@ -339,5 +340,10 @@ public final class AssessmentJson {
                         .put("needed", votes.needed())
                         .put("lostAtOnce", votes.lostAtOnce()));
         return node;
+    }
+
+    /// The output has always listed remarks as `equipment`.
+    private static DesignCondition.Kind releasedKind(DesignCondition condition) {
+        return condition.kind() == DesignCondition.Kind.REMARK ? DesignCondition.Kind.EQUIPMENT : condition.kind();
     }
 }

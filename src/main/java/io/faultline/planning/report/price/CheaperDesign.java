@@ -6,7 +6,9 @@ import io.faultline.planning.report.BillOfMaterialsText;
 import io.faultline.planning.result.ConfirmedAlternative;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.units.Plural;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -15,12 +17,15 @@ import java.util.stream.Collectors;
 
 /// A design that meets every requirement and costs less than another, to buy or per month.
 ///
-/// One-time and monthly amounts are never added, because the user states no service life.
+/// The user states no service life, so a trade-off gives the time after which both have cost the same.
 ///
 /// @param bill of the cheaper design
 /// @param referenceBill of the design that it is compared with
 public record CheaperDesign(
         DesignResult design, BillOfMaterials bill, DesignResult reference, BillOfMaterials referenceBill) {
+
+    /// No hardware lasts until a later break-even.
+    private static final int MOST_MONTHS = 120;
 
     /// A design that costs more in neither respect comes first, and then the lowest purchase price.
     static final Comparator<CheaperDesign> BEST_FIRST = Comparator.comparing(CheaperDesign::isTradeOff)
@@ -28,7 +33,7 @@ public record CheaperDesign(
             .thenComparing(CheaperDesign::monthlySaving, Comparator.reverseOrder());
 
     /// Compares two designs; empty unless both have a total, and the first meets everything and saves something.
-    static Optional<CheaperDesign> of(DesignResult design, DesignResult reference, UnitPrices prices) {
+    public static Optional<CheaperDesign> of(DesignResult design, DesignResult reference, UnitPrices prices) {
         var pair = new CheaperDesign(
                 design, BillOfMaterials.of(design, prices), reference, BillOfMaterials.of(reference, prices));
         boolean meets = ConfirmedAlternative.meetsEverything(design)
@@ -87,19 +92,30 @@ public record CheaperDesign(
         String other = (savesOnce ? monthlySaving() : oneTimeSaving()).signum() == 0
                 ? ""
                 : (isTradeOff() ? ", but " : " and ") + (savesOnce ? monthly : once);
-        return "costs " + (savesOnce ? once : monthly) + other;
+        return "costs " + (savesOnce ? once : monthly) + other + breakEven(oneTimeSaving());
+    }
+
+    /// Says when the monthly difference has made up for a one-time difference; empty if it never does.
+    private String breakEven(BigDecimal once) {
+        if (once.signum() * monthlySaving().signum() >= 0) {
+            return "";
+        }
+        long periods = once.abs()
+                .divide(monthlySaving().abs(), 0, RoundingMode.CEILING)
+                .longValue();
+        return periods > MOST_MONTHS ? "" : " (break-even after " + Plural.of(periods, bill.period()) + ")";
     }
 
     /// Returns the difference as the rest of a sentence, such as `costs 7,704 EUR less to buy.`
     public String costs() {
         BigDecimal licenses = saving(BillOfMaterials::toConfirm);
-        return difference() + "."
+        boolean fallback = bill.hasFallbackPrices() || referenceBill.hasFallbackPrices();
+        return difference()
+                + (fallback ? ", at fallback prices." : ".")
                 + (licenses.signum() < 0
                         ? " With the licenses to confirm, it costs "
-                                + difference(oneTimeSaving().add(licenses)) + " to buy."
-                        : "")
-                + (bill.hasFallbackPrices() || referenceBill.hasFallbackPrices()
-                        ? " This rests on fallback prices, which ignore the specification."
+                                + difference(oneTimeSaving().add(licenses)) + " to buy"
+                                + breakEven(oneTimeSaving().add(licenses)) + "."
                         : "");
     }
 

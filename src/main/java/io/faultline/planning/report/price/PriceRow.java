@@ -65,7 +65,7 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
     }
 
     /// Names what a price mostly depends on.
-    private static String shortName(BillLine item) {
+    public static String shortName(BillLine item) {
         BillLine.Sizes sizes = item.sizes();
         String detail = switch (item.kind()) {
             case PROJECT, APPLICATION_INSTANCE, PROCESSOR -> ": " + item.specification();

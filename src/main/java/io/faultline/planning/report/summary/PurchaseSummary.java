@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 /// Writes the bill of a design in one line, or in one for each site.
 public final class PurchaseSummary {
 
-    private static final Set<PurchaseKind> WORK =
-            Set.of(PurchaseKind.WITNESS, PurchaseKind.PROJECT, PurchaseKind.APPLICATION_INSTANCE);
-
     private PurchaseSummary() {}
 
     /// Names every kind of purchase, such as `3 hosts (16 cores, 192 GB), licenses`.
@@ -51,10 +48,10 @@ public final class PurchaseSummary {
                 .toList();
     }
 
-    /// Returns what the bill orders for each site. Work, such as configuring a witness, is a change and left out.
+    /// Returns what the bill orders for each site. A witness is only configured, and left out.
     public static List<String> orders(DesignResult design) {
         Map<BillLine.Site, String> bySite = design.bill().lines().stream()
-                .filter(line -> !WORK.contains(line.kind()))
+                .filter(line -> line.kind() != PurchaseKind.WITNESS)
                 .collect(Collectors.groupingBy(
                         line -> line.kind() == PurchaseKind.AZURE_PROTECTION
                                         || line.kind() == PurchaseKind.AZURE_ADOPTION
@@ -89,7 +86,7 @@ public final class PurchaseSummary {
                         + (line.disputed() ? ", if your reseller confirms that the replica hosts need licenses" : "");
             case AZURE_PROTECTION -> "Site Recovery for " + Plural.of(count, "VM") + ", monthly";
             case AZURE_RESOURCES, AZURE_ADOPTION -> line.kind().title();
-            case SECOND_SITE, BACKUP -> inSentence(line.specification());
+            case SECOND_SITE, BACKUP, PROJECT, APPLICATION_INSTANCE -> inSentence(line.specification());
             case BOOT_DRIVE -> Plural.of(count, item);
             case SWITCH ->
                 Plural.of(count, "switch", "switches") + " ("

@@ -2,6 +2,7 @@ package io.faultline.planning.result.diagram;
 
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
+import io.faultline.advisor.Times;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureImpact.StoppedVm;
@@ -29,38 +30,30 @@ public record FailureFigures(
 
     private static final Duration NO_TIME = ChronoUnit.FOREVER.getDuration();
 
-    /// Orders by the time that is shown. A figure without a time is the worst, and a stricter target breaks a tie.
+    /// A figure without a time is the worst, and a stricter target breaks a tie.
     private static final Comparator<Figure> SEVERITY = Comparator.comparing(
-                    (Figure figure) -> figure.result().or(figure::worstCase).orElse(NO_TIME))
-            .thenComparing(figure -> figure.longest().orElse(NO_TIME))
+                    (Figure figure) -> figure.time().orElse(NO_TIME))
             .thenComparing(figure -> figure.target().orElse(NO_TIME), Comparator.reverseOrder());
 
     /// One time beside its target.
     ///
-    /// @param text      the result, or else the worst case, or else why there is no time
-    /// @param note      the worst case if it is longer than the result, or a condition; may be empty
-    /// @param result    of the failure; empty while it is pending, and if no VM returns
-    /// @param worstCase the longest calculated or simulated time, on which the verdict rests
-    public record Figure(
-            String text,
-            String note,
-            Optional<Duration> result,
-            Optional<Duration> worstCase,
-            Optional<Duration> target) {
+    /// @param text the time as every output words it, or else why there is none
+    /// @param note a condition; may be empty
+    /// @param time the longest calculated or simulated time; empty if it is not known, and if no VM returns
+    public record Figure(String text, String note, Optional<Duration> time, Optional<Duration> target) {
 
-        /// Returns the longer of the result and the worst case.
-        public Optional<Duration> longest() {
-            return Stream.concat(result.stream(), worstCase.stream()).max(Duration::compareTo);
+        static Figure of(RecoveryFigure figure) {
+            return new Figure(figure.text(), "", Optional.of(figure.value()), figure.target());
         }
 
         public boolean isMissed() {
-            return longest()
-                    .filter(time -> new RecoveryFigure(time, target).isMissed())
+            return time.flatMap(value -> target.filter(limit -> value.compareTo(limit) > 0))
                     .isPresent();
         }
 
+        /// Returns the target, such as `target 15 min`.
         public String targetText() {
-            return target.map(FailureFigures::words).orElse("No target set");
+            return target.map(limit -> "target " + Times.words(limit)).orElse("no target");
         }
     }
 
@@ -81,8 +74,8 @@ public record FailureFigures(
 
     /// Returns the figures of a failure without a requirement, with the most that its replicas can lose.
     FailureFigures withWorstDataLoss(Optional<RecoveryFigure> worst) {
-        return dataLoss.result()
-                .map(time -> figure(Measurement.of(time, dataLoss.text()), worst, Optional.empty()))
+        return dataLoss.time()
+                .map(time -> figure(Measurement.of(time), worst, Optional.empty()))
                 .map(loss -> new FailureFigures(loss, downtime, dataLossGroup, downtimeGroup, state))
                 .orElse(this);
     }
@@ -130,7 +123,7 @@ public record FailureFigures(
 
     private static FailureFigures ofGroup(FailureImpact impact, Optional<RequirementSummary> required) {
         if (impact.stopped().isEmpty()) {
-            var none = Measurement.of(Duration.ZERO, words(Duration.ZERO));
+            var none = Measurement.of(Duration.ZERO);
             return build(none, none, required);
         }
         String group = verdict(required).map(RequirementVerdict::workload).orElse("");
@@ -147,10 +140,11 @@ public record FailureFigures(
         return build(measure(vms, StoppedVm::dataLoss), measure(vms, StoppedVm::downtime), required);
     }
 
+    /// @param text why there is no time
     private record Measurement(Optional<Duration> time, String text, boolean staysDown) {
 
-        static Measurement of(Duration time, String text) {
-            return new Measurement(Optional.of(time), text, false);
+        static Measurement of(Duration time) {
+            return new Measurement(Optional.of(time), "", false);
         }
 
         static Measurement missing(String text) {
@@ -167,7 +161,7 @@ public record FailureFigures(
                 .flatMap(vm -> figure.apply(vm).stream())
                 .max(Duration::compareTo)
                 .orElseThrow();
-        return Measurement.of(longest, VerdictText.measured(longest));
+        return Measurement.of(VerdictText.roundUp(longest));
     }
 
     private static FailureFigures build(
@@ -190,7 +184,6 @@ public record FailureFigures(
                                         ? "Met if " + test.clause()
                                         : "Needs a test restore",
                                 Optional.empty(),
-                                Optional.empty(),
                                 rtoTarget))
                         .orElseGet(() -> figure(downtime, required.flatMap(RequirementSummary::rto), rtoTarget)),
                 group,
@@ -199,23 +192,15 @@ public record FailureFigures(
     }
 
     private static Figure figure(Measurement measured, Optional<RecoveryFigure> worst, Optional<Duration> target) {
-        Optional<Duration> worstCase = worst.map(RecoveryFigure::value).filter(_ -> !measured.staysDown);
-        if (worstCase.isEmpty()) {
-            return new Figure(measured.text, "", measured.time, worstCase, target);
-        }
-        String worstText = words(worstCase.orElseThrow());
-        if (measured.time.isEmpty()) {
-            return new Figure(worstText, "calculated", measured.time, worstCase, target);
-        }
-        boolean longer = worstCase.orElseThrow().compareTo(VerdictText.roundUp(measured.time.orElseThrow())) > 0;
-        return new Figure(measured.text, longer ? "up to " + worstText : "", measured.time, worstCase, target);
+        boolean estimated = worst.map(RecoveryFigure::estimated).orElse(true);
+        return Stream.concat(measured.time.stream(), worst.map(RecoveryFigure::value).stream())
+                .filter(_ -> !measured.staysDown)
+                .max(Duration::compareTo)
+                .map(time -> Figure.of(new RecoveryFigure(time, target, estimated)))
+                .orElseGet(() -> new Figure(measured.text, "", Optional.empty(), target));
     }
 
     private static Optional<RequirementVerdict> verdict(Optional<RequirementSummary> required) {
         return required.map(summary -> summary.verdicts().getFirst());
-    }
-
-    private static String words(Duration time) {
-        return new RecoveryFigure(time, Optional.empty()).text();
     }
 }

@@ -15,22 +15,12 @@ import java.util.stream.Stream;
 
 /// What a card says about the selected failure: its [FailureImpact], beside the targets if any are set.
 ///
+/// @param failed  whether VMs stay down, or the requirement is not met
 /// @param text    what happens to the VMs, such as `23 of 92 VMs restart`
 /// @param figures empty if there are neither times nor targets to show
 /// @param details sentences about the failed component, the VMs that stay down and what is calculated
 public record FailureOutcome(
-        Severity severity, String text, Source source, Optional<FailureFigures> figures, List<String> details) {
-
-    /// How bad the outcome is.
-    public enum Severity {
-        NO_OUTAGE,
-        /// VMs stop, and all of them return.
-        OUTAGE,
-        /// VMs stay down, or the requirement is not met.
-        FAILED,
-        UNKNOWN,
-        NOT_APPLICABLE
-    }
+        boolean failed, String text, Source source, Optional<FailureFigures> figures, List<String> details) {
 
     /// Where the outcome comes from.
     public enum Source {
@@ -58,9 +48,7 @@ public record FailureOutcome(
             return plannedWork(result);
         }
         if (!part.existsIn(result)) {
-            return withoutFailure(
-                    Severity.NOT_APPLICABLE,
-                    "This design has no " + (part == FailedPart.WITNESS ? "witness" : "WAN link"));
+            return withoutFailure(false, "This design has no " + (part == FailedPart.WITNESS ? "witness" : "WAN link"));
         }
         List<RequirementSummary> required = part.need()
                 .flatMap(result::requirement)
@@ -69,11 +57,11 @@ public record FailureOutcome(
         FailureImpact impact = part.kind().flatMap(result::impact).orElse(null);
         if (impact == null) {
             return new FailureOutcome(
-                    Severity.UNKNOWN, "Simulating…", Source.PENDING, FailureFigures.calculated(required), List.of());
+                    false, "Simulating…", Source.PENDING, FailureFigures.calculated(required), List.of());
         }
         if (impact.basis() == FailureImpact.Basis.UNAVAILABLE) {
             return new FailureOutcome(
-                    Severity.UNKNOWN,
+                    false,
                     "Not simulated",
                     Source.UNAVAILABLE,
                     FailureFigures.calculated(required),
@@ -91,38 +79,23 @@ public record FailureOutcome(
         }
         var text = new ImpactText(result, impact);
         return new FailureOutcome(
-                severity(impact, figures),
+                impact.count(Location.NOWHERE) > 0 || figures.isMissed(),
                 text.outcome(),
                 impact.basis() == FailureImpact.Basis.SIMULATED ? Source.SIMULATED : Source.CALCULATED,
                 Optional.of(figures),
                 text.details());
     }
 
-    private static Severity severity(FailureImpact impact, FailureFigures figures) {
-        if (impact.count(Location.NOWHERE) > 0 || figures.isMissed()) {
-            return Severity.FAILED;
-        }
-        return impact.stopped().isEmpty() ? Severity.NO_OUTAGE : Severity.OUTAGE;
-    }
-
     private static FailureOutcome plannedWork(DesignResult result) {
         return Stream.of(Need.PLANNED_HOST_MAINTENANCE, Need.STORAGE_MOVE_WITHOUT_DOWNTIME, Need.PLANNED_SITE_MOVE)
                 .flatMap(need -> result.requirement(need).stream())
                 .max(Comparator.comparing(RequirementSummary::state))
-                .map(required -> withoutFailure(severity(required), required.title() + ": " + required.figure()))
-                .orElse(withoutFailure(Severity.NO_OUTAGE, "Normal operation"));
+                .map(required -> withoutFailure(
+                        required.state() == VerdictState.NOT_MET, required.title() + ": " + required.figure()))
+                .orElse(withoutFailure(false, "Normal operation"));
     }
 
-    private static Severity severity(RequirementSummary planned) {
-        VerdictState state = planned.state();
-        return switch (state) {
-            case MET, MET_IF -> planned.rto().isPresent() ? Severity.OUTAGE : Severity.NO_OUTAGE;
-            case UNKNOWN -> Severity.UNKNOWN;
-            case NOT_MET -> Severity.FAILED;
-        };
-    }
-
-    private static FailureOutcome withoutFailure(Severity severity, String text) {
-        return new FailureOutcome(severity, text, Source.NONE, Optional.empty(), List.of());
+    private static FailureOutcome withoutFailure(boolean failed, String text) {
+        return new FailureOutcome(failed, text, Source.NONE, Optional.empty(), List.of());
     }
 }

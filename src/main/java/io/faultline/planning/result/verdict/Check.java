@@ -16,26 +16,28 @@ import java.util.stream.Stream;
 ///
 /// @param piece  what the check is about
 /// @param technology the one that was tried and rejected, if the check says why a requirement is left uncovered
-/// @param message a statement; the question to ask for `OPEN`
+/// @param statement the finding; the question to ask for `OPEN`
 /// @param shortText a few words for lists and cards; for `NOT_CHECKED`, the subject. Empty if the rule has none.
 /// @param rule   the ID of the rule; empty if a simulation decided or no rule reported
 /// @param inputs the values that the rule compared, each with its label
 /// @param source a link, or the name of an internal document; may be empty
 /// @param condition the limit under which a passed check holds, as a clause; empty if there is none
 /// @param fields the scenario values that the result depends on, whether or not they are stated
+/// @param remedy the purchase that would remove an obstacle; otherwise empty
 public record Check(
         CheckOutcome result,
         DesignTopic topic,
         Piece piece,
         ReasonKind kind,
         Optional<Technology> technology,
-        String message,
+        String statement,
         String shortText,
         String rule,
         List<String> inputs,
         String source,
         String condition,
-        List<ScenarioField<?>> fields)
+        List<ScenarioField<?>> fields,
+        String remedy)
         implements Sentence {
 
     /// Returns the message, after the technology or the skipped subject if there is one.
@@ -43,12 +45,17 @@ public record Check(
     public String text() {
         String subject =
                 technology.map(Technology::displayName).orElse(result == CheckOutcome.NOT_CHECKED ? shortText : "");
-        return subject.isEmpty() ? message : subject + ": " + message;
+        return subject.isEmpty() ? message() : subject + ": " + message();
+    }
+
+    /// Returns the statement, followed by its remedy if it has one.
+    public String message() {
+        return statement + (remedy.isEmpty() ? "" : " It would require: " + remedy + ".");
     }
 
     /// Returns the text for a place that already names a technology.
     public String textAbout(Technology named) {
-        return technology.equals(Optional.of(named)) ? message : text();
+        return technology.equals(Optional.of(named)) ? message() : text();
     }
 
     /// Returns the short text, or the whole text if there is none.
@@ -75,7 +82,8 @@ public record Check(
                 List.of(),
                 "",
                 "",
-                List.of());
+                List.of(),
+                "");
     }
 
     public static Check reported(CheckOutcome result, DesignTopic topic, Piece piece, String text, Sentence by) {
@@ -91,7 +99,8 @@ public record Check(
                 by.inputs(),
                 by.source(),
                 "",
-                List.of());
+                List.of(),
+                "");
     }
 
     /// Returns the checks with an outcome, without those that repeat an earlier text.
@@ -103,34 +112,61 @@ public record Check(
 
     public Check withText(String text, String brief) {
         return new Check(
-                result, topic, piece, kind, Optional.empty(), text, brief, rule, inputs, source, condition, fields);
+                result, topic, piece, kind, Optional.empty(), text, brief, rule, inputs, source, condition, fields, "");
     }
 
     public Check withKind(ReasonKind other) {
         return new Check(
-                result, topic, piece, other, technology, message, shortText, rule, inputs, source, condition, fields);
+                result,
+                topic,
+                piece,
+                other,
+                technology,
+                statement,
+                shortText,
+                rule,
+                inputs,
+                source,
+                condition,
+                fields,
+                remedy);
     }
 
-    /// Returns the check as the reason against a technology, with a remark after its message.
-    public Check against(Technology tried, String remark) {
+    /// Returns the check as the reason against a technology.
+    ///
+    /// @param purchase what would resolve it; may be empty
+    public Check against(Technology tried, String purchase) {
         return new Check(
                 result,
                 topic,
                 piece,
                 kind,
                 Optional.of(tried),
-                message + remark,
+                statement,
                 shortText,
                 rule,
                 inputs,
                 source,
                 condition,
-                fields);
+                fields,
+                purchase);
     }
 
     public Check withoutInputs() {
         return new Check(
-                result, topic, piece, kind, technology, message, shortText, rule, List.of(), source, "", List.of());
+                result,
+                topic,
+                piece,
+                kind,
+                technology,
+                statement,
+                shortText,
+                rule,
+                List.of(),
+                source,
+                "",
+                List.of(),
+                remedy);
     }
 
     /// Returns whether it advises a witness on which no verdict depends. It is shown as a condition.

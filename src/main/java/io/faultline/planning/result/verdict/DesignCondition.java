@@ -2,14 +2,11 @@ package io.faultline.planning.result.verdict;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
-import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.CheckOutcome;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Something that must be confirmed or done, apart from the purchases, for the results of a design to hold.
 ///
@@ -27,6 +24,8 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
         LIMIT,
         /// Something to check about the hosts or the storage.
         EQUIPMENT,
+        /// Advice about the hosts or the setup, on which no verdict depends.
+        REMARK,
         /// A replication setting on which the calculated RPO rests.
         SETTING,
         /// The conversion of VMware VMs.
@@ -72,19 +71,6 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
                 kind, text.substring(0, text.length() - 1) + ", " + clause + ".", detail, rule, fields);
     }
 
-    /// Returns the words that complete "Met if" with the changes and limits on which some verdicts depend.
-    public static String clause(List<RequirementVerdict> verdicts, Scenario scenario) {
-        Stream<String> changes = verdicts.stream()
-                .flatMap(verdict -> verdict.conditions().stream())
-                .filter(change -> !change.isRequested(scenario))
-                .map(DesignCondition::summarize)
-                .map(text -> Character.toLowerCase(text.charAt(0)) + text.substring(1));
-        Stream<String> limits = verdicts.stream()
-                .flatMap(verdict -> verdict.limits().stream())
-                .map(limit -> "confirm that " + limit.condition());
-        return Stream.concat(changes, limits).distinct().collect(Collectors.joining("; ", "you ", "."));
-    }
-
     private static String summarize(Change change) {
         Holdings values = change.values();
         Optional<String> summary = switch (change.kind()) {
@@ -100,7 +86,7 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
             case SEEDING -> Optional.of("Seed the replicas from external media");
             case RECOVERY_TEST ->
                 values.get(ScenarioField.DECISION)
-                        .map(time -> "Start the failover within " + Times.words(time))
+                        .map(time -> "Start the failover within " + Times.words(time) + ", at any hour")
                         .or(() -> values.get(ScenarioField.RESTORE_TIME)
                                 .map(time -> "Test a restore within " + Phrases.hours(time)));
             case BACKUP -> values.get(ScenarioField.RESTORE_HOSTS).map(_ -> "Arrange off-site hosts for a restore");

@@ -5,7 +5,12 @@ import io.faultline.advisor.Times;
 import io.faultline.fabric.Witness;
 import io.faultline.units.Units;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Wording that several checks share.
 public final class Phrases {
@@ -66,5 +71,20 @@ public final class Phrases {
     /// Returns a statement with the ID of its rule.
     public static String cite(Sentence sentence) {
         return sentence.text() + (sentence.rule().isEmpty() ? "" : " (" + sentence.rule() + ")");
+    }
+
+    /// Leaves out each later sentence of an item that an earlier item has said. First sentences stay.
+    public static List<String> withoutRepeatedSentences(List<String> items) {
+        Set<String> said = new HashSet<>();
+        List<String> shortened = new ArrayList<>();
+        for (String item : items) {
+            List<String> sentences = List.of(item.split("(?<=\\.) (?=[A-Z])", -1));
+            said.add(sentences.getFirst());
+            shortened.add(Stream.concat(
+                            sentences.stream().limit(1),
+                            sentences.stream().skip(1).filter(said::add))
+                    .collect(Collectors.joining(" ")));
+        }
+        return shortened;
     }
 }

@@ -8,6 +8,10 @@ public enum ReasonKind {
     PREFERENCE,
     /// No rule separates the designs, so their unmet requirements and purchases do.
     RANKING,
+    /// An architecture is as suitable as the first design.
+    TIE,
+    /// An architecture misses a requirement that the first design misses too.
+    SHARED_FAILURE,
     /// The user chose the architecture.
     NAMED,
     /// The user chose an architecture that does not apply to the scenario.

@@ -66,6 +66,11 @@ public record RecoveryEstimate(Duration rpo, List<Part> phases, Optional<Restore
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
+    /// Returns whether the outage includes a planning value, or the time that a person takes.
+    public boolean isEstimated() {
+        return isManual() || phases.stream().anyMatch(Part::assumed);
+    }
+
     /// Returns whether someone must decide to fail over.
     public boolean isManual() {
         return phases.stream().anyMatch(part -> part.phase() == Phase.FAILOVER_DECISION);

@@ -1,6 +1,5 @@
 package io.faultline.planning.result.verdict;
 
-import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
@@ -48,6 +47,11 @@ public record RequirementVerdict(
         boolean requested,
         Optional<SimulatedResult> swept,
         VmCoverage coverage) {
+
+    /// The reason of a verdict that only the failure sweep refutes.
+    public static final Check MISSED_IN_SWEEP = Check.withoutRule(
+                    CheckOutcome.FAILED, DesignTopic.OTHER, "Some VMs missed the target in a simulated failure.")
+            .withKind(ReasonKind.SIMULATION);
 
     /// Returns the verdict on a requirement for which the design has no technology.
     public static RequirementVerdict uncovered(
@@ -149,13 +153,18 @@ public record RequirementVerdict(
 
     /// Returns the worst calculated or simulated data loss; empty if nothing is interrupted or the VMs do not recover.
     public Optional<RecoveryFigure> rpo() {
-        return worst(RecoveryEstimate::rpo, SimulatedResult::worstRpo, demand.rpo());
+        return worst(RecoveryEstimate::rpo, SimulatedResult::worstRpo)
+                .map(time -> new RecoveryFigure(time, demand.rpo().optional(), true));
     }
 
     /// Returns the worst calculated or simulated outage; empty like the data loss, and for an untested restore.
     public Optional<RecoveryFigure> rto() {
-        return worst(RecoveryEstimate::rto, SimulatedResult::worstRto, demand.rto())
-                .filter(_ -> restoreTest().isEmpty());
+        return worst(RecoveryEstimate::rto, SimulatedResult::worstRto)
+                .filter(_ -> restoreTest().isEmpty())
+                .map(time -> new RecoveryFigure(
+                        time,
+                        demand.rto().optional(),
+                        state == VerdictState.UNKNOWN || expected.orElseThrow().isEstimated()));
     }
 
     /// Returns what a test restore must show if the outage rests on a restore that nobody measured.
@@ -163,10 +172,8 @@ public record RequirementVerdict(
         return expected.flatMap(RecoveryEstimate::restoreTest);
     }
 
-    private Optional<RecoveryFigure> worst(
-            Function<RecoveryEstimate, Duration> calculated,
-            Function<SimulatedResult, Optional<Duration>> measured,
-            Answer<Duration> target) {
+    private Optional<Duration> worst(
+            Function<RecoveryEstimate, Duration> calculated, Function<SimulatedResult, Optional<Duration>> measured) {
         Optional<SimulatedResult> runs = simulated.filter(_ -> isSimulated());
         boolean recovers = runs.filter(result -> result.worstRto().isEmpty()).isEmpty();
         return expected.filter(estimate -> recovers && !estimate.phases().isEmpty())
@@ -176,8 +183,7 @@ public record RequirementVerdict(
                         .filter(time -> time.compareTo(least) > 0)
                         .max(Comparator.naturalOrder())
                         .map(VerdictText::roundUp)
-                        .orElse(least))
-                .map(time -> new RecoveryFigure(time, target.optional()));
+                        .orElse(least));
     }
 
     /// Returns the trace without the warnings that the coverage presents.

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /// The wording of verdicts, shared by the page and the decision record.
 public final class VerdictText {
 
+    /// Says what an RTO leaves out.
+    public static final String RTO_SCOPE = "An RTO ends when the VMs have booted, not when applications and DNS work.";
+
     /// Stands for the RTO of a restore that nobody measured.
     public static final String RTO_NOT_MEASURED = "RTO not measured";
 
@@ -53,9 +56,9 @@ public final class VerdictText {
             return figures(demand.rpo().optional(), demand.rto().optional());
         }
         if (demand.need() == Need.NO_EXTERNAL_SAN) {
-            return "No interruption when a drive fails";
+            return "No downtime when a drive fails";
         }
-        return ScenarioTerms.hasTargets(demand.need()) ? "Not specified" : "No interruption";
+        return ScenarioTerms.hasTargets(demand.need()) ? "Not specified" : "No downtime";
     }
 
     public static String expected(RequirementVerdict verdict) {
@@ -69,9 +72,9 @@ public final class VerdictText {
 
     /// Returns the worst RPO and RTO, or what happens instead.
     public static String worstCase(RequirementVerdict verdict) {
-        if (verdict.rto().isPresent()) {
-            return "RPO " + verdict.rpo().orElseThrow().text() + ", RTO "
-                    + verdict.rto().orElseThrow().text();
+        if (verdict.rpo().isPresent()) {
+            return "RPO " + verdict.rpo().orElseThrow().text() + ", "
+                    + verdict.rto().map(rto -> "RTO " + rto.text()).orElse(RTO_NOT_MEASURED);
         }
         return verdict.simulated().filter(result -> result.missed() > 0).isPresent()
                 ? simulated(verdict)

@@ -1,5 +1,6 @@
 package io.faultline.planning.workshop.analysis;
 
+import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.runbook.rehearse.RehearsalVerdict;
@@ -77,12 +78,16 @@ public record DesignRehearsal(String procedure, StoredRehearsal.Result result, S
                 .strip();
     }
 
-    /// Returns the sentences with which a record cites the rehearsal.
-    public String cite(ZoneId zone) {
+    /// Returns the rehearsal as a record cites it.
+    public DecisionNotes.Rehearsal cite(ZoneId zone) {
         String date = result.finishedAt()
                 .map(time -> " on " + DecisionReport.day(LocalDate.ofInstant(time, zone)))
                 .orElse("");
         String verdict = result.verdict().kind().title().toLowerCase(Locale.ROOT);
-        return (procedure + ": " + verdict + " in the simulator" + date + ". " + summary()).strip();
+        return new DecisionNotes.Rehearsal(
+                procedure,
+                ("“" + procedure + "” was rehearsed in the simulator" + date + ": " + verdict + ". " + qualifier)
+                        .strip(),
+                String.join(" ", result.verdict().figures()));
     }
 }

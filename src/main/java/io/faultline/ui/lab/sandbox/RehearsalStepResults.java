@@ -9,6 +9,7 @@ import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ final class RehearsalStepResults {
 
     private final RunbookProcedure procedure;
     private final Map<ScriptId, ScriptOutput> outputs = new HashMap<>();
+    private final Set<ScriptId> withoutOutput;
     private RehearsalProgress progress = RehearsalProgress.NONE;
     private Optional<ScriptId> latest = Optional.empty();
     private @Nullable ScriptOutput current;
@@ -53,6 +55,7 @@ final class RehearsalStepResults {
     RehearsalStepResults(RunbookProcedure procedure, Set<ScriptId> passed) {
         this.procedure = procedure;
         passed.forEach(script -> outputs.put(script, new ScriptOutput()));
+        withoutOutput = new HashSet<>(passed);
     }
 
     /// Reads the new console entries, and returns whether there were any.
@@ -74,6 +77,7 @@ final class RehearsalStepResults {
                     continue;
                 }
                 latest = script;
+                withoutOutput.remove(script.get());
                 current = new ScriptOutput();
                 outputs.put(script.get(), current);
             }
@@ -130,6 +134,11 @@ final class RehearsalStepResults {
         return outputs.keySet().stream()
                 .filter(id -> of(id).filter(ScriptResult::passed).isPresent())
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// Returns whether a script had passed, but has not run in the present console session.
+    boolean passedBeforeRestart(ScriptId script) {
+        return withoutOutput.contains(script);
     }
 
     /// Returns the last text of the running script, which is its question while it asks; empty for other input.

@@ -61,7 +61,7 @@ public final class RunbookPane extends Div implements Pane {
         results = new RehearsalStepResults(session.procedure(), storage.passed());
         content = new RehearsalContent(session.procedure());
         addClassName("runbook-pane");
-        run.addClassName("primary");
+
         fastForward = new FastForward(this, session.attempt());
         skip = new RehearsalButton("Skip wait", () -> fastForward.start(this::refresh));
         addDetachListener(_ -> session.close());
@@ -104,7 +104,13 @@ public final class RunbookPane extends Div implements Pane {
         return new ScriptId(index(), steps.get(index()).event().isPresent() && !simulated);
     }
 
+    /// A server restart clears the console's variables, so the steps that had defined them run again first.
     private void runStep() {
+        IntStream.range(0, index())
+                .filter(step -> steps.get(step).definesSession())
+                .mapToObj(step -> new ScriptId(step, false))
+                .filter(results::passedBeforeRestart)
+                .forEach(script -> bench.enter(session.procedure().script(script)));
         bench.enter(session.procedure().script(dueScript()));
         bench.resume();
     }
@@ -195,6 +201,12 @@ public final class RunbookPane extends Div implements Pane {
         run.setAvailable(!busy
                 && !bench.isReadOnly()
                 && !session.procedure().script(dueScript()).isEmpty());
+        boolean passed =
+                results.of(dueScript()).filter(result -> result.passed()).isPresent();
+        boolean last = index() == steps.size() - 1;
+        run.setClassName("primary", !passed);
+        next.setClassName("primary", passed && !last);
+        finish.setClassName("primary", passed && last);
         previous.setAvailable(index() > 0 || verdict != null);
         next.setAvailable(index() < steps.size() - 1);
         skip.setAvailable(waiting && !bench.isReadOnly());

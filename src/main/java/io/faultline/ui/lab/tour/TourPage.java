@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.lab.course.CoursePlan;
 import io.faultline.lab.course.CourseUnit;
+import io.faultline.ui.shell.signin.TourLink;
 import io.faultline.workbench.TourProgress;
 import io.faultline.workbench.model.AttemptId;
 import java.util.HashMap;
@@ -35,15 +36,28 @@ public final class TourPage extends Div {
     private final ScenePlayer player = new ScenePlayer();
     private final ResultStrip strip = new ResultStrip(STEPS, this::jump);
     private final String outlook;
+    private final boolean storesPosition;
     private int index;
 
     /// Opens the tour where the attempt stands. Nothing is stored in the attempt of another person.
-    public TourPage(AttemptId attempt, TourProgress progress, CoursePlan course) {
+    ///
+    /// @param chapter opens there instead, and leaves the stored position as it is
+    public TourPage(AttemptId attempt, TourProgress progress, CoursePlan course, Optional<TourLink> chapter) {
         this.attempt = attempt;
         this.progress = progress;
         TourProgress.Position position = progress.position(attempt);
         answers = new HashMap<>(position.answers());
-        index = Math.max(0, STEPS.stream().map(TourStep::id).toList().indexOf(position.step()));
+        Optional<TourStep> linked = chapter.flatMap(link -> STEPS.stream()
+                .filter(step -> step instanceof TourStep.OfScene scene
+                        && scene.chapter().technology().id.equals(link.chapter()))
+                .findFirst());
+        storesPosition = linked.isEmpty();
+        index = Math.max(
+                0,
+                STEPS.stream()
+                        .map(TourStep::id)
+                        .toList()
+                        .indexOf(linked.map(TourStep::id).orElse(position.step())));
 
         Optional<CourseUnit> following = course.tour()
                 .flatMap(tour -> course.units().stream().skip(tour.number()).findFirst());
@@ -88,7 +102,9 @@ public final class TourPage extends Div {
 
     private void open(int step) {
         index = step;
-        progress.saveStep(attempt, STEPS.get(index).id());
+        if (storesPosition) {
+            progress.saveStep(attempt, STEPS.get(index).id());
+        }
         if (STEPS.get(index) == TourStep.Summary.END) {
             progress.finish(attempt);
         }

@@ -49,7 +49,7 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
     private final GuestEntry guests;
     private String code = "";
     private boolean signedInHere;
-    private Optional<Wish> wish = Optional.empty();
+    private Optional<String> destination = Optional.empty();
     private FirstSignInResult.@Nullable Accepted confirmed;
 
     JoinView(Joining joining, Arrival arrival, Visitor visitor, GuestEntry guests) {
@@ -69,7 +69,7 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
     public void beforeEnter(BeforeEnterEvent event) {
         var asked = event.getLocation().getQueryParameters();
         code = asked.getSingleParameter("code").orElse("");
-        wish = Wish.of(asked);
+        destination = Wish.of(asked).map(Wish::path).or(() -> TourLink.of(asked).map(TourLink::path));
         if (visitor.owesPassword()) {
             event.forwardTo(ChangePasswordView.class);
         } else if (visitor.person().isPresent() && !visitor.isGuest()) {
@@ -101,7 +101,7 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
     private void askName() {
         show(new Doorway("Join a class")
                 .say("Enter the class code from your instructor, and the name that your instructor will see.")
-                .put(arrival.organizationButton(Optional.of(code), wished()))
+                .put(arrival.organizationButton(Optional.of(code), destination))
                 .put(ways(Method.JOIN), new JoinForm(joining, code, this::joined, this::askKey), guestOption()));
     }
 
@@ -117,7 +117,7 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
     private void askKey(String typedCode, String typedName) {
         show(new Doorway("Welcome back")
                 .say("Sign in with your four-word recovery phrase to continue where you left off.")
-                .put(arrival.organizationButton(Optional.empty(), wished()))
+                .put(arrival.organizationButton(Optional.empty(), destination))
                 .put(
                         ways(Method.RECOVERY_PHRASE),
                         new ComeBackForm(joining, typedCode, typedName, this::enter),
@@ -132,7 +132,7 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
         if (visitor.isGuest()) {
             option.add(new GuestTransferNote());
         } else if (guests.isOffered()) {
-            var start = new NativeButton("Continue as a guest", _ -> guests.start(wished().orElse("/")));
+            var start = new NativeButton("Continue as a guest", _ -> guests.start(destination.orElse("/")));
             start.addClassNames("btn", "big");
             var note = new Paragraph("No class code? Practice as a guest, and keep your work if you join later.");
             note.addClassName("small-print");
@@ -155,7 +155,7 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
         show(new KeyPage(joined.admission().person(), joined.key(), Optional.empty(), remember -> {
             VaadinSession.getCurrent().setAttribute(JoinResult.Joined.class, null);
             if (joining.mayStillEnter(joined.admission())) {
-                arrival.proceed(joined.admission(), wished(), remember);
+                arrival.proceed(joined.admission(), destination, remember);
             } else {
                 refuse("Your account was removed or reset while this page was open. Contact your instructor.");
             }
@@ -190,7 +190,7 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
     }
 
     private void enter(Admission admission, boolean remember) {
-        arrival.enter(admission, wished(), remember);
+        arrival.enter(admission, destination, remember);
     }
 
     /// Whoever was turned away from a page is sent here too.
@@ -215,7 +215,7 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
     }
 
     private Doorway alreadyIn(Person person) {
-        var on = new Anchor(wished().orElse("/"), "Continue as " + person.name());
+        var on = new Anchor(destination.orElse("/"), "Continue as " + person.name());
         on.addClassNames("btn", "primary", "big");
         var out = new NativeButton("Sign out", _ -> visitor.signOut());
         out.addClassNames("btn", "big");
@@ -227,10 +227,6 @@ public class JoinView extends Div implements BeforeEnterObserver, BeforeLeaveObs
         return new Doorway("You are signed in")
                 .say("Signed in as " + person.name() + ".")
                 .put(act, hint);
-    }
-
-    private Optional<String> wished() {
-        return wish.map(Wish::path);
     }
 
     private void show(Div page) {

@@ -30,6 +30,7 @@ import io.faultline.ui.shell.signin.ChangePasswordView;
 import io.faultline.ui.shell.signin.GuestEntry;
 import io.faultline.ui.shell.signin.JoinView;
 import io.faultline.ui.shell.signin.ProfileView;
+import io.faultline.ui.shell.signin.TourLink;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Labs;
 import io.faultline.workbench.model.AttemptId;
@@ -43,7 +44,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The first page: assignments, the course and the other labs. `?lab=ID` goes on in that lab, or begins it, with
-/// `&mode=MODE` in that mode; `?free` does so at a bench without a lab, and `?intro` in the tour.
+/// `&mode=MODE` in that mode; `?free` does so at a bench without a lab, and `?intro` in the tour, or with a
+/// value in one of its chapters.
 @Route(value = "", layout = MainLayout.class)
 @PageTitle("Hyper-V high availability labs · Faultline")
 @AnonymousAllowed
@@ -98,11 +100,16 @@ public class StartView extends Div implements BeforeEnterObserver {
             return;
         }
         var parameters = event.getLocation().getQueryParameters();
+        Optional<TourLink> chapter = TourLink.of(parameters);
         boolean introduction = parameters.getSingleParameter("intro").isPresent();
         if ((introduction || parameters.getSingleParameter("free").isPresent()) && visitor.isIn()) {
             Task sandbox = introduction ? INTRODUCTION : FREE;
             AttemptId free = open(sandbox, Optional.empty()).orElseGet(() -> workbench.open(sandbox));
-            event.forwardTo("bench/" + free, QueryParameters.empty());
+            event.forwardTo("bench/" + free, chapter.map(TourLink::parameters).orElse(QueryParameters.empty()));
+            return;
+        }
+        if (chapter.isPresent()) {
+            event.forwardTo(JoinView.class, chapter.get().parameters());
             return;
         }
         var wish = Wish.of(parameters).filter(this::isOffered);

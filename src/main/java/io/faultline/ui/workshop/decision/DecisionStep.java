@@ -11,6 +11,7 @@ import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.workshop.BrowserToken;
 import io.faultline.planning.workshop.Workshop;
@@ -132,7 +133,7 @@ public final class DecisionStep extends StepPane {
                 .forEach(one ->
                         conditions.add(StatusIcon.UNCHECKED.line(one.title() + " depends on an open question.")));
         conditions.add(CoverageNotes.lines(state, design, state::selectedIndex));
-        design.conditions().forEach(one -> conditions.add(StatusIcon.CONDITION.line(one.text())));
+        VerdictConditions.of(design).texts().forEach(text -> conditions.add(StatusIcon.CONDITION.line(text)));
         if (conditions.getComponentCount() == 0) {
             conditions.add(Controls.hint("None."));
         }

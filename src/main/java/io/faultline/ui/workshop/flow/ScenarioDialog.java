@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The name, the scenario file and, in the Advisor, the examples. A facilitator can also delete the workshop here.
-final class ScenarioDialog extends FlowDialog {
+public final class ScenarioDialog extends FlowDialog {
 
     private final FlowState state;
     private final ActionStatus status = new ActionStatus();
@@ -43,6 +43,10 @@ final class ScenarioDialog extends FlowDialog {
             Stream.of(Founding.values()).forEach(example -> cards.add(card(example)));
             wide().add(cards);
         });
+    }
+
+    public static void open(FlowState state) {
+        new ScenarioDialog(state).open();
     }
 
     private TextField nameField() {

@@ -4,6 +4,7 @@ import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Span;
 import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
@@ -14,6 +15,7 @@ import io.faultline.planning.workshop.analysis.CardFocus;
 import io.faultline.planning.workshop.analysis.WorkshopDesigns;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.SegmentedControl;
@@ -22,12 +24,11 @@ import io.faultline.ui.workshop.price.PriceListDialog;
 import io.faultline.ui.workshop.summary.CoverageNotes;
 import io.faultline.ui.workshop.summary.UncheckedButton;
 import io.faultline.ui.workshop.summary.WhyButton;
+import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Compares up to three designs under one selected failure.
@@ -39,11 +40,16 @@ public final class OptionsStep extends StepPane {
 
     private final H1 headline = new H1();
     private final SegmentedControl<FailedPart> selector;
-    private final Div legend = Pieces.div("recovery-legend");
+
     private final Div toolbar;
     private final Div problem = Pieces.div("options-problem flow-result");
     private final Div grid = Pieces.div("option-cards flow-result");
-    private final OtherOptionsPane others = new OtherOptionsPane();
+    private final Div otherLines = Pieces.div("other-option-lines");
+    private final FlowDialog otherDialog = new FlowDialog("Other options", otherLines);
+    private final NativeButton others = Controls.link("", otherDialog::open);
+    private final Span sharedLabel = Pieces.span("subject", "");
+    private final Div shared = Pieces.div("options-shared flow-result", sharedLabel);
+    private final List<ComparisonRow> sharedRows;
     private final List<OptionCard> cards = new ArrayList<>();
     private final NativeButton sizes = Controls.link("", this::toggleSizes);
     private final NativeButton reset;
@@ -58,16 +64,18 @@ public final class OptionsStep extends StepPane {
         selector = new SegmentedControl<>("Failure", FailedPart::title, part -> state.selectFailure(part.name()));
         toolbar = Pieces.div(
                 "options-toolbar",
-                Pieces.span("dim", "Failure"),
+                Pieces.span("dim", "What if this fails?"),
                 selector,
                 Controls.link("Failure details", () -> FailureDetails.open(state)),
-                others.button(),
-                legend);
+                others);
         reset = Controls.link("Return to the recommendation", this::returnToRecommendation);
         requirements = Controls.link("Go to Requirements", () -> state.goTo(FlowStep.REQUIREMENTS));
         headline.addClassName("flow-result");
-        grid.add(others);
-        add(Pieces.div("flow-heading", headline, new WhyButton(state)), problem, requirements, toolbar, grid);
+        sharedRows = Stream.of(ComparisonRow.Topic.values())
+                .map(topic -> new ComparisonRow(state, topic, state::selectedIndex))
+                .toList();
+        sharedRows.forEach(shared::add);
+        add(Pieces.div("flow-heading", headline, new WhyButton(state)), problem, requirements, toolbar, grid, shared);
         footerStart().add(new UncheckedButton(state), PriceListDialog.link(state));
         footerEnd().add(reset, sizes);
         nextButton().setText("Review decision");
@@ -97,6 +105,7 @@ public final class OptionsStep extends StepPane {
                 && state.inputs().given().target().architecture().isPresent());
         if (!answered) {
             sizes.setVisible(false);
+            shared.setVisible(false);
             headline.setText(
                     state.isOutdated()
                             ? "Calculating the options…"
@@ -148,16 +157,22 @@ public final class OptionsStep extends StepPane {
         compared.cards()
                 .forEach(index ->
                         cards.get(index).show(designs.get(index), summary.isRecommended(index), priced, shown));
+        sharedRows.forEach(row -> row.show(selected, shown, false));
+        sharedLabel.setText(shown.size() == 2 ? "Both" : "All three");
+        shared.setVisible(sharedRows.stream().anyMatch(ComparisonRow::isVisible));
         grid.getElement()
                 .setAttribute("data-cards", String.valueOf(compared.cards().size()));
         added.takeFocusTarget()
                 .filter(compared.cards()::contains)
                 .ifPresent(index -> cards.get(index).focus());
         var lines = new OtherOptionsList(
-                state, compared, added, index -> cards.get(index).selectAndFocus(), others::closeDialog);
+                state, compared, added, index -> cards.get(index).selectAndFocus(), otherDialog::close);
         if (changed(
                 "others", compared, state.selectedIndex(), lines.getElement().getTextRecursively())) {
-            others.show(lines, compared.nextReplaced().isPresent());
+            otherLines.removeAll();
+            otherLines.add(lines);
+            others.setText(Plural.of(lines.count(), "other option"));
+            others.setVisible(lines.count() > 0);
         }
     }
 
@@ -166,14 +181,8 @@ public final class OptionsStep extends StepPane {
         selector.setItems(parts(state));
         selector.setValue(part);
         selector.setClassName("hot", part != FailedPart.NONE);
-        Set<RecoveryBars.Basis> bases = EnumSet.noneOf(RecoveryBars.Basis.class);
         compared.cards()
-                .forEach(index -> bases.addAll(
-                        cards.get(index).showFailure(summary.designs().get(index), part)));
-        legend.removeAll();
-        bases.forEach(basis -> legend.add(basis.legend()));
-        legend.add(Pieces.span("recovery-key is-target", "Target"));
-        legend.setVisible(!bases.isEmpty());
+                .forEach(index -> cards.get(index).showFailure(summary.designs().get(index), part));
     }
 
     private void returnToRecommendation() {

@@ -1,6 +1,7 @@
 package io.faultline.ui.workshop.options;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.planning.report.price.CheaperDesign;
@@ -19,7 +20,7 @@ final class ProblemLine {
     private ProblemLine() {}
 
     static Component of(CheaperDesign cheaper) {
-        return StatusIcon.CONDITION.line(
+        return new Div(
                 new Span(cheaper.summary() + " "),
                 Controls.link(
                         "Cost details",

@@ -35,7 +35,7 @@ final class RequirementRow extends SettingRow {
         add(Pieces.div("requirement-name", binder.checkbox(title, demand.selected()), description, groups));
         if (!forGroup) {
             if (need == Need.SITE_DISASTER) {
-                description.setText("Recover in ");
+                description.setText("The whole site is lost; recover in ");
                 description.add(Controls.link("another location", () -> EnvironmentDialog.openSecondSite(state)));
             }
             state.observe(this, () -> {
@@ -49,8 +49,10 @@ final class RequirementRow extends SettingRow {
             });
         }
         if (ScenarioTerms.hasTargets(need)) {
-            addField("RPO", duration(binder, title + " RPO", demand.rpo())).setTitle("Acceptable data loss");
-            addField("RTO", duration(binder, title + " RTO", demand.rto())).setTitle("Acceptable downtime");
+            addField(forGroup ? "RPO" : "Data loss (RPO)", duration(binder, title + " RPO", demand.rpo()))
+                    .setTitle("Acceptable data loss");
+            addField(forGroup ? "RTO" : "Downtime (RTO)", duration(binder, title + " RTO", demand.rto()))
+                    .setTitle("Acceptable downtime");
         } else if (need == Need.PLANNED_HOST_MAINTENANCE) {
             Div rto = addField("RTO", duration(binder, title + " RTO", demand.rto()));
             rto.setVisible(forGroup);
@@ -64,8 +66,8 @@ final class RequirementRow extends SettingRow {
 
     private static String description(Need need) {
         return switch (need) {
-            case PLANNED_HOST_MAINTENANCE -> "Patch hosts while VMs run";
-            case UNPLANNED_HOST_FAILURE -> "Restart VMs on another host";
+            case PLANNED_HOST_MAINTENANCE -> "Patch a host while its VMs run";
+            case UNPLANNED_HOST_FAILURE -> "A host crashes or loses power";
             case SITE_DISASTER -> "Recover in another location";
             case NO_EXTERNAL_SAN -> "Use drives inside the hosts";
             case STORAGE_MOVE_WITHOUT_DOWNTIME -> "Move disks while VMs run";

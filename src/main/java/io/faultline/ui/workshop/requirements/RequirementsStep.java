@@ -7,6 +7,7 @@ import static io.faultline.advisor.ScenarioField.VM_COUNT;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
@@ -16,6 +17,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.answer.ScenarioAnswer;
 import io.faultline.planning.result.hardware.CapacitySum;
 import io.faultline.planning.result.hardware.DesignSizing;
 import io.faultline.planning.result.hardware.PoolBreakdown;
@@ -24,21 +26,23 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.flow.ScenarioDialog;
 import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.ui.workshop.summary.CapacityPane;
 import io.faultline.ui.workshop.summary.RecommendationPanel;
+import io.faultline.ui.workshop.summary.ScenarioAnswerCard;
 import io.faultline.ui.workshop.whatif.WhatIfLinks;
 import io.faultline.units.Plural;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The Requirements step: what the design must do and with which hardware, beside the live recommendation.
+/// The Requirements step: the situations to handle beside their answer, and then the hardware to check.
 public final class RequirementsStep extends StepPane {
 
     /// Asked on the step itself, unless an inventory answers them.
     private static final List<ScenarioField<?>> BASICS = List.of(HOSTS, VM_COUNT, SHARED_STORAGE);
 
-    private final H1 title = new H1();
+    private final H1 title = new H1("What do you need to handle?");
     private final NativeButton groups;
     private final RequirementRow siteMove;
     private final SettingRow today = new SettingRow("Today");
@@ -46,6 +50,7 @@ public final class RequirementsStep extends StepPane {
     private final Span growth = Pieces.span("dim grow", "");
     private final Span policy = Pieces.span("dim grow", "");
 
+    private final Div environment = Pieces.div("requirements-environment");
     private final Div capacity = Pieces.div("design-content drives");
 
     public RequirementsStep(FlowState state) {
@@ -53,14 +58,15 @@ public final class RequirementsStep extends StepPane {
         addClassName("requirements-step");
         var inputs = new QuestionInputs(state);
         groups = Controls.link("", () -> GroupsDialog.open(state));
-        var needs = new FlowCard();
+        Div needs = Pieces.div("situations");
         Stream.of(Need.values())
                 .filter(need -> need != Need.PLANNED_SITE_MOVE)
                 .forEach(need -> needs.add(new RequirementRow(state, new DemandProperties(need), false)));
         siteMove = new RequirementRow(state, new DemandProperties(Need.PLANNED_SITE_MOVE), false);
         siteMove.setVisible(false);
         needs.add(siteMove);
-        today.addField("Hosts", (TextField) inputs.existing(HOSTS));
+        var hosts = (TextField) inputs.existing(HOSTS);
+        today.addField("Hosts", hosts);
         today.addField("VMs", (TextField) inputs.existing(VM_COUNT));
         today.add(inputs.existing(SHARED_STORAGE, "SAN or SMB 3"));
         today.addClassName("environment-row");
@@ -77,15 +83,21 @@ public final class RequirementsStep extends StepPane {
         var settings = new FlowCard(today, hardwareRow, growthRow, policyRow);
         var questions =
                 new KeyQuestions(state, field -> state.inputs().environment().isEmpty() && BASICS.contains(field));
+        environment.add(new H2("Your hardware"), settings, new FlowCard(questions), capacity);
+        environment.setVisible(false);
+        Div hint = Pieces.div("flow-heading dim", groups);
+        if (state.canEdit() && state.workshop().isEmpty()) {
+            hint.addComponentAsFirst(new Span(
+                    new Span("Select all that apply, or open an "),
+                    Controls.link("example", () -> ScenarioDialog.open(state)),
+                    new Span(".")));
+        }
         add(
-                Pieces.div(
-                        "requirements-form",
-                        Pieces.div("flow-heading", title, groups),
-                        needs,
-                        settings,
-                        new FlowCard(questions),
-                        capacity),
-                new RecommendationPanel(state));
+                Pieces.div("requirements-form", title, needs, hint, environment),
+                Pieces.div("requirements-answer", new ScenarioAnswerCard(state), new RecommendationPanel(state, () -> {
+                    environment.setVisible(true);
+                    hosts.focus();
+                })));
         if (state.workshop().isEmpty()) {
             footerStart().add(new WhatIfLinks());
         }
@@ -100,11 +112,12 @@ public final class RequirementsStep extends StepPane {
     protected void refresh() {
         Scenario given = state.inputs().given();
         Scenario assessed = state.inputs().scenario().together();
-        title.setText("Requirements"
-                + assessed.have()
-                        .get(VM_COUNT)
-                        .map(count -> " for " + Plural.of(count, "VM"))
-                        .orElse(""));
+        // Once shown, the fields stay, also while the user clears the last of them.
+        environment.setVisible(environment.isVisible()
+                || ScenarioAnswer.describesHardware(state.inputs().scenario())
+                || !given.policy().describe().isEmpty()
+                || !given.exemptions().isEmpty()
+                || given.have().has(GROWTH_PERCENT));
         groups.setText(
                 given.workloads().isEmpty()
                         ? "Set targets per group"

@@ -1,8 +1,10 @@
 package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.ui.advisor.element.StatusIcon;
+import io.faultline.planning.result.VerdictConditions;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 
@@ -17,8 +19,13 @@ public final class ConditionsDialog {
     }
 
     private static Component items(FlowState state, DesignResult design) {
-        return design.conditions().isEmpty()
-                ? StatusIcon.MET.line("No conditions remain.")
-                : DesignContent.section(design.name(), OpenItemList.ofConditions(state, design));
+        VerdictConditions all = VerdictConditions.of(design);
+        return all.items().isEmpty() && all.remarks().isEmpty()
+                ? new Paragraph("No conditions remain.")
+                : new Div(
+                        DesignContent.section(
+                                design.name(), OpenItemList.ofConditions(state, design, all.conditions())),
+                        DesignContent.section(
+                                "Setup and remarks", OpenItemList.ofConditions(state, design, all.remarks())));
     }
 }

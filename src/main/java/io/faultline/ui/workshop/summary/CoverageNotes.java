@@ -30,8 +30,8 @@ public final class CoverageNotes {
         VmCoverage coverage = design.coverage();
         List<Component> lines = new ArrayList<>();
         if (!coverage.unprotected().isEmpty()) {
-            lines.add(StatusIcon.CONDITION.line(
-                    new Span("Not protected: " + coverage.briefNames() + ". "),
+            lines.add(new Div(
+                    Pieces.span("subject isolated", "Not protected: " + coverage.briefNames() + ". "),
                     Controls.link("What to do", () -> open(state, index))));
         }
         if (!coverage.questions().isEmpty()) {
@@ -61,7 +61,7 @@ public final class CoverageNotes {
             return StatusIcon.MET.line("No VMs remain to review.");
         }
         return new Div(
-                section("Not protected", coverage.unprotected(), StatusIcon.CONDITION, state, status),
+                section("Not protected", coverage.unprotected(), StatusIcon.FAILED, state, status),
                 section("Questions from VM names", coverage.questions(), StatusIcon.UNCHECKED, state, status),
                 Controls.hint("The advisor chooses a technology for each group, and applies the rules for its type."));
     }

@@ -22,6 +22,10 @@ final class DesignContent extends Div {
     private int shownVersion = -1;
 
     DesignContent(FlowState state, IntSupplier index, Function<DesignResult, Component> render) {
+        this(state, index, render, false);
+    }
+
+    private DesignContent(FlowState state, IntSupplier index, Function<DesignResult, Component> render, boolean kept) {
         addClassName("design-content");
         state.observe(this, () -> {
             getElement().setAttribute("aria-busy", String.valueOf(state.isOutdated()));
@@ -33,7 +37,7 @@ final class DesignContent extends Div {
             Component content = find(state, index)
                     .map(render)
                     .orElseGet(() -> new Paragraph("There is no design for the current requirements."));
-            if (!design.equals(shownDesign)
+            if ((!kept && !design.equals(shownDesign))
                     || !content.getElement()
                             .getTextRecursively()
                             .equals(getElement().getTextRecursively())) {
@@ -43,6 +47,12 @@ final class DesignContent extends Div {
             shownDesign = design;
             shownVersion = state.resultVersion();
         });
+    }
+
+    /// Creates content without actions on the design. It also stays through an edit that leaves its text as it is.
+    static DesignContent keptWhileUnchanged(
+            FlowState state, IntSupplier index, Function<DesignResult, Component> render) {
+        return new DesignContent(state, index, render, true);
     }
 
     static Optional<DesignResult> find(FlowState state, IntSupplier index) {

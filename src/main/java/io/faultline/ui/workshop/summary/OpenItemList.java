@@ -35,9 +35,9 @@ final class OpenItemList extends UnorderedList {
         return list;
     }
 
-    static OpenItemList ofConditions(FlowState state, DesignResult design) {
+    static OpenItemList ofConditions(FlowState state, DesignResult design, List<DesignCondition> conditions) {
         var list = new OpenItemList(state, design);
-        design.conditions().forEach(list::addCondition);
+        conditions.forEach(list::addCondition);
         return list;
     }
 

@@ -4,6 +4,8 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Finding;
@@ -26,48 +28,37 @@ import io.faultline.ui.environment.Tables;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.flow.SegmentedControl;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
-/// Explains one design, a topic at a time.
+/// Explains one design on one page: the rules that decided, and then the parts of the full trace on request.
 final class WhyDialog extends FlowDialog {
-
-    private enum Topic {
-        RESULTS("Results"),
-        RISKS("Risks"),
-        SIZING("Sizing"),
-
-        ASSUMPTIONS("Assumptions"),
-        THRESHOLDS("Thresholds"),
-        TECHNOLOGIES("Technologies"),
-        RULES("Rules");
-
-        private final String title;
-
-        Topic(String title) {
-            this.title = title;
-        }
-    }
 
     private final FlowState state;
     private final IntSupplier index;
     private final Div page = Pieces.div("why-page");
-    private final SegmentedControl<Topic> topics = new SegmentedControl<>("Topic", topic -> topic.title, this::show);
+    private final NativeDetails warnings;
 
     WhyDialog(FlowState state, IntSupplier index) {
         super("Why?");
         this.state = state;
         this.index = index;
         wide().addClassName("why-dialog");
-        setHeight("50rem");
-        page.getElement().setAttribute("role", "region").setAttribute("tabindex", "0");
-        topics.setItems(List.of(Topic.values()));
-        add(Pieces.div("why-layout", topics, page));
-        show(Topic.RESULTS);
+        page.add(
+                new DesignContent(state, index, design -> new DecidingRules(state, design, rules())),
+                new H3("Full trace"));
+        addPart("Results", design -> new RequirementResults(design, rules()));
+        warnings = addPart("Warnings", design -> new DesignEvidence(design, rules()).risks(contradictions(state)));
+        addPart("Sizing", design -> new DesignEvidence(design, rules()).sizing());
+        addPart("Assumptions", design -> new DesignEvidence(design, rules()).assumptions());
+        addPart("Limits", _ -> thresholds(state.selection().orElseThrow().select(index.getAsInt())));
+        addPart("Technologies", design -> new TechnologyComparison(design.advice(), rules()));
+        addPart("Rules", design -> new AppliedRuleList(state, design, rules()));
+        add(page);
         state.observe(
                 page,
                 () -> setHeaderTitle(
@@ -75,35 +66,27 @@ final class WhyDialog extends FlowDialog {
                                 + (state.isOutdated() ? " (outdated)" : "")));
     }
 
-    void openAtRisks() {
-        show(Topic.RISKS);
+    void openAtWarnings() {
+        warnings.setOpen(true);
         open();
     }
 
-    private void show(Topic topic) {
-        topics.setValue(topic);
-        page.getElement().setAttribute("aria-label", topic.title);
-        page.getElement().executeJs("this.scrollTop = 0");
-        page.removeAll();
-        page.add(new DesignContent(state, index, design -> render(topic, design)));
+    private NativeDetails addPart(String title, Function<DesignResult, Component> render) {
+        var part = new NativeDetails();
+        part.setSummaryText(title);
+        part.getElement().addPropertyChangeListener("open", _ -> {
+            if (part.getContent() == null) {
+                part.setContent(new DesignContent(state, index, render));
+            }
+        });
+        page.add(part);
+        return part;
     }
 
-    private Component render(Topic topic, DesignResult design) {
+    private Explained rules() {
         Optional<Consumer<String>> disable =
                 state.canEdit() ? Optional.of(rule -> new ExemptionDialog(state, rule).open()) : Optional.empty();
-        var rules = new Explained(state.designs().orElseThrow().library(), disable);
-        var evidence = new DesignEvidence(design, rules);
-        return switch (topic) {
-            case RESULTS ->
-                new RequirementResults(design, state.designs().orElseThrow().all(), rules);
-            case RISKS -> evidence.risks(contradictions(state));
-            case SIZING -> evidence.sizing();
-
-            case ASSUMPTIONS -> evidence.assumptions();
-            case THRESHOLDS -> thresholds(state.selection().orElseThrow().select(index.getAsInt()));
-            case TECHNOLOGIES -> new TechnologyComparison(design.advice(), rules);
-            case RULES -> new AppliedRuleList(state, design, rules);
-        };
+        return new Explained(state.designs().orElseThrow().library(), disable);
     }
 
     /// Returns the inputs that contradict each other, before any purchase hides that.

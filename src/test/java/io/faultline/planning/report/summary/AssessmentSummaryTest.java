@@ -9,6 +9,7 @@ import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
+import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.VmOutcome;
@@ -35,7 +36,7 @@ class AssessmentSummaryTest {
 
         assertThat(summary.headline())
                 .isEqualTo("Use a cluster on shared storage: the simplest design that meets “Host failure”.");
-        assertThat(design.byNeed()).extracting(RequirementSummary::figure).containsExactly("RTO 5 min 5 s");
+        assertThat(design.byNeed()).extracting(RequirementSummary::figure).containsExactly("RTO about 6 min");
         assertThat(design.quorumSummary().text()).isEqualTo("2 of 3 votes required");
         assertThat(design.cpuSummary().text()).isEqualTo("CPUs not known");
         assertThat(PurchaseSummary.of(design, false)).isEqualTo("No purchases");
@@ -65,7 +66,7 @@ class AssessmentSummaryTest {
 
         assertThat(upgraded.finalState()).isEqualTo(VerdictState.MET_IF);
         assertThat(upgraded.status()).isEqualTo("1 requirement met with purchases");
-        assertThat(upgraded.additionalPurchases(upgraded.byNeed().getFirst())).containsExactly("memory");
+        assertThat(VerdictConditions.of(upgraded).texts()).contains("Make the listed purchases.");
         assertThat(replaced.designs().getFirst().status()).isEqualTo("1 requirement met");
         assertThat(replaced.designs().getFirst().conditions())
                 .noneMatch(condition -> condition.text().contains("Order"));
@@ -130,9 +131,9 @@ class AssessmentSummaryTest {
         AssessmentSummary missed = afterSweep(designs, 11, VmOutcome.Target.MISSED);
 
         assertThat(firstResult(afterSweep(designs, 1, VmOutcome.Target.MET)).figure())
-                .isEqualTo("RTO 5 min 5 s");
+                .isEqualTo("RTO about 6 min");
         assertThat(firstResult(afterSweep(designs, 7, VmOutcome.Target.MET)).figure())
-                .isEqualTo("RTO 7 min");
+                .isEqualTo("RTO about 7 min");
         assertThat(firstResult(missed).state()).isEqualTo(VerdictState.NOT_MET);
         assertThat(missed.headline())
                 .contains("misses the host failure requirement")

@@ -18,6 +18,7 @@ import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.hardware.StorageChain;
@@ -103,16 +104,6 @@ class PurchaseAdviceTest {
                         .map(line -> line.text()))
                 .anyMatch(text -> text.contains("68 nodes in all"))
                 .noneMatch(text -> text.contains("cores remain"));
-    }
-
-    @Test
-    void aSimpleQuestionGetsAConcreteReason() {
-        assertThat(typed(HOST + "have: {hosts: 3, sharedStorage: yes}").reason())
-                .startsWith("Uses your SAN and restarts VMs");
-        assertThat(typed(HOST + "have: {hosts: 2, sharedStorage: no}").reason()).startsWith("No SAN, so");
-        assertThat(typed("needs: {plannedHostMaintenance: yes}\nhave: {hosts: 2, sharedStorage: no}")
-                        .reason())
-                .startsWith("Shared-nothing live migration");
     }
 
     @Test
@@ -208,10 +199,10 @@ class PurchaseAdviceTest {
                 .extracting(DesignCondition::text)
                 .contains("Licenses for 3 secondary hosts are not included.")
                 .doesNotContain(processors);
-        assertThat(ComparedDesigns.leadingCondition(stretch, designs).orElseThrow())
-                .isNotIn(designs.getFirst().conditions());
-        assertThat(ComparedDesigns.leadingCondition(stretch, List.of(stretch)))
-                .contains(stretch.conditions().getFirst());
+        assertThat(ComparedDesigns.distinguishingCondition(stretch, designs).orElseThrow())
+                .isNotIn(VerdictConditions.of(designs.getFirst()).texts());
+        assertThat(ComparedDesigns.distinguishingCondition(stretch, List.of(stretch)))
+                .isEmpty();
     }
 
     private static String questions(AssessmentSummary summary) {

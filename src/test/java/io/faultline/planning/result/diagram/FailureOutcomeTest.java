@@ -7,7 +7,6 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.diagram.DesignDiagram.Role;
 import io.faultline.planning.result.diagram.DiagramState.Vms;
 import io.faultline.planning.result.diagram.FailureFigures.Figure;
-import io.faultline.planning.result.diagram.FailureOutcome.Severity;
 import io.faultline.planning.result.diagram.FailureOutcome.Source;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureImpact.Basis;
@@ -40,8 +39,7 @@ class FailureOutcomeTest {
         FailureOutcome host = FailureOutcome.of(CLUSTER, FailedPart.HOST);
 
         assertThat(host.source()).isEqualTo(Source.PENDING);
-        assertThat(host.severity()).isEqualTo(Severity.UNKNOWN);
-        assertThat(downtime(host).note()).isEqualTo("calculated");
+        assertThat(downtime(host).text()).isEqualTo("about 6 min");
         assertThat(FailureOutcome.of(CLUSTER, FailedPart.STORAGE).figures()).isEmpty();
         assertThat(DiagramState.of(CLUSTER, FailedPart.STORAGE).at(Role.PRIMARY))
                 .isEqualTo(Vms.IDLE);
@@ -52,14 +50,14 @@ class FailureOutcomeTest {
         DesignResult design = CLUSTER.withImpacts(List.of(FailureImpact.unavailable(Kind.STORAGE, "Too many hosts.")));
         FailureOutcome outcome = FailureOutcome.of(design, FailedPart.STORAGE);
 
-        assertThat(outcome.severity()).isEqualTo(Severity.UNKNOWN);
+        assertThat(outcome.text()).isEqualTo("Not simulated");
         assertThat(outcome.details()).containsExactly("Too many hosts.");
         assertThat(DiagramState.of(design, FailedPart.STORAGE).at(Role.PRIMARY)).isEqualTo(Vms.IDLE);
     }
 
     @Test
     void aMissingPartIsNotPending() {
-        assertThat(FailureOutcome.of(CLUSTER, FailedPart.WAN_LINK).severity()).isEqualTo(Severity.NOT_APPLICABLE);
+        assertThat(FailureOutcome.of(CLUSTER, FailedPart.WAN_LINK).source()).isEqualTo(Source.NONE);
         assertThat(DiagramState.of(CLUSTER, FailedPart.WAN_LINK).at(Role.PRIMARY))
                 .isEqualTo(Vms.RUNNING);
     }
@@ -68,12 +66,13 @@ class FailureOutcomeTest {
     void anOutageWithinItsTargetIsStillAnOutage() {
         FailureOutcome outcome = hostFailure(restarted(Duration.ofMinutes(1)));
 
-        assertThat(outcome.severity()).isEqualTo(Severity.OUTAGE);
+        assertThat(outcome.failed()).isFalse();
         assertThat(outcome.text()).isEqualTo("1 of 6 VMs restarts");
-        assertThat(downtime(outcome).text()).isEqualTo("1 min");
-        assertThat(downtime(outcome).note()).startsWith("up to ");
-        assertThat(hostFailure(restarted(Duration.ofMinutes(10))).severity()).isEqualTo(Severity.OUTAGE);
-        assertThat(hostFailure(restarted(Duration.ofSeconds(601))).severity()).isEqualTo(Severity.FAILED);
+        assertThat(downtime(outcome).text())
+                .as("the calculation is worse than this run")
+                .isEqualTo("about 6 min");
+        assertThat(hostFailure(restarted(Duration.ofMinutes(10))).failed()).isFalse();
+        assertThat(hostFailure(restarted(Duration.ofSeconds(601))).failed()).isTrue();
     }
 
     @Test
@@ -82,21 +81,20 @@ class FailureOutcomeTest {
                 "VM2", "", Location.NOWHERE, "", Optional.empty(), Optional.empty(), "No host has the memory.");
         FailureOutcome partly = hostFailure(restarted(Duration.ofMinutes(1)), down);
 
-        assertThat(partly.severity()).isEqualTo(Severity.FAILED);
+        assertThat(partly.failed()).isTrue();
         assertThat(partly.text()).isEqualTo("1 of 6 VMs stays down; 1 restarts");
         assertThat(partly.details()).contains("No host has the memory.");
         assertThat(downtime(hostFailure(down)).text()).isEqualTo("Until repair");
     }
 
     @Test
-    void aCardRoundsUpLikeTheRecord() {
-        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(36_400)))).text())
-                .isEqualTo("37 s");
-        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(338_200)))).text())
-                .isEqualTo("5 min 39 s");
+    void aRunThatIsWorseThanTheCalculationDecides() {
+
+        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(398_200)))).text())
+                .isEqualTo("about 7 min");
         assertThat(downtime(hostFailure(restarted(Duration.ofMillis(3_620_100))))
                         .text())
-                .isEqualTo("1 h 21 s");
+                .isEqualTo("about 65 min");
     }
 
     private static Figure downtime(FailureOutcome outcome) {

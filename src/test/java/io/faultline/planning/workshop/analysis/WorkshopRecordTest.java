@@ -104,8 +104,7 @@ class WorkshopRecordTest {
                 given -> given.withDemands(
                         Scenario.of("test.yaml", "format: faultline/scenario/1\nneeds: { siteDisaster: { rpo: 15m } }")
                                 .demands()));
-        assertThat(record(designs()))
-                .contains("| Not met (assumed) |", "| Not met (assumed). ", "Existing replication is unknown");
+        assertThat(record(designs())).contains("| Not met (assumed). ", "Existing replication is unknown");
 
         services.facilitation.editScenario(id, given -> given.with("secondSite", "no"));
         assertThat(record(designs())).doesNotContain("Not met (assumed)", "Existing replication is unknown");

@@ -70,7 +70,7 @@ class DecisionStepTest extends FlowFixture {
         awaitText(page, "Decision record, version 1", "We know it.", "It fits", "is on call", "Hire");
         assertThat(page.text())
                 .containsSubsequence(
-                        "1 objection among the 2 stated positions",
+                        "Objections",
                         "Priya objects to all designs: “<b>Nobody</b> is on call”",
                         "Approved for the customer");
         awaitText(ines, "agrees.", "objects to all designs: “<b>Nobody</b> is on call”", "Records (1)");

@@ -56,6 +56,12 @@ public abstract class FlowFixture extends AbstractBrowserlessFlow {
                 step);
     }
 
+    /// Shows the hardware fields of the Requirements step, unless the scenario already does.
+    protected static SimulatedBrowser enterHardware(SimulatedBrowser browser) {
+        String offer = "Enter hosts and VMs";
+        return browser.texts("button").contains(offer) ? browser.press(offer) : browser;
+    }
+
     protected static SimulatedBrowser goTo(SimulatedBrowser browser, FlowStep step) {
         return awaitDesigns(act(browser, state -> state.goTo(step)));
     }

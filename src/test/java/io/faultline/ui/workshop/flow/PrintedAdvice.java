@@ -77,19 +77,8 @@ record PrintedAdvice(JsonNode json, String summary, String record) {
                 .toList();
     }
 
-    /// Returns the entries under a heading; a single one shares its line.
-    List<String> summaryList(String heading) {
-        List<String> lines = summary.lines()
-                .dropWhile(line -> !line.startsWith(heading + ":"))
-                .toList();
-        if (!lines.isEmpty() && lines.getFirst().startsWith(heading + ": ")) {
-            return List.of(lines.getFirst().substring(heading.length() + 2));
-        }
-        return lines.stream()
-                .skip(1)
-                .takeWhile(line -> line.startsWith("  - "))
-                .map(line -> line.substring(4))
-                .toList();
+    List<String> summaryConditions() {
+        return numbered(summary.lines());
     }
 
     List<String> recordVerdicts() {
@@ -105,9 +94,12 @@ record PrintedAdvice(JsonNode json, String summary, String record) {
     }
 
     List<String> recordConditions() {
-        return recordSection("Conditions")
-                .filter(line -> line.startsWith("- "))
-                .map(line -> line.substring(2))
+        return numbered(recordSection("Conditions"));
+    }
+
+    private static List<String> numbered(Stream<String> lines) {
+        return lines.filter(line -> line.matches(" *\\d+\\. .*"))
+                .map(line -> line.replaceFirst(" *\\d+\\. ", ""))
                 .toList();
     }
 

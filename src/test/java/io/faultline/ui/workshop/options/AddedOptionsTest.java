@@ -33,7 +33,7 @@ class AddedOptionsTest extends FlowFixture {
         assertThat(cards(browser)).containsExactly(AZURE, REPLICA);
         assertThat(browser.texts(".other-options-note")).isEmpty();
 
-        awaitDesigns(browser.press("Assess: " + STRETCH));
+        awaitDesigns(openOthers(browser).press("Assess: " + STRETCH));
         assertThat(cards(browser)).containsExactly(AZURE, REPLICA, STRETCH);
         assertThat(browser.texts(".selected .option-name"))
                 .singleElement()
@@ -62,7 +62,7 @@ class AddedOptionsTest extends FlowFixture {
         SimulatedBrowser facilitator = workshop(scenario(""), FlowStep.OPTIONS);
         SimulatedBrowser participant = participant(facilitator, "Ines", FlowStep.OPTIONS);
 
-        awaitDesigns(facilitator.press("Assess: " + STRETCH));
+        awaitDesigns(openOthers(facilitator).press("Assess: " + STRETCH));
 
         participant.await(() -> assertThat(cards(participant)).containsExactly(AZURE, REPLICA, STRETCH));
         assertThat(participant.texts(".option-name")).noneMatch(text -> text.contains("Remove"));
@@ -81,7 +81,7 @@ class AddedOptionsTest extends FlowFixture {
                 .press("Save position");
         int revision = state(facilitator).inputs().revision();
 
-        awaitDesigns(facilitator.press("Assess: " + STRETCH));
+        awaitDesigns(openOthers(facilitator).press("Assess: " + STRETCH));
         awaitDesigns(openOthers(facilitator).press("Assess: " + VOLUMES));
         awaitDesigns(facilitator.press("Remove: " + VOLUMES));
 
@@ -110,14 +110,17 @@ class AddedOptionsTest extends FlowFixture {
 
     @Test
     void anArchitectureWithoutAssessSaysWhy() {
-        String ruledOut = "Ruled out.";
+
         SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
                         needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
                         have: {hosts: 3, sharedStorage: yes, secondSite: yes, roundTrip: 12ms, azure: no}
                         """), FlowStep.OPTIONS);
-        assertThat(browser.texts(".other-option-lines li"))
-                .anyMatch(line -> line.startsWith(STRETCH) && line.contains(ruledOut))
-                .noneMatch(line -> line.contains(ruledOut) && line.contains("Assess"));
+        assertThat(openOthers(browser).texts(".other-option-lines li"))
+                .filteredOn(line -> line.startsWith(STRETCH))
+                .singleElement()
+                .asString()
+                .contains("too far apart")
+                .doesNotContain("Assess");
     }
 
     @Test
@@ -133,13 +136,14 @@ class AddedOptionsTest extends FlowFixture {
         List<String> cards = cards(browser);
         String list = openOthers(browser).texts(".other-option-lines").getFirst();
         assertThat(new DecisionReasons(state(browser).summary(), 0).rejected())
-                .filteredOn(option -> option.reason().contains("Open question: ") && !cards.contains(option.name()))
+                .filteredOn(option -> option.design().isPresent() && !cards.contains(option.name()))
                 .isNotEmpty()
-                .allSatisfy(option -> assertThat(list).contains(option.name() + ": " + option.reason()));
+                .allSatisfy(option -> assertThat(list)
+                        .contains(option.name() + ": " + option.reason().orElseThrow()));
     }
 
     private static SimulatedBrowser openOthers(SimulatedBrowser browser) {
-        return browser.press(browser.texts(".options-toolbar .btn").getFirst());
+        return browser.press(browser.texts(".options-toolbar .flow-link").getLast());
     }
 
     private static List<String> cards(SimulatedBrowser browser) {

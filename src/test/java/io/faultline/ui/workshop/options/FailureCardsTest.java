@@ -15,19 +15,18 @@ import io.faultline.planning.result.failure.FailureImpact.Basis;
 import io.faultline.planning.result.failure.FailureImpact.Location;
 import io.faultline.planning.result.failure.FailureImpact.Quorum;
 import io.faultline.planning.result.verdict.RecoveryFigure;
-import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.AnswerFixture;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowFixture;
 import io.faultline.ui.workshop.flow.FlowFrame;
 import io.faultline.ui.workshop.flow.FlowStep;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,7 +36,7 @@ import org.springframework.context.ApplicationContext;
 /// Selects every failure for each architecture, and compares the card and its diagram with the simulation.
 class FailureCardsTest extends FlowFixture {
 
-    private static final String NO_TARGET = "No target set";
+    private static final String NO_TARGET = "no target";
     private static final String NOT_COVERED = "Not covered";
     private static final String TWO_SITES = """
             needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
@@ -158,16 +157,14 @@ class FailureCardsTest extends FlowFixture {
     void anArrayFailureIsAnOutageWithReplica() {
         Card storage = twoSites("clusterWithReplica").of(FailedPart.STORAGE);
 
-        assertThat(storage.icon()).isEqualTo("Outage");
         assertThat(storage.text()).contains("All VMs fail over to Secondary", "Simulated", NO_TARGET);
-        assertThat(storage.times()).containsExactly("4 min 59 s", "16 min 45 s");
+        assertThat(storage.times()).containsExactly("about 9 min", "about 17 min");
     }
 
     @Test
     void anArrayFailureIsAnOutageWithSiteRecovery() {
         Card storage = twoSites("siteRecovery").of(FailedPart.STORAGE);
 
-        assertThat(storage.icon()).isEqualTo("Outage");
         assertThat(storage.text()).contains("All VMs fail over to Azure", NO_TARGET);
     }
 
@@ -175,7 +172,7 @@ class FailureCardsTest extends FlowFixture {
     void eitherSiteOfAStretchClusterMayKeepQuorumWithoutItsLink() {
         Cards cards = twoSites("stretchCluster");
 
-        assertThat(cards.of(FailedPart.STORAGE).icon()).isEqualTo("Outage");
+        assertThat(cards.of(FailedPart.STORAGE).text()).doesNotContain("keep running");
         assertThat(cards.of(FailedPart.WAN_LINK).text()).contains("6 of 12 VMs restart; either site may win");
         assertThat(cards.of(FailedPart.WAN_LINK).diagram()).contains("VMs run at Primary", "No VM runs at Secondary");
         assertThat(cards.of(FailedPart.HOST).text()).contains("3 of 12 VMs restart");
@@ -200,7 +197,7 @@ class FailureCardsTest extends FlowFixture {
     private record Card(
             FailureImpact impact,
             String text,
-            String icon,
+
             List<String> times,
             String diagram,
             List<String> drawings,
@@ -257,13 +254,12 @@ class FailureCardsTest extends FlowFixture {
         return new Card(
                 design(browser).impact(part.kind().orElseThrow()).orElseThrow(),
                 browser.texts(".selected .option-recovery").getFirst(),
-                browser.attributes(".selected .impact-line .flow-icon", "aria-label")
-                        .getFirst(),
                 browser.texts(".selected .recovery-value"),
                 browser.attributes(".selected .architecture-diagram", "aria-label")
                         .getFirst(),
                 drawings,
-                browser.texts(".selected .comparison-row").stream()
+                Stream.of(".selected", ".options-shared")
+                        .flatMap(place -> browser.texts(place + " .comparison-row").stream())
                         .filter(row -> row.startsWith(NOT_COVERED))
                         .map(row -> row.substring(NOT_COVERED.length()).strip())
                         .findFirst()
@@ -275,9 +271,7 @@ class FailureCardsTest extends FlowFixture {
         String where = design.name() + ", " + part;
         assertThat(impact.basis()).as(where).isNotEqualTo(Basis.UNAVAILABLE);
         assertThat(card.text()).as(where).contains(impact.basis() == Basis.SIMULATED ? "Simulated" : "Calculated");
-        assertThat(card.icon().equals("No outage"))
-                .as(where)
-                .isEqualTo(impact.stopped().isEmpty());
+
         assertThat(card.text().contains("keep running"))
                 .as(where)
                 .isEqualTo(impact.stopped().isEmpty());
@@ -294,12 +288,13 @@ class FailureCardsTest extends FlowFixture {
         assertThat(card.notCovered().matches("(?i).*" + name + " failure.*"))
                 .as(where + ": " + card.notCovered())
                 .isEqualTo(down > 0);
-        String risks = String.join(" ", new WeakPoints(design, List.of()).ofDesign());
+        String risks = String.join(
+                " ", new WeakPoints(design, List.of()).rank(List.of()).signed());
         if (down == 0 && part == FailedPart.HOST) {
             assertThat(risks).as(where).doesNotContain("plans no restart");
         } else if (down == 0 && part == FailedPart.SITE) {
             assertThat(risks).as(where).doesNotContain("no recovery planned");
-        } else if (part == FailedPart.STORAGE && risks.contains("one storage system")) {
+        } else if (part == FailedPart.STORAGE && risks.matches(".*Single (SAN|file server).*")) {
             assertThat(card.impact().stopped()).as(where).isNotEmpty();
             assertThat(risks.contains("can be failed over"))
                     .as(where)
@@ -313,9 +308,9 @@ class FailureCardsTest extends FlowFixture {
             assertThat(card.times()).as(where).containsExactly("0 s", "0 s");
         } else if (impact.count(Location.NOWHERE) == impact.stopped().size()) {
             assertThat(card.times()).as(where).containsExactly("No recovery", "Until repair");
-        } else {
-            assertThat(card.times().getFirst()).as(where).isIn(spellings(impact.dataLoss()));
-            assertThat(card.times().getLast()).as(where).isIn(spellings(impact.downtime()));
+        } else if (part.need().flatMap(design::requirement).isEmpty()) {
+            var measured = new RecoveryFigure(impact.downtime().orElseThrow(), Optional.empty(), true);
+            assertThat(card.times().getLast()).as(where).isEqualTo(measured.text());
         }
         Optional<RequirementSummary> required = part.need().flatMap(design::requirement);
         if (required.isEmpty()) {
@@ -327,11 +322,7 @@ class FailureCardsTest extends FlowFixture {
         RecoveryFigure rto = required.orElseThrow().rto().orElseThrow();
         assertThat(impact.dataLoss().orElseThrow()).as(where).isLessThanOrEqualTo(rpo.value());
         assertThat(impact.downtime().orElseThrow()).as(where).isLessThanOrEqualTo(rto.value());
-        assertThat(card.text()).as(where).contains(rpo.text(), rto.text(), rto.targetText());
-    }
-
-    private static List<String> spellings(Optional<Duration> time) {
-        return List.of(VerdictText.measured(time.orElseThrow()));
+        assertThat(card.times()).as(where).containsExactly(rpo.text(), rto.text());
     }
 
     private static void assertDiagram(DesignResult design, Card card, String where) {
@@ -373,7 +364,7 @@ class FailureCardsTest extends FlowFixture {
                 advisor(AnswerFixture.scenario(TWO_SITES.formatted("clusterWithReplica")), FlowStep.OPTIONS);
         awaitSimulation(browser);
 
-        assertThat(select(browser, FailedPart.SITE).text()).contains("up to 8 min 51 s");
-        assertThat(select(browser, FailedPart.STORAGE).text()).contains("up to 8 min 51 s");
+        assertThat(select(browser, FailedPart.SITE).times()).startsWith("about 9 min");
+        assertThat(select(browser, FailedPart.STORAGE).times()).startsWith("about 9 min");
     }
 }

@@ -10,7 +10,6 @@ import io.faultline.planning.result.diagram.FailureOutcome;
 import io.faultline.planning.workshop.analysis.ScenarioAnalysis;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.testing.Screens;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ImpactRowTest {
@@ -20,18 +19,18 @@ class ImpactRowTest {
     private final ImpactRow row = new ImpactRow(() -> {});
 
     @Test
-    void timesAreMarkedAsCalculatedUntilTheRunsFinish() {
-        assertThat(show(false)).containsExactly(RecoveryBars.Basis.CALCULATED);
-        assertThat(Screens.text(row)).contains("Simulating…", "calculated");
+    void theFigureStaysWhenTheRunsFinish() {
+        show(false);
+        assertThat(Screens.text(row)).contains("Simulating…", "about 5 min");
         assertThat(showsProgress()).isTrue();
 
         while (analysis.progress().designs().isEmpty()) {
             analysis.step();
         }
-        assertThat(show(false)).contains(RecoveryBars.Basis.SIMULATED);
+        show(false);
         assertThat(showsProgress()).isFalse();
         show(true);
-        assertThat(Screens.text(row)).contains("restart", "Simulated");
+        assertThat(Screens.text(row)).contains("restart", "Simulated", "about 5 min");
     }
 
     @Test
@@ -42,8 +41,8 @@ class ImpactRowTest {
         assertThat(showsProgress()).isFalse();
     }
 
-    private Set<RecoveryBars.Basis> show(boolean stopped) {
-        return row.show("Cluster", FailureOutcome.of(analysis.designs().getFirst(), FailedPart.HOST), stopped);
+    private void show(boolean stopped) {
+        row.show("Cluster", FailureOutcome.of(analysis.designs().getFirst(), FailedPart.HOST), stopped);
     }
 
     private boolean showsProgress() {

@@ -26,13 +26,13 @@ class OptionsStepTest extends FlowFixture {
         SimulatedBrowser browser = advisor("case=site-disaster", FlowStep.OPTIONS);
         assertThat(diagrams(browser)).hasSizeBetween(2, 3).allMatch(label -> label.contains("Primary down"));
         assertThat(browser.texts(".diagram-names")).allMatch(text -> text.matches(".*· (S2D|SAN|Local disks).*"));
-        assertThat(browser.texts(".recovery-bars").getFirst()).contains("RPO", "15 min", "RTO", "1 h");
+        assertThat(browser.texts(".recovery-figures").getFirst()).contains("RPO", "15 min", "RTO", "1 h");
 
         awaitImpacts(browser.press("Host"));
         assertThat(diagrams(browser)).allMatch(label -> label.contains("Host down"));
         assertThat(browser.texts(".option-recovery").getFirst())
-                .contains("fail over to Secondary", "Simulated", "No target set");
-        assertThat(browser.texts(".option-recovery").getLast()).contains("No target set");
+                .contains("fail over to Secondary", "Simulated", "no target");
+        assertThat(browser.texts(".option-recovery").getLast()).contains("no target");
 
         String other = browser.texts(".option-name h2").get(1);
         browser.press("Select: " + other);
@@ -48,13 +48,13 @@ class OptionsStepTest extends FlowFixture {
                 have: { hosts: 12, sharedStorage: yes }
                 """), FlowStep.OPTIONS).press("Host");
 
-        assertThat(browser.texts(".option-card")).isNotEmpty().allMatch(text -> text.contains("Site failure not met"));
+        assertThat(browser.texts(".option-card")).isNotEmpty().allMatch(text -> text.contains("Not met: Site failure"));
         assertThat(diagrams(browser).getFirst()).contains("12 hosts");
         assertThat(browser.texts(".options-problem").getFirst()).contains("the RPO is 0 s");
     }
 
     @Test
-    void aCardShowsAnUntestedRestoreWithoutABarAndBothProcessorDirections() {
+    void aCardShowsAnUntestedRestoreAndBothProcessorDirections() {
         SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
                 needs: { plannedHostMaintenance: yes, siteDisaster: { rpo: 24h, rto: 5d } }
                 have: { hosts: 3, processors: [Broadwell], sharedStorage: yes, vmCount: 6, vmMemory: 90GB, vmStorage: 25TB,
@@ -62,10 +62,9 @@ class OptionsStepTest extends FlowFixture {
                 target: replace
                 """), FlowStep.OPTIONS);
 
-        assertThat(browser.texts(".recovery-bars").getFirst())
+        assertThat(browser.texts(".recovery-figures").getFirst())
                 .contains("RPO", "24 h", "Not measured", "less than 119 h (61.2 MB/s)");
-        assertThat(browser.texts(".option-card").getFirst())
-                .contains("Live to newer CPUs, back only in compatibility mode");
+        assertThat(browser.text()).contains("Live to newer CPUs, back only in compatibility mode");
     }
 
     @Test
@@ -106,6 +105,19 @@ class OptionsStepTest extends FlowFixture {
         assertThat(browser.press("Single failures").texts(".runs tbody tr")).hasSize(20);
         browser.press("Replay run 11 in the sandbox")
                 .await(() -> assertThat(browser.path()).contains("bench/"));
+    }
+
+    @Test
+    void whatTheCardsShareStandsOnceBelowThem() {
+        SimulatedBrowser browser = awaitSimulation(advisor("case=payroll", FlowStep.OPTIONS));
+        List<String> shared = browser.texts(".options-shared .comparison-row");
+
+        assertThat(shared).anyMatch(row -> row.startsWith("Processors"));
+        assertThat(browser.texts(".option-card .comparison-row"))
+                .anyMatch(row -> row.startsWith("To buy"))
+                .doesNotContainAnyElementsOf(shared)
+                .doesNotHaveDuplicates();
+        assertThat(browser.texts(".option-technologies").getFirst()).contains("Live Migration", "Hyper-V Replica");
     }
 
     @Test

@@ -41,7 +41,7 @@ class AutosaveFieldTest extends RequirementsFixture {
                 .fill("Site failure RTO", "120");
         check(browser, "unplannedHostFailure-wanted", false);
         editElsewhere(browser, latest -> latest.with("vmCount", "9"));
-        browser.await(() -> assertThat(browser.text()).contains("for 9 VMs").doesNotContain("Another editor"));
+        browser.await(() -> assertThat(browser.text()).contains("Your hardware").doesNotContain("Another editor"));
 
         editElsewhere(browser, _ -> scenario("needs: { siteDisaster: { rto: 1h } }"));
 
@@ -64,7 +64,8 @@ class AutosaveFieldTest extends RequirementsFixture {
 
     @Test
     void anEditorInAFieldLearnsOfTheValueThatTypingWouldReplace() {
-        SimulatedBrowser browser = workshop(scenario("needs: { unplannedHostFailure: yes }"), FlowStep.REQUIREMENTS)
+        SimulatedBrowser browser = enterHardware(
+                        workshop(scenario("needs: { unplannedHostFailure: yes }"), FlowStep.REQUIREMENTS))
                 .press("All questions");
         focus(browser, type(browser, "vmCount", "12"));
         assertThat(browser.text()).doesNotContain("Another editor");

@@ -25,7 +25,7 @@ abstract class RequirementsFixture extends FlowFixture {
     }
 
     final SimulatedBrowser open(String yaml) {
-        return advisor(scenario(yaml), REQUIREMENTS);
+        return enterHardware(advisor(scenario(yaml), REQUIREMENTS));
     }
 
     static Scenario given(SimulatedBrowser browser) {

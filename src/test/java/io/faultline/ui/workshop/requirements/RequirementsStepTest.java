@@ -31,7 +31,7 @@ class RequirementsStepTest extends RequirementsFixture {
                 .isEqualTo(
                         scenario(
                                 "needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: no }\nhave: { hosts: 3, vmCount: 20, sharedStorage: yes }"));
-        assertThat(awaitDesigns(browser).text()).contains("Requirements for 20 VMs", "Cluster on shared storage");
+        assertThat(awaitDesigns(browser).text()).contains("Use Failover Clustering", "Cluster on shared storage");
     }
 
     @Test

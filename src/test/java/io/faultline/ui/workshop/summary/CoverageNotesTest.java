@@ -34,7 +34,7 @@ class CoverageNotesTest extends FlowFixture {
         awaitText(browser, "for 7 of 10 VMs", "Not protected: NODE1, NODE2 and RAW1.", "run on SQL1?");
         awaitText(
                 awaitSimulation(goTo(browser, FlowStep.OPTIONS)),
-                "1 requirement met for 7 of 10 VMs",
+                "Met for 7 of 10 VMs",
                 "Not covered SAN failure (3 VMs), site failure (3 VMs)",
                 "Not protected: NODE1");
         awaitText(goTo(browser, FlowStep.DECISION), "1 requirement met for 7 of 10 VMs", "Not protected: NODE1");

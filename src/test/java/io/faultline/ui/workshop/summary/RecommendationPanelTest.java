@@ -23,8 +23,8 @@ class RecommendationPanelTest extends FlowFixture {
 
     @Test
     void anEmptyScenarioAsksForARequirement() {
-        assertThat(panel(open("needs: {}\nhave: {hosts: 3}")))
-                .contains("Select a requirement")
+        assertThat(open("needs: {}\nhave: {hosts: 3}").text())
+                .contains("Select a situation")
                 .doesNotContain("Why?", "not checked", "Recommended");
     }
 
@@ -32,7 +32,7 @@ class RecommendationPanelTest extends FlowFixture {
     void aMissingFigureIsEnteredFromTheUncheckedItems() {
         SimulatedBrowser browser = open(HOST_FAILURE + "have: {hosts: 3, sharedStorage: yes, vmMemory: 300GB}");
         assertThat(panel(browser))
-                .contains("Cluster on shared storage", "RTO 5 min 5 s", "How much memory", "the others must hold")
+                .contains("Cluster on shared storage", "RTO about 6 min", "How much memory", "the others must hold")
                 .doesNotContain("Contradictory");
 
         browser.press(browser.texts(".summary-count button").getFirst());
@@ -40,9 +40,7 @@ class RecommendationPanelTest extends FlowFixture {
         browser.press(browser.attributes(".open-items button", "aria-label").getFirst())
                 .fill(ScenarioField.HOST_MEMORY.label(), "512 GB");
 
-        assertThat(panel(awaitDesigns(browser)))
-                .contains("Uses your SAN and restarts VMs on the remaining hosts.")
-                .doesNotContain("How much memory");
+        assertThat(panel(awaitDesigns(browser))).contains("Met Host failure").doesNotContain("How much memory");
         assertThat(browser.texts(".open-items li")).isNotEmpty().noneMatch(item -> item.contains("How much memory"));
     }
 
@@ -57,8 +55,8 @@ class RecommendationPanelTest extends FlowFixture {
         });
 
         assertThat(pending).contains("Outdated", "Cluster on shared storage");
-        assertThat(panel(awaitDesigns(browser)))
-                .contains("No design meets", "the RTO is 1 s")
+        assertThat(awaitDesigns(browser).text())
+                .contains("No design fits", "the RTO is 1 s")
                 .doesNotContain("Outdated", "Recommended");
     }
 
@@ -73,11 +71,10 @@ class RecommendationPanelTest extends FlowFixture {
     }
 
     @Test
-    void aShortConditionOpensItsFullText() {
+    void theConditionsOpenInFull() {
         SimulatedBrowser browser = advisor("case=no-san", FlowStep.REQUIREMENTS);
 
-        assertThat(panel(browser)).contains("Configure a cloud witness, so that");
-        assertThat(browser.press("Details").texts(".open-items li"))
+        assertThat(browser.press("1 condition").texts(".open-items li"))
                 .singleElement()
                 .asString()
                 .contains("needs an Azure storage account");

@@ -39,9 +39,13 @@ class WhyDialogTest extends FlowFixture {
     void eachTopicShowsItsEvidence() {
         SimulatedBrowser browser = why(Founding.PAYROLL.scenario());
 
+        assertThat(browser.texts(".why-page").getFirst())
+                .contains("LM-001", "FC-001", "HR-001", "SS-001")
+                .doesNotContain("DME-002");
+
         assertThat(topic(browser, "Results"))
                 .contains("RPO 1 min, RTO 20 min", "Set the replication frequency to 30 s");
-        assertThat(topic(browser, "Risks")).contains("Does not protect against");
+        assertThat(topic(browser, "Warnings")).contains("Does not protect against");
         assertThat(topic(browser, "Sizing")).contains("WAN link");
 
         assertThat(topic(browser, "Assumptions"))
@@ -62,7 +66,7 @@ class WhyDialogTest extends FlowFixture {
         List<DesignResult> designs = state(browser).summary().designs();
         int replica = designs.stream().map(DesignResult::name).toList().indexOf("Cluster with Replica");
 
-        assertThat(topic(browser, "Results")).doesNotContain("Advantages", "Why it is not ranked first");
+        assertThat(browser.texts(".why-page").getFirst()).doesNotContain("Advantages", "Why it is not ranked first");
         assertThat(act(browser, state -> new WhyDialog(state, () -> replica).open())
                         .texts(".why-page")
                         .getLast())
@@ -77,11 +81,11 @@ class WhyDialogTest extends FlowFixture {
     void anOpenDialogReceivesTheSimulationAndTheThresholds() {
         SimulatedBrowser browser = awaitSimulation(why(Founding.HOST_FAILURE.scenario()));
 
-        assertThat(browser.texts(".why-page").getFirst()).contains("20 simulated runs");
+        assertThat(topic(browser, "Results")).contains("20 simulated runs");
         List<Threshold> thresholds =
                 state(browser).selection().orElseThrow().thresholds().orElseThrow();
         assertThat(thresholds).extracting(Threshold::key).contains("witness");
-        assertThat(topic(browser, "Thresholds"))
+        assertThat(topic(browser, "Limits"))
                 .contains(withoutWitness(thresholds))
                 .doesNotContain("Quorum witness");
 
@@ -95,9 +99,9 @@ class WhyDialogTest extends FlowFixture {
     void theTraceNamesTheRuleItsInputsAndItsSource() {
         SimulatedBrowser browser = advisor(SHORT_OF_MEMORY, FlowStep.REQUIREMENTS);
 
-        browser.press(browser.texts(".recommendation-counts button").getLast());
+        browser.press(browser.texts(".hardware-check button").getLast());
         assertThat(browser.texts(".why-page").getLast()).contains("2027-01-12");
-        assertThat(browser.press("Results")
+        assertThat(browser.expand("Results")
                         .press("Show trace: Host failure")
                         .texts(".trace li")
                         .getFirst())
@@ -107,7 +111,7 @@ class WhyDialogTest extends FlowFixture {
     @Test
     void aRuleIsDisabledWithAReasonAndEnabledAgain() {
         SimulatedBrowser browser = why(SHORT_OF_MEMORY)
-                .press("Rules")
+                .expand("Rules")
                 .press("Rule DME-002: show explanation and source")
                 .press("Disable this rule")
                 .fill("Reason (optional)", "Idle test VMs")
@@ -128,7 +132,7 @@ class WhyDialogTest extends FlowFixture {
 
     @Test
     void aRuleIsDisabledFromItsTraceAndTheLinkKeepsTheException() {
-        SimulatedBrowser browser = why(SHORT_OF_MEMORY).press("Show trace: Host failure");
+        SimulatedBrowser browser = why(SHORT_OF_MEMORY).expand("Results").press("Show trace: Host failure");
         act(
                 browser,
                 _ -> AnswerFixture.press(
@@ -146,11 +150,10 @@ class WhyDialogTest extends FlowFixture {
     @Test
     void thresholdsAreThoseOfTheSelectedDesign() {
         SimulatedBrowser browser = awaitSimulation(advisor("case=site-disaster", FlowStep.OPTIONS));
-        String recommended =
-                topic(browser.press(browser.texts(".flow-heading .btn").getFirst()), "Thresholds");
+        String recommended = topic(browser.press("Why?"), "Limits");
         act(browser, state -> state.select(1));
 
-        assertThat(topic(browser, "Thresholds"))
+        assertThat(topic(browser, "Limits"))
                 .isNotEqualTo(recommended)
                 .contains(withoutWitness(
                         state(browser).selection().orElseThrow().thresholds().orElseThrow()));
@@ -178,7 +181,7 @@ class WhyDialogTest extends FlowFixture {
                 + "have: {hosts: 3, sharedStorage: yes, spareMemoryForOneHost: yes}\n" + "workloads: [" + workloads
                 + "{name: strict, needs: {unplannedHostFailure: {rto: 1s}}}]"));
 
-        assertThat(browser.texts(".why-page tbody tr"))
+        assertThat(browser.expand("Results").texts(".why-page tbody tr"))
                 .satisfiesExactly(
                         row -> assertThat(row).contains("Host failure: strict", "Not met"),
                         row -> assertThat(row).contains("app4 and 25 more"));
@@ -196,10 +199,13 @@ class WhyDialogTest extends FlowFixture {
     }
 
     private static SimulatedBrowser openWhy(SimulatedBrowser browser) {
-        return browser.press(browser.texts(".recommendation .btn").getFirst());
+        return browser.press("Why?");
     }
 
     private static String topic(SimulatedBrowser browser, String title) {
-        return browser.press(title).texts(".why-page").getFirst();
+        return browser.expand(title).texts(".why-page details").stream()
+                .filter(text -> text.startsWith(title))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -20,11 +20,13 @@ abstract class DesignWhatIfFixture extends FlowFixture {
     }
 
     static SimulatedBrowser openProcessors(SimulatedBrowser browser) {
-        return browser.press(browser.texts(".option-platform button").getFirst());
+        return browser.press(
+                state(browser).summary().designs().getFirst().cpuSummary().text());
     }
 
     static SimulatedBrowser openQuorum(SimulatedBrowser browser) {
-        return browser.press(browser.texts(".option-platform button").get(1));
+        return browser.press(
+                state(browser).summary().designs().getFirst().quorumSummary().text());
     }
 
     static WhatIfValues values(SimulatedBrowser browser) {

@@ -45,7 +45,8 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
         assertThat(browser.texts(".option-card")).isEmpty();
         assertThat(values(browser.press("RPO and RTO"))).isEqualTo(valuesOf(browser, WhatIfTopic.RECOVERY, 0));
 
-        browser.press(BACK).press(browser.texts(".option-platform button").get(3));
+        browser.press(BACK)
+                .press(state(browser).summary().designs().get(1).quorumSummary().text());
         assertThat(values(browser))
                 .isEqualTo(valuesOf(browser, WhatIfTopic.QUORUM, 1))
                 .isNotEqualTo(valuesOf(browser, WhatIfTopic.QUORUM, 0));
@@ -57,7 +58,7 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
     void theLinkKeepsTheValuesAndTheBrowserGoesBackAndForward() {
         SimulatedBrowser browser = advisor("case=payroll", FlowStep.OPTIONS);
         String cards = goTo(browser, FlowStep.OPTIONS).path();
-        browser.press("RPO").fill(RecoveryOptions.LINK.label(), "50");
+        browser.press("Data loss (RPO)").fill(RecoveryOptions.LINK.label(), "50");
         String page = "/" + state(browser).currentAddress();
         String answer = headline(browser);
 
@@ -83,8 +84,8 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
     @Test
     void aValidDifferenceIsUsedAndTheCardIsRecalculated() {
         SimulatedBrowser browser = advisor("case=payroll", FlowStep.OPTIONS);
-        String before = browser.texts(".recovery-bars").getFirst();
-        assertThat(browser.press("RTO").text()).doesNotContain(USE);
+        String before = browser.texts(".recovery-figures").getFirst();
+        assertThat(browser.press("Until the VMs have booted (RTO)").text()).doesNotContain(USE);
         assertThat(browser.fill(RecoveryOptions.DECISION.label(), "soon").text())
                 .doesNotContain(USE);
         assertThat(browser.fill(RecoveryOptions.DECISION.label(), "600 s").text())
@@ -99,8 +100,8 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
                 .doesNotContain("other values");
         assertThat(state(browser).inputs().given().have().get(ScenarioField.DECISION))
                 .contains(Duration.ofMinutes(5));
-        assertThat(before).contains("11 min 45 s");
-        assertThat(browser.texts(".recovery-bars").getFirst()).contains("6 min 45 s");
+        assertThat(before).contains("about 12 min");
+        assertThat(browser.texts(".recovery-figures").getFirst()).contains("about 7 min");
         assertThat(notice(goTo(goTo(browser, FlowStep.DECISION), FlowStep.OPTIONS)))
                 .isEmpty();
     }
@@ -119,7 +120,7 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
 
     @Test
     void theScenarioSuppliesTheDisabledRules() {
-        SimulatedBrowser browser = advisor("case=payroll", FlowStep.OPTIONS).press("RPO");
+        SimulatedBrowser browser = advisor("case=payroll", FlowStep.OPTIONS).press("Data loss (RPO)");
         String answer = headline(browser);
         FlowState state = state(browser);
         String rule = WhatIfTopic.RECOVERY
@@ -139,16 +140,14 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
     @Test
     void theThresholdsUnderWhyLeadToThePages() {
         SimulatedBrowser browser = advisor(TWO_NODES, FlowStep.OPTIONS);
-        browser.press(browser.texts(".flow-heading .btn").getFirst())
-                .press("Thresholds")
-                .press("Quorum");
+        browser.press("Why?").expand("Limits").press("Quorum");
         assertThat(values(browser)).isEqualTo(valuesOf(browser, WhatIfTopic.QUORUM, 0));
         assertThat(browser.texts(".why-page")).isEmpty();
     }
 
     @Test
     void aVisitorReturnsToTheSimulatorDialogAfterSigningIn() {
-        SimulatedBrowser visitor = advisor("case=payroll", FlowStep.OPTIONS).press("RPO");
+        SimulatedBrowser visitor = advisor("case=payroll", FlowStep.OPTIONS).press("Data loss (RPO)");
         String address = "/" + state(visitor).currentAddress() + "&simulate=1";
         assertThat(newLearner("Returning").open(address).texts("button")).contains("Open the sandbox");
     }
@@ -164,7 +163,7 @@ needs: { siteDisaster: { rpo: 15m, rto: 4h } }
 have: { hosts: 2, vmCount: 10, secondSite: yes, secondSiteHosts: 1, secondSiteCapacity: yes, azure: no,
   betweenSites: 200Mbit/s, writes: 15MB/s }"""), FlowStep.OPTIONS);
 
-        set(browser.press("RPO"), RecoveryOptions.RPO, "6m").press(USE);
+        set(browser.press("Data loss (RPO)"), RecoveryOptions.RPO, "6m").press(USE);
 
         assertThat(notice(browser)).contains("6 min", "30 s");
     }

@@ -51,7 +51,7 @@ class WorkshopWhatIfTest extends DesignWhatIfFixture {
     @Test
     void aParticipantsOwnChangesLastUntilTheFacilitatorsNext() {
         SimulatedBrowser facilitator = workshop(Founding.PAYROLL.scenario(), FlowStep.OPTIONS);
-        SimulatedBrowser ines = participant(facilitator.press("RPO"), "Ines", FlowStep.OPTIONS);
+        SimulatedBrowser ines = participant(facilitator.press("Data loss (RPO)"), "Ines", FlowStep.OPTIONS);
         awaitSamePage(awaitDesigns(ines.open(ines.path())), facilitator);
 
         assertThat(ines.fill(LINK, "500").text()).doesNotContain(USE);
@@ -74,7 +74,7 @@ class WorkshopWhatIfTest extends DesignWhatIfFixture {
         SimulatedBrowser facilitator = workshop(Founding.PAYROLL.scenario(), FlowStep.OPTIONS);
         SimulatedBrowser ines = participant(facilitator, "Ines", FlowStep.DECISION);
 
-        facilitator.press("RPO");
+        facilitator.press("Data loss (RPO)");
         awaitText(ines, "The facilitator has opened the what-if page RPO and RTO.");
         assertThat(headline(ines)).isEmpty();
         awaitSamePage(ines.press("Show in Options"), facilitator);
@@ -86,7 +86,7 @@ class WorkshopWhatIfTest extends DesignWhatIfFixture {
     @Test
     void theAdvisorsPageContinuesInANewWorkshop() {
         SimulatedBrowser browser = awaitDesigns(newLearner("Consultant").open("/advisor?case=payroll"))
-                .press("RPO");
+                .press("Data loss (RPO)");
         browser.fill(LINK, "50").press("Invite").press("Create workshop");
 
         assertThat(browser.path()).startsWith("/workshops/");

@@ -1,0 +1,139 @@
+package io.faultline.planning.result;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.DesignCondition;
+import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.RecoveryEstimate;
+import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.ScenarioTerms;
+import io.faultline.planning.result.verdict.VerdictState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The conditions on which the verdicts of a design depend, numbered from 1. Setup steps and advice are left out.
+///
+/// @param remarks the other conditions of the design
+public record VerdictConditions(List<Item> items, List<DesignCondition> remarks) {
+
+    /// One condition.
+    ///
+    /// @param verdicts those that rest on it; empty for equipment, on which the design as a whole rests
+    public record Item(DesignCondition condition, List<RequirementVerdict> verdicts) {}
+
+    private static final DesignCondition PURCHASES = work("Make the listed purchases.");
+
+    public static VerdictConditions of(DesignResult design) {
+        List<Item> items = new ArrayList<>();
+        List<DesignCondition> remarks = new ArrayList<>();
+        List<RequirementVerdict> buying =
+                needing(design, change -> DesignCondition.of(change).isEmpty() || change.isPurchase());
+        if (!buying.isEmpty()) {
+            items.add(new Item(PURCHASES, buying));
+        }
+        for (DesignCondition condition : design.conditions()) {
+            dependents(design, condition)
+                    .ifPresentOrElse(
+                            verdicts -> items.add(new Item(condition, verdicts)), () -> remarks.add(condition));
+        }
+        Stream.of(Need.UNPLANNED_HOST_FAILURE, Need.SITE_DISASTER)
+                .flatMap(need -> decision(design, need).stream())
+                .forEach(items::add);
+        return new VerdictConditions(List.copyOf(items), List.copyOf(remarks));
+    }
+
+    /// Returns the verdicts that rest on a condition; nothing if the results hold without it.
+    private static Optional<List<RequirementVerdict>> dependents(DesignResult design, DesignCondition condition) {
+        return switch (condition.kind()) {
+            case CHANGE ->
+                Optional.of(needing(
+                                design,
+                                change -> DesignCondition.of(change)
+                                        .filter(own -> own.detail().equals(condition.detail()))
+                                        .isPresent()))
+                        .filter(verdicts -> !verdicts.isEmpty());
+            case LIMIT ->
+                Optional.of(select(
+                        design,
+                        verdict -> verdict.limits().stream()
+                                .anyMatch(limit -> limit.rule().equals(condition.rule()))));
+            case SETTING ->
+                Optional.of(select(
+                        design, verdict -> verdict.technology().equals(Optional.of(Technology.HYPER_V_REPLICA))));
+            case EQUIPMENT, INTERIM -> Optional.of(List.of());
+            case REMARK, CONVERSION -> Optional.empty();
+        };
+    }
+
+    /// A change that the user asked for is a part of the setup, and no condition.
+    private static List<RequirementVerdict> needing(DesignResult design, Predicate<Change> selected) {
+        return select(
+                design,
+                verdict -> verdict.conditions().stream()
+                        .anyMatch(change -> !change.isRequested(design.scenario()) && selected.test(change)));
+    }
+
+    private static List<RequirementVerdict> select(DesignResult design, Predicate<RequirementVerdict> selected) {
+        return design.requirements().stream()
+                .filter(verdict -> verdict.finalState() != VerdictState.NOT_MET && selected.test(verdict))
+                .toList();
+    }
+
+    /// A design that shortens the decision has that change as its condition.
+    private static Optional<Item> decision(DesignResult design, Need need) {
+        List<RequirementVerdict> manual = select(
+                design,
+                verdict -> verdict.need() == need
+                        && verdict.expected().filter(RecoveryEstimate::isManual).isPresent()
+                        && verdict.conditions().stream()
+                                .noneMatch(change -> change.values().has(ScenarioField.DECISION)));
+        return manual.stream()
+                .findFirst()
+                .flatMap(RequirementVerdict::expected)
+                .map(expected -> new Item(
+                        work("Someone starts the recovery from a " + Phrases.lowerFirst(ScenarioTerms.title(need))
+                                + " within "
+                                + Times.words(expected.length(RecoveryEstimate.Phase.FAILOVER_DECISION))
+                                + ", at any hour."),
+                        manual));
+    }
+
+    private static DesignCondition work(String text) {
+        return new DesignCondition(DesignCondition.Kind.CHANGE, text, text, "", List.of());
+    }
+
+    public List<DesignCondition> conditions() {
+        return items.stream().map(Item::condition).toList();
+    }
+
+    public List<String> texts() {
+        return conditions().stream().map(DesignCondition::text).toList();
+    }
+
+    /// Returns the texts for a place that already lists the purchases.
+    List<String> besidePurchases() {
+        return conditions().stream()
+                .filter(one -> !one.equals(PURCHASES))
+                .map(DesignCondition::text)
+                .toList();
+    }
+
+    /// Returns a verdict with the numbers of its conditions, such as `Met if 1, 3`.
+    public String describe(RequirementVerdict verdict) {
+        return verdict.finalVerdict()
+                + (verdict.finalState() != VerdictState.MET_IF
+                        ? ""
+                        : IntStream.range(0, items.size())
+                                .filter(index -> items.get(index).verdicts().contains(verdict))
+                                .mapToObj(index -> String.valueOf(index + 1))
+                                .collect(Collectors.joining(", ", " ", "")));
+    }
+}
