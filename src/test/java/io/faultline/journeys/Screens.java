@@ -8,6 +8,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -80,7 +81,7 @@ public final class Screens {
             flow.awaitSimulation();
             ScreenCapture.save(page, step.toLowerCase(Locale.ROOT) + ".png");
         }
-        page.navigate(demo.url() + "/advisor");
+        page.navigate(URI.create(page.url()).resolve("/advisor").toString());
         flow.checkbox("Site failure").check();
         flow.link("Watch it in a new tab: Hyper-V Replica").waitFor();
         flow.awaitSimulation();

@@ -94,9 +94,7 @@ public record DesignRisks(DesignResult assessed) {
         } else if (design.replicatesTo(ReplicaTarget.SECONDARY_SITE)
                 && design.technologies().contains(Technology.HYPER_V_REPLICA)
                 && design.layout().second().cluster().isEmpty()) {
-            risks.add(new Risk(
-                    "Standalone hosts at the second site",
-                    "the design plans neither a cluster nor a spare host there."));
+            risks.add(new Risk("Standalone hosts at the second site", "no cluster or spare host is planned."));
         }
         return risks;
     }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 class SignedLengthTest {
 
-    /// Of 700 words, the rest is for the rationale, an objection and a rehearsal.
-    private static final int MOST_WORDS = 640;
+    /// A rationale and an objection replace two of these sentences. With them and a rehearsal, the limit is 700.
+    private static final int MOST_WORDS = 665;
 
     @Test
     void theSignedPartIsShortAndGivesEachTimeOnce(@TempDir Path folder) throws IOException {

@@ -96,7 +96,7 @@ class RunbookRehearsalFlowTest extends AbstractBrowserlessFlow {
         awaitStatus(page.open(sandbox), "No result yet");
         awaitStatus(page.press("Finish"), "Rehearsal: Failed");
 
-        assertThat(record(page, 2)).contains("Rehearsals", "was rehearsed in the simulator on ", ": failed.", FIGURES);
+        assertThat(record(page, 2)).contains("Rehearsals", ": failed in the simulator on ", FIGURES);
         assertThat(page.follow("/workshops/" + workshop.value() + "/record/1").text())
                 .doesNotContain("Rehearsals");
     }

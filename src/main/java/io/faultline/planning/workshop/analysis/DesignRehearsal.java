@@ -86,8 +86,7 @@ public record DesignRehearsal(String procedure, StoredRehearsal.Result result, S
         String verdict = result.verdict().kind().title().toLowerCase(Locale.ROOT);
         return new DecisionNotes.Rehearsal(
                 procedure,
-                ("“" + procedure + "” was rehearsed in the simulator" + date + ": " + verdict + ". " + qualifier)
-                        .strip(),
+                (procedure + ": " + verdict + " in the simulator" + date + ". " + qualifier).strip(),
                 String.join(" ", result.verdict().figures()));
     }
 }
