@@ -96,7 +96,8 @@ public final class BillOfMaterialsText {
     }
 
     private static String sums(BillOfMaterials bill) {
-        if (bill.hasPrices() && !bill.missing().isEmpty()) {
+        if ((bill.hasPrices() || !bill.prices().amounts().isEmpty())
+                && !bill.missing().isEmpty()) {
             return "No total. " + missing(bill);
         }
         BillOfMaterials recurring = bill.recurring();

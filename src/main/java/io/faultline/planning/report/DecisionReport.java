@@ -132,7 +132,7 @@ public final class DecisionReport {
                 screens.recordTitle(selected),
                 subject,
                 "",
-                new SummaryPages(reasons, risks.signed(), bill, findings, notes).write(subject),
+                new SummaryPages(reasons, risks.signed(), bill, findings, notes).write(subject + " · " + design.name()),
                 new DecisionReport(scenario, reasons, false).appendix(evidence, notes),
                 new DecisionReport(scenario, reasons, true).appendix(evidence, notes),
                 findings.map(VmTableBuilder::build),

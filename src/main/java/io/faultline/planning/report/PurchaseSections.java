@@ -118,8 +118,8 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
     private static String signedName(BillLine item) {
         return switch (item.kind()) {
             case HOST, CAPACITY_DRIVE, CACHE_DRIVE, WAN_LINK, SWITCH -> PriceRow.shortName(item);
-            case MEMORY, PROCESSOR, NETWORK_ADAPTER, BACKUP, PROJECT, APPLICATION_INSTANCE ->
-                BillOfMaterialsText.name(item);
+            case APPLICATION_INSTANCE -> item.specification();
+            case MEMORY, PROCESSOR, NETWORK_ADAPTER, BACKUP, PROJECT -> BillOfMaterialsText.name(item);
             case SECOND_SITE,
                     AZURE_ADOPTION,
                     AZURE_PROTECTION,

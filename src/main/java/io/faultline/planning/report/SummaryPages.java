@@ -12,6 +12,7 @@ import io.faultline.planning.result.verdict.Check;
 import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Writes the part of a record that is signed: the decision on its first page, and its terms on the second. It is never
 /// shortened: long objections or bills take more pages.
@@ -40,7 +41,11 @@ record SummaryPages(
 
         new PurchaseSections(bill, out).lines();
         out.section("Open questions");
-        out.bullets(design.questions().stream().map(Check::text).toList());
+        out.bullets(Stream.concat(
+                        design.questions().stream(),
+                        design.coverage().questions().stream().map(question -> question.check()))
+                .map(Check::text)
+                .toList());
         out.section("Conditions");
         out.numbered(conditions.texts());
         out.section("Risks");
@@ -83,7 +88,9 @@ record SummaryPages(
         return switch (design.finalState()) {
             case MET, MET_IF ->
                 "This design meets " + every + design.coverage().qualifier()
-                        + (conditions.items().isEmpty() ? "." : ", under the conditions below.");
+                        + (!conditions.items().isEmpty()
+                                ? ", under the conditions below."
+                                : design.bill().lines().isEmpty() ? "." : ", with the purchases below.");
             case UNKNOWN ->
                 "Whether this design meets " + every + " depends on "
                         + Plural.of(design.questions().size(), "open question") + ".";

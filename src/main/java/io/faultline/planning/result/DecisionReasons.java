@@ -135,13 +135,18 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
                 // A warning such as "More complex" compares with the recommendation.
                 .map(check ->
                         (check.result() == CheckOutcome.WARNING && recommended().isPresent() && !followsRecommendation()
-                                ? "Ranked below the recommendation: " + Phrases.lowerFirst(check.text())
+                                ? check.text().replaceFirst("\\.$", "") + " (unlike the recommendation)."
                                 : check.text()));
     }
 
     private boolean appliesToChosen(Check objection) {
         if (objection.kind() == ReasonKind.SHARED_FAILURE) {
             return !chosen().failed().isEmpty();
+        }
+        if (chosen().requirements().stream()
+                .flatMap(verdict -> verdict.reasons().stream())
+                .anyMatch(own -> own.statement().equals(objection.statement()))) {
+            return true;
         }
         return chosen().choice().stream()
                 .flatMap(choice -> Stream.concat(Stream.of(choice.reason()), choice.trace().stream()))

@@ -1,6 +1,7 @@
 package io.faultline.planning.result;
 
 import io.faultline.advisor.Piece;
+import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Change;
@@ -49,6 +50,11 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
         }
         if (design.bill().lines().isEmpty() && !other.bill().lines().isEmpty()) {
             found.add("needs no purchases");
+        }
+        if (design.design().hosts().size() == other.design().hosts().size()
+                && design.technologies().equals(other.technologies())
+                && memory(design) > memory(other)) {
+            found.add("leaves more memory free");
         }
         int hosts = design.design().hosts().size();
         int otherHosts = other.design().hosts().size();
@@ -121,5 +127,11 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
 
     private static boolean isMet(RequirementSummary result) {
         return result.state() == VerdictState.MET || result.state() == VerdictState.MET_IF;
+    }
+
+    private static long memory(DesignResult result) {
+        return result.design().hosts().stream()
+                .mapToLong(DesignHost::memoryBytes)
+                .sum();
     }
 }

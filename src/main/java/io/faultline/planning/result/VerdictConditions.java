@@ -35,7 +35,7 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> remarks)
         List<Item> items = new ArrayList<>();
         List<DesignCondition> remarks = new ArrayList<>();
         List<RequirementVerdict> buying =
-                needing(design, change -> DesignCondition.of(change).isEmpty() || change.isPurchase());
+                dependingOn(design, change -> DesignCondition.of(change).isEmpty() || change.isPurchase(), true);
         if (!buying.isEmpty()) {
             items.add(new Item(PURCHASES, buying));
         }
@@ -54,11 +54,12 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> remarks)
     private static Optional<List<RequirementVerdict>> dependents(DesignResult design, DesignCondition condition) {
         return switch (condition.kind()) {
             case CHANGE ->
-                Optional.of(needing(
+                Optional.of(dependingOn(
                                 design,
                                 change -> DesignCondition.of(change)
                                         .filter(own -> own.detail().equals(condition.detail()))
-                                        .isPresent()))
+                                        .isPresent(),
+                                false))
                         .filter(verdicts -> !verdicts.isEmpty());
             case LIMIT ->
                 Optional.of(select(
@@ -73,12 +74,45 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> remarks)
         };
     }
 
-    /// A change that the user asked for is a part of the setup, and no condition.
-    private static List<RequirementVerdict> needing(DesignResult design, Predicate<Change> selected) {
+    /// A change that the user asked for is a part of the setup, and makes no verdict conditional.
+    ///
+    /// @param alsoRequested whether such a change counts for a verdict that is conditional anyway
+    private static List<RequirementVerdict> dependingOn(
+            DesignResult design, Predicate<Change> selected, boolean alsoRequested) {
         return select(
                 design,
-                verdict -> verdict.conditions().stream()
-                        .anyMatch(change -> !change.isRequested(design.scenario()) && selected.test(change)));
+                verdict -> changesOf(design, verdict).stream()
+                        .filter(selected)
+                        .anyMatch(change -> !change.isRequested(design.scenario())
+                                || (alsoRequested && verdict.finalState() == VerdictState.MET_IF)));
+    }
+
+    /// A verdict lists the changes for all groups with its requirement. This returns those about its own group, and the
+    /// replication frequency on which its RPO rests.
+    private static List<Change> changesOf(DesignResult design, RequirementVerdict verdict) {
+        Stream<Change> frequency = design.changes().stream()
+                .filter(change -> change.values().has(ScenarioField.REPLICATION_FREQUENCY)
+                        && verdict.finalState() == VerdictState.MET_IF);
+        List<Change> own = Stream.concat(verdict.conditions().stream(), frequency)
+                .filter(change -> concerns(change, verdict))
+                .toList();
+        boolean explained =
+                !verdict.limits().isEmpty() || own.stream().anyMatch(change -> !change.isRequested(design.scenario()));
+        return explained ? own : verdict.conditions();
+    }
+
+    private static boolean concerns(Change change, RequirementVerdict verdict) {
+        Technology technology = verdict.technology().orElse(Technology.BACKUP);
+        if (!change.replicatedWorkloads().isEmpty()) {
+            return change.replicatedWorkloads().contains(verdict.group());
+        }
+        if (change.values().has(ScenarioField.SITE_LINK_INTERVAL)
+                || change.values().has(ScenarioField.SITE_LINK_NOTIFICATION)) {
+            return technology == Technology.APPLICATION_AVAILABILITY;
+        }
+        return !change.values().has(ScenarioField.REPLICATION_FREQUENCY)
+                || technology == Technology.HYPER_V_REPLICA
+                || technology == Technology.AZURE_SITE_RECOVERY;
     }
 
     private static List<RequirementVerdict> select(DesignResult design, Predicate<RequirementVerdict> selected) {

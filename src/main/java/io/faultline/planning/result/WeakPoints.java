@@ -44,7 +44,7 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
         List<String> serious = Stream.of(
                         Obstacle.of(design.requirements()).stream().map(Obstacle::text),
                         designFailures(),
-                        design.coverage().entries().stream()
+                        design.coverage().unprotected().stream()
                                 .map(vms -> vms.check().text()),
                         risks.singlePoints().stream().map(DesignRisks.Risk::text))
                 .flatMap(Function.identity())

@@ -112,7 +112,9 @@ class ChoiceSectionsTest {
                 have: {hosts: 3, sharedStorage: yes, hostMemory: 256GB, vmMemory: 700GB, vcpus: 60, buy: [memory]}
                 """);
 
-        assertThat(ReportMarkdown.write(upgrade)).contains("Minimum purchases").doesNotContain("No purchases");
+        assertThat(ReportMarkdown.write(upgrade))
+                .contains("Minimum purchases")
+                .doesNotContain("No purchases", DecisionReasons.NO_ADVANTAGE);
     }
 
     @Test

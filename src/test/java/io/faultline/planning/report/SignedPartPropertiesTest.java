@@ -107,7 +107,8 @@ class SignedPartPropertiesTest {
         for (BillLine item : bill.items()) {
             assertThat(rows)
                     .anySatisfy(row -> assertThat(String.join("|", row.cells()))
-                            .contains(item.kind().title(), item.site().title()));
+                            .contains(item.site().title())
+                            .containsAnyOf(item.kind().title(), item.specification()));
         }
         Optional<BigDecimal> sum = rows.stream()
                 .map(row -> row.cells().getLast().replace(",", ""))

@@ -45,7 +45,7 @@ class BackupVerdictTest {
                 Optional.empty(),
                 DecisionNotes.NONE));
 
-        assertThat(summary).contains("Test a restore within 119 h", "RPO about 24 h (target 24 h), RTO not measured");
+        assertThat(summary).contains("a restore takes at most 119 h", "RPO about 24 h (target 24 h), RTO not measured");
         assertThat(design.byNeed().getFirst().figure()).isEqualTo("RPO about 24 h, RTO not measured");
         assertThat(json.at("/designs/0/requirements/0/expected/rto").isNull()).isTrue();
         assertThat(json.at("/designs/0/requirements/0/restoreTest/bytesPerSecond")

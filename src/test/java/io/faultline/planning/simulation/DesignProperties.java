@@ -180,7 +180,6 @@ public final class DesignProperties {
     private static Scenario withOrderedVersion(Scenario changed, DesignResult design) {
         boolean ordered = design.design().values().isProposed(ScenarioField.SECOND_SITE)
                 && changed.have().secondSite() == Told.YES
-                && changed.have().has(ScenarioField.WINDOWS)
                 && !changed.have().has(ScenarioField.SECOND_SITE_WINDOWS);
         return ordered
                 ? changed.withHoldings(changed.have()

@@ -35,9 +35,10 @@ public record ScenarioAnswer(List<TechnologyAnswer> technologies, List<Obstacle>
     /// @param screening the ratings of the scenario as it was entered
     public static ScenarioAnswer of(DesignResult design, Advice screening) {
         boolean entered = describesHardware(screening.scenario());
+        boolean fits = !design.meetsNothing();
         List<TechnologyAnswer> technologies = design.requirements().stream()
                 .filter(verdict -> verdict.technology().isPresent() && verdict.finalState() != VerdictState.NOT_MET)
-                .filter(_ -> !design.meetsNothing())
+                .filter(_ -> fits)
                 .sorted(Comparator.comparing(RequirementVerdict::need))
                 .collect(Collectors.groupingBy(
                         verdict -> List.of(verdict.need(), verdict.technology()),

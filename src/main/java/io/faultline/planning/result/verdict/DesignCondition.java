@@ -88,7 +88,7 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
                 values.get(ScenarioField.DECISION)
                         .map(time -> "Start the failover within " + Times.words(time) + ", at any hour")
                         .or(() -> values.get(ScenarioField.RESTORE_TIME)
-                                .map(time -> "Test a restore within " + Phrases.hours(time)));
+                                .map(time -> "Show in a test that a restore takes at most " + Phrases.hours(time)));
             case BACKUP -> values.get(ScenarioField.RESTORE_HOSTS).map(_ -> "Arrange off-site hosts for a restore");
             default -> Optional.empty();
         };

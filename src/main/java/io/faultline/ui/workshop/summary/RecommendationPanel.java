@@ -82,8 +82,12 @@ public final class RecommendationPanel extends Aside {
         // The designs lag behind an edit, and those for no hardware have only assumed hosts.
         boolean checked = summary.hasRequirements()
                 && entered
-                && ScenarioAnswerCard.answerOf(state, summary.designs().getFirst())
-                        .hardwareEntered();
+                && ScenarioAnswer.describesHardware(state.selection()
+                        .orElseThrow()
+                        .analysis()
+                        .assessment()
+                        .screening()
+                        .scenario());
         offer.setVisible(!entered);
         check.setVisible(checked);
         setVisible(!entered || summary.hasRequirements());

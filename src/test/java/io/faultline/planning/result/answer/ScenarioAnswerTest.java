@@ -116,6 +116,26 @@ class ScenarioAnswerTest {
     }
 
     @Test
+    void aVerdictNamesTheConditionsOfItsOwnGroupAndThePurchasesThatWerePermitted() {
+        String groups = summary("""
+                needs: { siteDisaster: { rpo: 15m, rto: 4h } }
+                have: { hosts: 2, hostMemory: 256GB, vmCount: 10, vmMemory: 100GB, writes: 2MB/s, domain: yes, sharedStorage: yes, secondSite: yes,
+                        secondSiteHosts: 2, secondSiteHostMemory: 256GB, betweenSites: 1Gbit/s, azure: no }
+                workloads:
+                  - { name: Directory, kind: domainController, vms: 2, memory: 16GB, needs: { siteDisaster: { rpo: 15m, rto: 5m } } }
+                  - { name: Ledger, vms: 2, memory: 32GB, needs: { siteDisaster: { rpo: 2m } } }
+                """);
+        String permitted = summary("""
+                needs: { unplannedHostFailure: { rto: 2m } }
+                have: { hosts: 3, hostMemory: 128GB, vmCount: 20, vmMemory: 320GB, sharedStorage: yes, buy: [memory] }
+                """);
+
+        assertThat(groups).contains("1. Make the listed purchases.").containsPattern("\\(Directory\\): Met if 1");
+        assertThat(groups).containsPattern("\\(Ledger[^)]*\\): Met if [2-9]");
+        assertThat(permitted).contains("Host failure: Met if 1, 2", "1. Make the listed purchases.");
+    }
+
+    @Test
     void aBudgetOfNothingBuysNoServiceEither() {
         String backup = "needs: { siteDisaster: { rpo: 24h, rto: 3d } }\n"
                 + "have: { hosts: 1, vmCount: 3, vmStorage: 1TB, secondSite: no, azure: no%s }";
