@@ -98,8 +98,8 @@ class ArchitectureChoiceTest {
                                                 .map(one -> one.text().replaceFirst("\\.$", ""))
                                                 .orElse(change.text())
                                                 .toLowerCase(Locale.ROOT))
-                                || change.piece() == Piece.SETTING
-                                        && change.values().has(ScenarioField.NEW_HOSTS)))
+                                || (change.piece() == Piece.SETTING
+                                        && change.values().has(ScenarioField.NEW_HOSTS))))
                 .satisfies(text -> assertThat(PurchaseSummary.orders(design)).allMatch(text::contains));
         assertThat(summary.contains("\nQuorum: "))
                 .isEqualTo(design.design().topology().clustered());

@@ -23,7 +23,7 @@ public record Rival(Technology technology, Option.Fit fit, Line reason) {
             Line.Kind.AT_A_COST,
             Line.Kind.NOT_ITS_JOB);
 
-    private static final Comparator<Line> BY_KIND = Comparator.comparing(line -> CLOSEST_FIRST.indexOf(line.kind()));
+    private static final Comparator<Line> BY_KIND = Comparator.comparingInt(line -> CLOSEST_FIRST.indexOf(line.kind()));
 
     static Optional<Rival> find(Advice advice, Need need, Set<Technology> used) {
         return Stream.concat(advice.options().stream(), advice.further().stream())
