@@ -243,7 +243,7 @@ class MetVerdictCasesTest {
     void backupsOnTheReplicationLinkAreACondition() throws IOException {
         String text = """
                 have: { hosts: 2, vmCount: 10, secondSite: yes, secondSiteHosts: 2, secondSiteCapacity: yes, betweenSites: 100Mbit/s,
-                  peakDuration: 1h, restoreHosts: yes, azure: no, buy: [settings]%s }
+                  peakDuration: 1h, restoreHosts: yes, azure: no, buy: nothing%s }
                 workloads:
                   - { name: Design, vms: 6, writes: 9MB/s, averageWrites: 3MB/s, needs: { siteDisaster: { rpo: 5m, rto: 1h } } }
                   - { name: Files, vms: 4, writes: 14MB/s, averageWrites: 3MB/s, needs: { siteDisaster: { rpo: 24h, rto: 72h } } }

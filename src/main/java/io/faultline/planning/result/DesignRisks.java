@@ -121,7 +121,7 @@ public record DesignRisks(DesignResult assessed) {
         boolean replicated = !new DesignDrawbacks(assessed)
                 .withoutReplica()
                 .equals(assessed.design().groups());
-        return Optional.of("Replication is no backup: it also copies deleted or encrypted data.")
+        return Optional.of("Replication is no backup: it copies deletions and ransomware too.")
                 .filter(_ -> replicated);
     }
 

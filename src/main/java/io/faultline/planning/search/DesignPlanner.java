@@ -88,7 +88,7 @@ final class DesignPlanner {
     boolean permits(Change change) {
 
         return (change.piece().isFree() || mayBuy.test(change.piece()))
-                && !(buysNothing() && change.isNewService(scenario))
+                && !(buysNothing() && change.kind() == ChangeKind.SECOND_INSTANCE)
                 && scenario.target().allows(change.values());
     }
 

@@ -177,7 +177,7 @@ class SiteDesignTest {
     void aRestoreNeedsHosts(String have, VerdictState state) {
         DesignResult design = assess(
                         "siteDisaster: { rpo: 48h, rto: 24h }",
-                        "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, backupLink: 55Mbit/s, buy: [settings], "
+                        "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, backupLink: 55Mbit/s, buy: nothing, "
                                 + have)
                 .recommended();
 
@@ -193,7 +193,7 @@ class SiteDesignTest {
     void restoreHostsMustHoldTheExpectedGrowth(int percent, boolean tooSmall) {
         DesignResult design = assess(
                         "siteDisaster: { rpo: 48h, rto: 24h }",
-                        "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, backupLink: 1Gbit/s, buy: [settings], "
+                        "vmMemory: 300GB, backupInterval: 24h, restoreTime: 8h, azure: no, writes: 5MB/s, backupLink: 1Gbit/s, buy: nothing, "
                                 + "secondSite: yes, betweenSites: 1Mbit/s, secondSiteHosts: 1, secondSiteHostMemory: 512GB, growthPercent: "
                                 + percent)
                 .recommended();
@@ -247,7 +247,7 @@ class SiteDesignTest {
     void eachWorkloadGetsTheTechnologyThatItsTargetsNeed() {
         DesignResult design = assess(
                         "",
-                        "secondSite: yes, azure: no, betweenSites: 50Mbit/s, backupLink: 440Mbit/s, buy: [settings]",
+                        "secondSite: yes, azure: no, betweenSites: 50Mbit/s, backupLink: 440Mbit/s, buy: nothing",
                         "{ name: ERP, writes: 2MB/s, needs: { siteDisaster: { rpo: 15m, rto: 1h } } }",
                         "{ name: Archive, writes: 40MB/s, needs: { siteDisaster: { rpo: 24h, rto: 72h } } }")
                 .recommended();

@@ -97,7 +97,7 @@ class GradedWorkFlowTest extends BrowserlessFlow {
             assertThat(learner.open(path).text()).as(path).contains("Not available right now");
         }
         submit(learner.open(attempt), "Submit exam");
-        assertThat(learner.open("/advisor").texts("h1")).containsExactly("Requirements");
+        assertThat(learner.open("/advisor").texts("h1")).containsExactly("What do you need to handle?");
     }
 
     private AssignmentId assign(Mode mode) {

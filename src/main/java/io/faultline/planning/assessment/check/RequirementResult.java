@@ -56,7 +56,7 @@ public record RequirementResult(
                 .map(failed -> {
                     String purchase = failed.remedies().stream()
                             .limit(1)
-                            .filter(change -> !change.piece().isFree() || change.isService())
+                            .filter(change -> !change.piece().isFree() || change.kind() == ChangeKind.SECOND_INSTANCE)
                             .map(Change::text)
                             .collect(Collectors.joining());
                     return failed.check().against(requirement.technology(), purchase);

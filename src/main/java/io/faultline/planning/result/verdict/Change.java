@@ -109,20 +109,6 @@ public record Change(
         return kind().isPurchase();
     }
 
-    /// Returns whether the change needs no hardware from `buy`, but still costs money, as off-site backups do.
-    public boolean isService() {
-        return kind() == ChangeKind.SECOND_INSTANCE
-                || values.has(ScenarioField.BACKUP_INTERVAL)
-                || values.has(ScenarioField.RESTORE_HOSTS);
-    }
-
-    /// Returns whether the change adds a service. A shorter interval for existing backups does not.
-    public boolean isNewService(Scenario scenario) {
-        return isService()
-                && !(values.has(ScenarioField.BACKUP_INTERVAL)
-                        && scenario.have().has(ScenarioField.BACKUP_INTERVAL));
-    }
-
     /// Returns whether the bill of materials lists the whole change, as a purchase or as work.
     public boolean isOnBill() {
         return isPurchase()

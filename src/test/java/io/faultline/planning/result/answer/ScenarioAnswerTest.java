@@ -136,16 +136,10 @@ class ScenarioAnswerTest {
     }
 
     @Test
-    void aBudgetOfNothingBuysNoServiceEither() {
-        String backup = "needs: { siteDisaster: { rpo: 24h, rto: 3d } }\n"
-                + "have: { hosts: 1, vmCount: 3, vmStorage: 1TB, secondSite: no, azure: no%s }";
-
-        assertThat(assess(backup.formatted("")).recommended().bill().lines()).isNotEmpty();
-        for (String yaml : List.of(NO_BUDGET, backup.formatted(", buy: nothing"))) {
-            assertThat(assess(yaml).allDesigns())
-                    .flatMap(design -> design.bill().lines())
-                    .noneMatch(BillLine::isMain);
-        }
+    void aBudgetOfNothingBuysNoSecondInstance() {
+        assertThat(assess(NO_BUDGET).allDesigns())
+                .flatMap(design -> design.bill().lines())
+                .noneMatch(BillLine::isMain);
     }
 
     private static List<String> gaps(String yaml) {
