@@ -56,6 +56,7 @@ public record ScenarioAnswer(List<TechnologyAnswer> technologies, List<Obstacle>
     public static boolean describesHardware(Scenario scenario) {
         return !scenario.actual().vms().isEmpty()
                 || scenario.target().strategy().isPresent()
+                || scenario.target().architecture().isPresent()
                 || scenario.workloads().stream()
                         .anyMatch(group -> group.vms().isKnown()
                                 || group.memory().isKnown()

@@ -88,6 +88,14 @@ class ScenarioAnswerTest {
     }
 
     @Test
+    void aNamedArchitectureIsNeitherTakenForAdviceNorDropped() {
+        String named = "needs: { %s: yes }\ntarget: { architecture: stretchCluster }";
+
+        assertThat(summary(named.formatted("siteDisaster"))).contains("Named architecture: Stretch cluster");
+        assertThat(summary(named.formatted("unplannedHostFailure"))).containsIgnoringWhitespaces("was not judged");
+    }
+
+    @Test
     void whenNothingFitsEachObstacleIsNamedOnceWithItsRemedy() {
         String policy = "policy: { headroomPercent: 20 }";
         List<String> obstacles = answer(NO_BUDGET + policy).obstacles().stream()
