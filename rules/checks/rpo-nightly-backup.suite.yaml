@@ -4,14 +4,14 @@ reports:
     facts:
       - BackupTransfer: { intervalSeconds: 24h, uncountedSeconds: 1h }
       - DataLossEstimate: { technology: BACKUP, hasTarget: yes, expectedSeconds: 24h, targetSeconds: 24h }
-    state: warning
+    state: passed
     says: 'at an assumed'
   - case: the link speed is specified
     facts:
       - BackupTransfer: { intervalSeconds: 24h, uncountedSeconds: 1h, linkBitsPerSecond: 100Mbit/s }
       - DataLossEstimate: { technology: BACKUP, hasTarget: yes, expectedSeconds: 24h, targetSeconds: 24h }
-    state: warning
-    says: 'a strict 24 h that includes the transfer (up to 1 h at 100 Mbit/s), back up every 12 h.'
+    state: passed
+    says: 'loses up to 1 h more (at 100 Mbit/s)'
   - case: the transfer ends within the RPO
     facts:
       - BackupTransfer: { intervalSeconds: 24h, uncountedSeconds: 1h }

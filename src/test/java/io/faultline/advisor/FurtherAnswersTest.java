@@ -98,7 +98,7 @@ class FurtherAnswersTest {
                 .anyMatch(text -> text.startsWith("Bank: "));
         assertThat(advice.option(HYPER_V_REPLICA).prerequisites())
                 .extracting(one -> one.line().text())
-                .contains("A WAN link between the sites for the peak write rate plus 30% headroom: 33 Mbit/s");
+                .contains("A WAN link for the peak write rate plus 30% headroom: 33 Mbit/s");
     }
 
     @Test

@@ -37,7 +37,7 @@ class ExampleRecordTest {
                         "Recommended; no verdict depends on it.",
                         "| VM groups | 2, without a workload type |",
                         "does not suit the host RTO of 2 min",
-                        "the quantity is the total to add | Primary site | 192 GB |");
+                        "Additional memory: Upgrade each host to 192 GB of memory | Primary site | 192 GB |");
     }
 
     @Test

@@ -130,7 +130,7 @@ class MetVerdictCasesTest {
                   processors: [Ice Lake], oneCluster: yes, sharedStorage: yes, witness: yes, vmCount: 16, vcpus: 32, vmMemory: 330GB }
                 policy: { spareHosts: 2 }
                 """))
-                .contains("1 host (", "512 GB of memory", "640 GB of memory", "8 two-core packs")
+                .contains("1 host (", "512 GB of memory", "640 GB more memory", "8 two-core packs")
                 .doesNotContain("192 GB", "Also buy");
     }
 
@@ -191,7 +191,7 @@ class MetVerdictCasesTest {
                 needs: { unplannedHostFailure: { rto: 10m } }
                 have: { domain: yes, sharedStorage: yes, witness: yes }
                 """, esxi(7, 96, 8, 72, 8)))
-                .contains("Use and license only 5 of the 7", "480 GB of memory (upgrade each host to 192 GB")
+                .contains("Use and license only 5 of the 7", "480 GB more memory (upgrade each host to 192 GB")
                 .doesNotContain("Add -");
     }
 

@@ -139,7 +139,8 @@ public final class AdviceSummary {
 
     /// Writes what the results require and rest on.
     private void terms() {
-        list("Buy", Stream.concat(PurchaseSummary.orders(design).stream(), upgradeReasons()));
+        list("Buy", PurchaseSummary.orders(design).stream());
+        upgradeReasons().distinct().forEach(this::paragraph);
         list("Questions", design.questions().stream().map(Check::text));
         List<String> numbered = conditions.texts();
         if (!numbered.isEmpty()) {
@@ -148,6 +149,7 @@ public final class AdviceSummary {
         for (int index = 0; index < numbered.size(); index++) {
             lines.addAll(ReportText.wrap("  " + (index + 1) + ". ", "    ", numbered.get(index), ReportText.WIDTH));
         }
+        list("Prerequisites", conditions.prerequisiteTexts().stream());
         list("Setup and remarks", conditions.remarks().stream().map(DesignCondition::text));
         var risks = new DesignRisks(design);
         String single =
@@ -172,7 +174,8 @@ public final class AdviceSummary {
             paragraph(basis);
         }
         if (prices.hasPrices() && design.isBuilt()) {
-            paragraph("Total: " + PriceTotal.describe(design, prices.prices()));
+            paragraph(PriceTotal.of(design, prices.prices()).map(_ -> "Total: ").orElse("")
+                    + PriceTotal.describe(design, prices.prices()));
         }
     }
 

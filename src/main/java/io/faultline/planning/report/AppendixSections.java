@@ -69,8 +69,9 @@ record AppendixSections(SectionWriter out) {
         List<DesignCondition> remarks = VerdictConditions.of(design).remarks();
         out.section("Conditions in full");
         out.bullets(design.conditions().stream()
-                .filter(condition ->
-                        !remarks.contains(condition) && !condition.detail().equals(condition.text()))
+                .filter(condition -> condition.kind() != DesignCondition.Kind.LIMIT
+                        && !remarks.contains(condition)
+                        && !condition.detail().equals(condition.text()))
                 .map(DesignCondition::detail)
                 .toList());
         out.section("Setup and remarks");

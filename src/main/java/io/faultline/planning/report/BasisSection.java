@@ -29,7 +29,7 @@ record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings)
                         .map(assumed -> assumed + " ")
                         .orElse("")
                 + (unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". ")
-                + "Nothing was tested on real hosts. The appendix has further risks.");
+                + "Nothing was tested on real hosts.");
     }
 
     /// Names the rules by their titles. The full appendix has their IDs.

@@ -56,7 +56,7 @@ public record BillOfMaterials(
                 .toList();
         String reservation = (design.questions().isEmpty() ? "" : "The open questions may add purchases.")
                 + (design.finalState() == VerdictState.NOT_MET
-                        ? " Requirements that are not met are not covered."
+                        ? " The cost of meeting the missed requirements is not included."
                         : "");
         List<String> notes =
                 design.bill().notes().stream().map(PurchaseNote::text).toList();

@@ -95,7 +95,7 @@ public final class BillOfMaterialsText {
         return titles.isEmpty() ? "" : label + ": " + titles + ". ";
     }
 
-    private static String sums(BillOfMaterials bill) {
+    static String sums(BillOfMaterials bill) {
         if ((bill.hasPrices() || !bill.prices().amounts().isEmpty())
                 && !bill.missing().isEmpty()) {
             return "No total. " + missing(bill);

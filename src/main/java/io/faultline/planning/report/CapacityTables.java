@@ -6,15 +6,14 @@ import io.faultline.planning.result.hardware.DesignSizing;
 import io.faultline.planning.result.hardware.StorageChain;
 import java.util.List;
 
-/// Writes the memory sum, the storage chains and the capacity of the stated drives.
+/// Writes the storage chains and the capacity of the stated drives.
 final class CapacityTables {
 
     private CapacityTables() {}
 
     static void write(SectionWriter out, DesignResult design) {
         DesignSizing figures = design.figures();
-        out.subsection("Memory");
-        figures.memoryText().ifPresent(out::prose);
+
         for (StorageChain chain : figures.storage()) {
             out.subsection(chain.title());
             out.table(

@@ -3,7 +3,6 @@ package io.faultline.planning.report;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.design.Origin;
 import io.faultline.planning.report.ReportBlock.TableRow;
-import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.simulation.DesignValueRow;
 import java.util.ArrayList;
@@ -42,7 +41,7 @@ final class ConfigurationTable {
         List<Map<String, String>> configurations = new ArrayList<>();
         for (DesignResult design : designs) {
             design.configuration().ifPresent(configuration -> {
-                columns.add(ArchitectureText.label(design) + (design.isSameDesign(selected) ? " (selected)" : ""));
+                columns.add(design.label() + (design.isSameDesign(selected) ? " (selected)" : ""));
                 configurations.add(configuration.rows());
             });
         }

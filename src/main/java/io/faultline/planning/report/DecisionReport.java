@@ -19,9 +19,10 @@ import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignFindings;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.TechnologyReasons;
 import io.faultline.planning.result.WeakPoints;
 import io.faultline.planning.result.answer.RoughEstimates;
+import io.faultline.planning.result.answer.ScenarioAnswer;
+import io.faultline.planning.result.answer.TechnologyAnswer;
 import io.faultline.planning.result.bill.PurchaseNote;
 import io.faultline.planning.result.verdict.DesignFinding;
 import io.faultline.planning.result.verdict.RequirementVerdict;
@@ -132,7 +133,7 @@ public final class DecisionReport {
                 screens.recordTitle(selected),
                 subject,
                 "",
-                new SummaryPages(reasons, risks.signed(), bill, findings, notes).write(subject + " · " + design.name()),
+                new SummaryPages(reasons, risks, bill, findings, notes).write(subject + " · " + design.name()),
                 new DecisionReport(scenario, reasons, false).appendix(evidence, notes),
                 new DecisionReport(scenario, reasons, true).appendix(evidence, notes),
                 findings.map(VmTableBuilder::build),
@@ -163,7 +164,7 @@ public final class DecisionReport {
         sizing(evidence.designs());
         assumptions();
         weakestPoints(evidence);
-        new OptionSections(out, advice, this::cite).write(reasons);
+        new OptionSections(out, this::cite).write(reasons);
         if (out.isFull()) {
             new RuleTrace(design, out, this::cite).write();
             references();
@@ -171,24 +172,15 @@ public final class DecisionReport {
         return appendix.finish();
     }
 
-    /// The rules' reason for any design but the first says why it is not recommended.
     private void reasons() {
-        Optional<String> ranking =
-                design.choice().filter(_ -> design.isBuilt()).map(choice -> out.cite(choice.reason()));
-        boolean first = reasons.selected() == 0;
         out.subsection("Reasons");
-        ranking.filter(_ -> first).ifPresent(reason -> out.prose(design.label() + ": " + reason));
-        out.prose(first ? "" : reasons.inFavor());
-        List<String> quoted = TechnologyReasons.quoted(design, out::cite);
-        // These describe a technology in general, so the printed record leaves them out.
-        Stream<String> further = out.isFull()
-                ? advice.design().because().stream().map(this::cite).filter(line -> !quoted.contains(line))
-                : Stream.empty();
-        out.bullets(Stream.concat(TechnologyReasons.of(design, out::cite).stream(), further)
+
+        List<TechnologyAnswer> uses = ScenarioAnswer.of(design, advice).technologies();
+        out.bullets(uses.stream()
+                .map(use ->
+                        use.line() + use.reason().map(line -> " " + cite(line)).orElse(""))
                 .toList());
         lines("Trade-offs", advice.design().despite());
-        ranking.filter(_ -> !first && !reasons.followsRecommendation())
-                .ifPresent(reason -> out.prose("Why the advisor did not rank it first: " + reason));
     }
 
     static List<String> topics(DesignResult design, String qualifier) {
@@ -226,18 +218,18 @@ public final class DecisionReport {
                         : "Not simulated: " + finished.problem())
                 .orElse("The verdicts are calculated; this record has no simulated runs for them."));
         RequirementRows.write(design, proof.isPresent(), _ -> false, this::recoveryPhases, out);
+        if (design.technologies().contains(Technology.HYPER_V_REPLICA)) {
+            out.prose(
+                    "Expected RPO of Hyper-V Replica: "
+                            + (design.replaysMeasuredWrites()
+                                    ? "the oldest replica when the measured writes are replayed. The simulation writes at their average."
+                                    : "the calculated worst case of one replication cycle plus its transfer time, which is assumed unless the link and the write rate are specified. A simulated loss depends on the moment of the failure."));
+        }
     }
 
     private List<String> recoveryPhases(RequirementVerdict verdict) {
         String phases = VerdictText.phases(verdict);
-        String method = design.replaysMeasuredWrites()
-                ? "the oldest replica when the measured writes are replayed. The simulation writes at their average."
-                : "the calculated worst case of one replication cycle plus its transfer time, which is assumed unless the link and the write rate are specified. A simulated loss depends on the moment of the failure.";
-        String dataLoss =
-                verdict.technology().filter(Technology.HYPER_V_REPLICA::equals).isPresent()
-                        ? " Expected RPO: " + method
-                        : "";
-        return phases.isEmpty() ? List.of() : List.of("Expected RTO: " + phases + "." + dataLoss);
+        return phases.isEmpty() ? List.of() : List.of("Expected RTO: " + phases + ".");
     }
 
     private void sizing(List<DesignResult> designs) {
@@ -338,10 +330,7 @@ public final class DecisionReport {
         out.section("Weakest points");
         out.subsection("Further risks");
         out.bullets(evidence.furtherRisks());
-        out.subsection("Current state");
-        out.bullets(evidence.findings().stream()
-                .flatMap(found -> WeakPoints.failures(found.currentFailures()))
-                .toList());
+
         out.subsection("Limits of this design");
         out.table(
                 List.of("Value", "Limit", "Otherwise not met"),

@@ -20,7 +20,7 @@ final class InventoryText {
                 + findings.inventory()
                         .map(Inventory::collected)
                         .map(day -> "collected on " + DecisionReport.day(day))
-                        .orElse("date of collection unknown")
+                        .orElse("undated")
                 + ".";
     }
 
@@ -47,7 +47,7 @@ final class InventoryText {
                 ? ""
                 : counts.entrySet().stream()
                         .map(entry -> entry.getKey() + " (" + Units.count(entry.getValue()) + ")")
-                        .collect(Collectors.joining(", ", " Not in this count: ", "."));
+                        .collect(Collectors.joining(", ", " Not counted: ", "."));
     }
 
     static String secondSite(Environment environment) {

@@ -7,11 +7,15 @@ import static io.faultline.planning.result.bill.PurchaseKind.WITNESS;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.report.price.PriceRow;
 import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.bill.PurchaseNote;
+import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,7 +26,8 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
 
     void total() {
         if (bill.total().isEmpty()) {
-            out.add(new ReportBlock.Notice(BillOfMaterialsText.total(bill)));
+            out.add(new ReportBlock.Notice(BillOfMaterialsText.sums(bill)));
+            out.prose(bill.reservation());
             return;
         }
         if (bill.recurring().items().isEmpty()) {
@@ -53,7 +58,7 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
         boolean includedElsewhere = bill.part(other -> other.kind() == item.kind() && other.site() != item.site())
                 .sum()
                 .isPresent();
-        return item.title() + (includedElsewhere ? site : "") + BillOfMaterialsText.reason(item);
+        return item.name() + (includedElsewhere ? site : "") + BillOfMaterialsText.reason(item);
     }
 
     void lines() {
@@ -65,12 +70,27 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
     }
 
     private void table(BillOfMaterials part) {
+        List<BillLine> items = withStorageBySite(part.items());
         Optional<TableRow> total = part.total()
+                .filter(_ -> items.size() > 1)
                 .map(sum -> TableRow.of(BillOfMaterialsText.label(part, "Total"), "", "", "", money(bill, sum)));
         out.table(
                 BillOfMaterialsText.columns(bill),
-                Stream.concat(part.items().stream().map(this::row), total.stream())
-                        .toList());
+                Stream.concat(items.stream().map(this::row), total.stream()).toList());
+    }
+
+    /// Adds up the storage that a site orders at one price. The appendix says how it is divided among the hosts.
+    private static List<BillLine> withStorageBySite(List<BillLine> items) {
+        Map<Object, BillLine> merged = new LinkedHashMap<>();
+        items.forEach(item ->
+                merged.merge(rowKey(item), item, (sum, more) -> sum.withQuantity(sum.quantity() + more.quantity())));
+        return List.copyOf(merged.values());
+    }
+
+    private static Object rowKey(BillLine item) {
+        return item.kind() == PurchaseKind.STORAGE && item.isQuantified()
+                ? List.of(item.site(), item.pricedAs())
+                : item;
     }
 
     /// Leaves out the notes that only concern entering prices. A sentence is written once for each kind of item.
@@ -78,7 +98,7 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
         out.section("Specifications");
         out.bullets(bill.items().stream()
                 .filter(item -> !signedName(item).contains(item.specification()) && item.kind() != WITNESS)
-                .map(item -> item.site().title() + ", " + BillOfMaterialsText.name(item) + ".")
+                .map(item -> item.location() + ", " + BillOfMaterialsText.name(item) + ".")
                 .toList());
         out.section("Notes on the purchases");
         out.prose(BillOfMaterialsText.fallbackPrices(bill).strip());
@@ -104,9 +124,12 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
     /// Marks the amount of an item that is still to be confirmed, so that the column adds up to the total.
     private TableRow row(BillLine item) {
         List<String> cells = new ArrayList<>(BillOfMaterialsText.cells(bill, item, signedName(item)));
-        if (item.kind().isStorage() && item.isQuantified()) {
-            int quantity = BillOfMaterialsText.columns(bill).indexOf("Quantity");
-            cells.set(quantity, cells.get(quantity) + " (decimal)");
+        cells.set(BillOfMaterialsText.columns(bill).indexOf("Site"), item.location());
+        if (item.isQuantified()) {
+            cells.set(
+                    BillOfMaterialsText.columns(bill).indexOf("Quantity"),
+                    item.kind().measure(item.quantity()).orElse(Units.count(item.quantity()))
+                            + (item.kind().isStorage() ? " (decimal)" : ""));
         }
         if (item.disputed() && bill.amount(item).isPresent()) {
             cells.add("Not in the total: " + cells.removeLast());
@@ -114,23 +137,23 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
         return TableRow.of(cells);
     }
 
-    /// Gives the specification only where it says what the item is. The appendix has the others.
-    private static String signedName(BillLine item) {
+    /// Gives the specification only where it says what the item is, or tells two apart. The appendix has the others.
+    private String signedName(BillLine item) {
+        boolean ambiguous = bill.items().stream()
+                .anyMatch(other -> !rowKey(other).equals(rowKey(item))
+                        && other.site() == item.site()
+                        && shortName(other).equals(shortName(item)));
+        return ambiguous ? BillOfMaterialsText.name(item) : shortName(item);
+    }
+
+    private static String shortName(BillLine item) {
         return switch (item.kind()) {
             case HOST, CAPACITY_DRIVE, CACHE_DRIVE, WAN_LINK, SWITCH -> PriceRow.shortName(item);
-            case APPLICATION_INSTANCE -> item.specification();
-            case MEMORY, PROCESSOR, NETWORK_ADAPTER, BACKUP, PROJECT -> BillOfMaterialsText.name(item);
-            case SECOND_SITE,
-                    AZURE_ADOPTION,
-                    AZURE_PROTECTION,
-                    AZURE_RESOURCES,
-                    BOOT_DRIVE,
-                    SHARED_STORAGE,
-                    STORAGE,
-                    CONVERSION_STORAGE,
-                    DATACENTER_LICENSE,
-                    STANDARD_LICENSE,
-                    WITNESS -> item.title();
+            case APPLICATION_INSTANCE -> item.isMain() ? item.specification() : item.name();
+            case MEMORY -> "Additional memory: " + item.specification();
+            case BACKUP -> item.specification();
+            case PROCESSOR, NETWORK_ADAPTER, PROJECT -> BillOfMaterialsText.name(item);
+            default -> item.name();
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.planning.report;
 
+import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.environment.migration.VmReadiness;
@@ -7,20 +8,22 @@ import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.VerdictConditions;
+import io.faultline.planning.result.WeakPoints;
 import io.faultline.planning.result.diagram.DesignDiagram;
+import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.units.Plural;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes the part of a record that is signed: the decision on its first page, and its terms on the second. It is never
 /// shortened: long objections or bills take more pages.
-///
-/// @param risks those that are signed
 record SummaryPages(
         DecisionReasons reasons,
-        List<String> risks,
+        WeakPoints.Ranking risks,
         BillOfMaterials bill,
         Optional<EnvironmentFindings> findings,
         DecisionNotes notes) {
@@ -48,8 +51,11 @@ record SummaryPages(
                 .toList());
         out.section("Conditions");
         out.numbered(conditions.texts());
+        out.section("Prerequisites");
+        out.bullets(conditions.prerequisiteTexts());
         out.section("Risks");
-        out.bullets(risks);
+        out.bullets(risks.signed());
+        out.prose(risks.further().isEmpty() ? "" : "The appendix has further risks.");
         new BasisSection(design, findings).write(out);
         out.section("Approval");
         out.prose(subject);
@@ -61,7 +67,7 @@ record SummaryPages(
         boolean built = design.isBuilt();
         out.section("Decision");
         out.prose(((built ? outcome(design, conditions) : design.recommendation())
-                        + findings.map(SummaryPages::scope).orElse("") + " "
+                        + findings.map(SummaryPages::scope).orElse("") + conversion(design) + " "
                         + (built ? new DesignAssumptions(design).growthSentence() : ""))
                 .strip());
         if (built || !bill.items().isEmpty()) {
@@ -90,7 +96,9 @@ record SummaryPages(
                 "This design meets " + every + design.coverage().qualifier()
                         + (!conditions.items().isEmpty()
                                 ? ", under the conditions below."
-                                : design.bill().lines().isEmpty() ? "." : ", with the purchases below.");
+                                : !conditions.prerequisites().isEmpty()
+                                        ? ", with the prerequisites below."
+                                        : design.bill().lines().isEmpty() ? "." : ", with the purchases below.");
             case UNKNOWN ->
                 "Whether this design meets " + every + " depends on "
                         + Plural.of(design.questions().size(), "open question") + ".";
@@ -98,6 +106,18 @@ record SummaryPages(
                 "This design does not meet "
                         + (all == 1 ? every : design.failed().size() + " of " + all + " requirements") + ".";
         };
+    }
+
+    /// The diagram may have fewer hosts than the scope.
+    private static String conversion(DesignResult design) {
+        String reused = design.changes().stream()
+                .filter(change -> change.kind() == ChangeKind.HOST_MODEL
+                        && change.values().has(ScenarioField.HOSTS))
+                .map(change -> " " + change.text() + ".")
+                .collect(Collectors.joining());
+        return design.conditions().stream().anyMatch(one -> one.kind() == DesignCondition.Kind.CONVERSION)
+                ? " The VMs move from VMware." + reused
+                : "";
     }
 
     private static String scope(EnvironmentFindings found) {

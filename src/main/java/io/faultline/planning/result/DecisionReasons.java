@@ -3,15 +3,18 @@ package io.faultline.planning.result;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.result.ArchitectureChoice.OtherArchitecture;
+import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.Obstacle;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.ReasonKind;
-import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -95,6 +98,7 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
     public Optional<String> against(DesignResult other) {
         List<RequirementSummary> shortfalls = new DesignAdvantages(chosen(), other).shortfallsOfOther();
         return unmet(shortfalls)
+                .or(() -> missingSite(other.changes()))
                 .or(() -> other.choice()
                         .filter(_ -> !other.isSameDesign(summary.designs().getFirst()))
                         .flatMap(choice -> objection(choice.reason(), choice.trace())))
@@ -105,12 +109,25 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
 
     /// Returns the same for an architecture that has no design in the assessment.
     public Optional<String> against(OtherArchitecture other) {
-        return objection(other.reason(), other.trace())
-                .or(() -> other.best().flatMap(best -> DesignAdvantages.furtherPurchases(best.changes(), chosen())));
+        List<Change> changes =
+                other.best().map(ArchitectureChoice.BestDesign::changes).orElse(List.of());
+        return missingSite(changes)
+                .or(() -> objection(other.reason(), other.trace()))
+                .or(() -> DesignAdvantages.furtherPurchases(changes, chosen()))
+                .or(() -> Optional.of("It would not meet more requirements.")
+                        .filter(_ -> other.best().isEmpty() && followsRecommendation()));
+    }
+
+    /// A site that does not exist outweighs any difference in complexity.
+    private Optional<String> missingSite(List<Change> changes) {
+        Predicate<Change> addsSite = change -> change.kind() == ChangeKind.SITE;
+        return Optional.of("It needs a second site.")
+                .filter(_ -> changes.stream().anyMatch(addsSite)
+                        && chosen().changes().stream().noneMatch(addsSite));
     }
 
     /// Names the requirements that are not met, with the cause of the first.
-    private static Optional<String> unmet(List<RequirementSummary> shortfalls) {
+    private Optional<String> unmet(List<RequirementSummary> shortfalls) {
         List<RequirementSummary> failed = shortfalls.stream()
                 .filter(result -> result.state() == VerdictState.NOT_MET)
                 .toList();
@@ -120,11 +137,12 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
         return failed.stream()
                 .findFirst()
                 .map(first -> "It misses the " + Phrases.list(needs)
-                        + (needs.size() == 1 ? " requirement. " : " requirements. ")
-                        + first.verdicts().getFirst().reasons().stream()
+                        + (needs.size() == 1 ? " requirement." : " requirements.")
+                        + first.verdicts().getFirst().finalReasons().stream()
+                                .filter(cause -> !stopsChosen(cause))
                                 .findFirst()
-                                .orElse(RequirementVerdict.MISSED_IN_SWEEP)
-                                .statement());
+                                .map(cause -> " " + cause.statement())
+                                .orElse(""));
     }
 
     /// Returns the weightiest objection that does not apply to the chosen design too.
@@ -143,15 +161,19 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
         if (objection.kind() == ReasonKind.SHARED_FAILURE) {
             return !chosen().failed().isEmpty();
         }
-        if (chosen().requirements().stream()
-                .flatMap(verdict -> verdict.reasons().stream())
-                .anyMatch(own -> own.statement().equals(objection.statement()))) {
-            return true;
-        }
-        return chosen().choice().stream()
-                .flatMap(choice -> Stream.concat(Stream.of(choice.reason()), choice.trace().stream()))
-                .filter(own -> own.result() == objection.result())
-                .anyMatch(own -> own.rule().equals(objection.rule()) && own.kind() == objection.kind());
+        return stopsChosen(objection)
+                || chosen().choice().stream()
+                        .flatMap(choice -> Stream.concat(Stream.of(choice.reason()), choice.trace().stream()))
+                        .filter(own -> own.result() == objection.result())
+                        .anyMatch(own -> own.rule().equals(objection.rule()) && own.kind() == objection.kind());
+    }
+
+    private boolean stopsChosen(Check cause) {
+        return Obstacle.of(chosen().requirements()).stream()
+                        .anyMatch(own -> own.check().statement().equals(cause.statement()))
+                || chosen().requirements().stream()
+                        .flatMap(verdict -> verdict.reasons().stream())
+                        .anyMatch(own -> own.statement().equals(cause.statement()));
     }
 
     private Optional<String> advantages(DesignResult other) {

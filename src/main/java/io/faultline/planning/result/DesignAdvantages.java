@@ -68,15 +68,21 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
         return found;
     }
 
-    /// Names what only the other design has on its bill; empty if there is nothing.
+    /// Names what the bill of the other design has more of; empty if there is nothing.
     Optional<String> furtherPurchasesOfOther() {
-        List<PurchaseKind> own =
-                design.bill().lines().stream().map(BillLine::kind).toList();
         return alsoNeeds(other.bill().lines().stream()
                 .map(BillLine::kind)
-                .filter(kind -> !own.contains(kind))
+                .filter(kind -> quantity(other, kind) > quantity(design, kind))
                 .map(kind -> kind == PurchaseKind.HOST ? "hosts" : kind.noun())
                 .filter(noun -> !noun.isEmpty()));
+    }
+
+    /// Counts the items that a summary gives one name, such as the licenses of both editions.
+    private static long quantity(DesignResult result, PurchaseKind kind) {
+        return result.bill().lines().stream()
+                .filter(line -> line.kind().noun().equals(kind.noun()))
+                .mapToLong(line -> Math.max(1, line.quantity()))
+                .sum();
     }
 
     /// Names what only some changes of an architecture without a bill would buy; empty if there is nothing.

@@ -68,7 +68,7 @@ public record DesignAssumptions(DesignResult design) {
                 .toList();
     }
 
-    /// Returns the assumed headroom, replication frequency and recovery times; empty if there are none.
+    /// Returns the assumed headroom, replication frequency, resiliency and recovery times; empty if there are none.
     public Optional<String> sentence() {
         String assumed = Stream.of(
                         design.assumedHeadroom().map(percent -> percent + "% headroom on new hardware").stream(),
@@ -78,6 +78,14 @@ public record DesignAssumptions(DesignResult design) {
                                 .assumed()
                                 .get(ScenarioField.REPLICATION_FREQUENCY)
                                 .map(time -> "replication every " + Times.words(time))
+                                .stream(),
+                        design
+                                .design()
+                                .values()
+                                .assumed()
+                                .get(ScenarioField.RESILIENCY)
+                                .filter(_ -> design.hasPool())
+                                .map(type -> type + " volumes")
                                 .stream(),
                         recoveryTimes().stream())
                 .flatMap(Function.identity())

@@ -1,8 +1,10 @@
 package io.faultline.planning.result;
 
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import java.util.Comparator;
@@ -28,8 +30,18 @@ record DesignChecks(DesignResult assessed) {
                                 untyped),
                         outcome)
                 .stream()
+                .filter(check -> outcome != CheckOutcome.NOT_CHECKED || !isSettledByBill(check))
                 .sorted(Comparator.comparing(Check::topic))
                 .toList();
+    }
+
+    /// The present storage of the second site does not matter once the bill orders all of it.
+    private boolean isSettledByBill(Check skipped) {
+        return skipped.fields().contains(ScenarioField.SECOND_SITE_STORAGE)
+                && assessed.bill().lines().stream()
+                        .anyMatch(line -> line.kind() == PurchaseKind.SHARED_STORAGE
+                                && !line.primarySite()
+                                && line.isQuantified());
     }
 
     List<Check> sizing() {

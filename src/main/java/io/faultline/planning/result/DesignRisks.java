@@ -5,6 +5,7 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.InitialReplication;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.ReplicaTarget;
@@ -14,6 +15,7 @@ import io.faultline.planning.result.UncoveredFailures.Exposure;
 import io.faultline.planning.result.failure.FailureImpact.Location;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure.Kind;
+import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import java.time.Duration;
@@ -114,6 +116,13 @@ public record DesignRisks(DesignResult assessed) {
                 .map(copy -> "Initial replication takes " + (copy.complete() ? "up to " : "at least ")
                         + Times.roundedUp(copy.copySeconds()) + " on the " + copy.name()
                         + "; VMs are unprotected until then.");
+    }
+
+    /// Returns the warnings of the rules, without the one on unprotected groups if a single point names those.
+    Stream<Check> warnings() {
+        return assessed.checks(CheckOutcome.WARNING).stream()
+                .filter(check ->
+                        !check.rule().equals("DCV-004") || lostWithSite().isEmpty());
     }
 
     /// Replication copies deletions and damage too.

@@ -50,11 +50,7 @@ public record RequirementSummary(
         String problem = switch (state) {
             case MET, MET_IF -> "";
             case UNKNOWN -> verdict.questions().getFirst().text();
-            case NOT_MET ->
-                verdict.reasons().stream()
-                        .findFirst()
-                        .orElse(RequirementVerdict.MISSED_IN_SWEEP)
-                        .text();
+            case NOT_MET -> verdict.finalReasons().getFirst().text();
         };
         return new RequirementSummary(
                 verdict.need(),

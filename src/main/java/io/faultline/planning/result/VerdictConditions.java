@@ -8,10 +8,14 @@ import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RecoveryEstimate;
+import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.units.Plural;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,15 +23,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The conditions on which the verdicts of a design depend, numbered from 1. Setup steps and advice are left out.
+/// Sorts the conditions of a design by what depends on them.
 ///
-/// @param remarks the other conditions of the design
-public record VerdictConditions(List<Item> items, List<DesignCondition> remarks) {
+/// @param items those that a verdict of Met if cites, numbered from 1
+/// @param prerequisites those on which the design rests without a verdict that cites them
+/// @param remarks setup steps and advice
+public record VerdictConditions(List<Item> items, List<DesignCondition> prerequisites, List<DesignCondition> remarks) {
 
     /// One condition.
     ///
-    /// @param verdicts those that rest on it; empty for equipment, on which the design as a whole rests
-    public record Item(DesignCondition condition, List<RequirementVerdict> verdicts) {}
+    /// @param verdicts those that rest on it
+    public record Item(DesignCondition condition, List<RequirementVerdict> verdicts) {
+
+        private boolean isCited() {
+            return verdicts.stream().anyMatch(verdict -> verdict.finalState() == VerdictState.MET_IF);
+        }
+    }
 
     private static final DesignCondition PURCHASES = work("Make the listed purchases.");
 
@@ -47,7 +58,14 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> remarks)
         Stream.of(Need.UNPLANNED_HOST_FAILURE, Need.SITE_DISASTER)
                 .flatMap(need -> decision(design, need).stream())
                 .forEach(items::add);
-        return new VerdictConditions(List.copyOf(items), List.copyOf(remarks));
+        return new VerdictConditions(
+                items.stream().filter(Item::isCited).toList(),
+                items.stream()
+                        .filter(item -> !item.isCited())
+                        .map(Item::condition)
+                        .filter(one -> !one.equals(PURCHASES))
+                        .toList(),
+                List.copyOf(remarks));
     }
 
     /// Returns the verdicts that rest on a condition; nothing if the results hold without it.
@@ -106,13 +124,15 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> remarks)
         if (!change.replicatedWorkloads().isEmpty()) {
             return change.replicatedWorkloads().contains(verdict.group());
         }
-        if (change.values().has(ScenarioField.SITE_LINK_INTERVAL)
-                || change.values().has(ScenarioField.SITE_LINK_NOTIFICATION)) {
-            return technology == Technology.APPLICATION_AVAILABILITY;
-        }
-        return !change.values().has(ScenarioField.REPLICATION_FREQUENCY)
-                || technology == Technology.HYPER_V_REPLICA
-                || technology == Technology.AZURE_SITE_RECOVERY;
+        return switch (change.kind()) {
+            case SITE_LINK -> technology == Technology.APPLICATION_AVAILABILITY;
+            case RESILIENCY_PERIOD -> verdict.rto().isPresent();
+            case WITNESS, PROCESSOR_COMPATIBILITY -> technology != Technology.STORAGE_LIVE_MIGRATION;
+            default ->
+                !change.values().has(ScenarioField.REPLICATION_FREQUENCY)
+                        || technology == Technology.HYPER_V_REPLICA
+                        || technology == Technology.AZURE_SITE_RECOVERY;
+        };
     }
 
     private static List<RequirementVerdict> select(DesignResult design, Predicate<RequirementVerdict> selected) {
@@ -129,15 +149,36 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> remarks)
                         && verdict.expected().filter(RecoveryEstimate::isManual).isPresent()
                         && verdict.conditions().stream()
                                 .noneMatch(change -> change.values().has(ScenarioField.DECISION)));
+        if (manual.isEmpty()) {
+            return Optional.empty();
+        }
+        Duration planned = design.design().get(ScenarioField.DECISION);
+        boolean assumed = new DesignAssumptions(design).assumes(ScenarioField.DECISION);
         return manual.stream()
-                .findFirst()
-                .flatMap(RequirementVerdict::expected)
-                .map(expected -> new Item(
+                .flatMap(verdict -> assumed ? slack(verdict).map(planned::plus).stream() : Stream.of(planned))
+                .min(Comparator.naturalOrder())
+                .map(time -> new Item(
                         work("Someone starts the recovery from a " + Phrases.lowerFirst(ScenarioTerms.title(need))
-                                + " within "
-                                + Times.words(expected.length(RecoveryEstimate.Phase.FAILOVER_DECISION))
-                                + ", at any hour."),
+                                + " within " + Times.words(time) + ", at any hour"
+                                + (time.equals(planned)
+                                                || manual.stream()
+                                                        .allMatch(verdict ->
+                                                                verdict.rto().isEmpty())
+                                        ? "."
+                                        : "; the RTO shown assumes " + Times.words(planned) + ".")),
                         manual));
+    }
+
+    /// Returns what the RTO leaves, in whole quarters of an hour. Nobody has to commit to a shorter, assumed time.
+    private static Optional<Duration> slack(RequirementVerdict verdict) {
+        Duration outage = verdict.rto()
+                .map(RecoveryFigure::rounded)
+                .orElse(verdict.expected().orElseThrow().rto());
+        return verdict.demand()
+                .rto()
+                .optional()
+                .map(target ->
+                        Duration.ofMinutes(Math.max(0, target.minus(outage).toMinutes() / 15 * 15)));
     }
 
     private static DesignCondition work(String text) {
@@ -152,9 +193,20 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> remarks)
         return conditions().stream().map(DesignCondition::text).toList();
     }
 
-    /// Returns the texts for a place that already lists the purchases.
+    public List<String> prerequisiteTexts() {
+        return prerequisites.stream().map(DesignCondition::text).toList();
+    }
+
+    /// Returns `3 conditions`, or without any `1 prerequisite`; empty if there is neither.
+    public Optional<String> count() {
+        return items.isEmpty()
+                ? Optional.of(Plural.of(prerequisites.size(), "prerequisite")).filter(_ -> !prerequisites.isEmpty())
+                : Optional.of(Plural.of(items.size(), "condition"));
+    }
+
+    /// Returns the conditions and prerequisites for a place that already lists the purchases.
     List<String> besidePurchases() {
-        return conditions().stream()
+        return Stream.concat(conditions().stream(), prerequisites.stream())
                 .filter(one -> !one.equals(PURCHASES))
                 .map(DesignCondition::text)
                 .toList();

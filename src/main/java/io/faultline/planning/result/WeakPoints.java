@@ -3,7 +3,6 @@ package io.faultline.planning.result;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ProductLimit;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
@@ -17,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -30,6 +30,9 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
     /// A record is signed with about this many risks.
     private static final int SIGNED_RISKS = 5;
 
+    /// These warn about the placement of VMs and the price of licenses, which threaten no requirement.
+    private static final Set<String> REMARK_RULES = Set.of("DME-009", "DLC-002");
+
     /// The risks that remain with a design, by kind.
     ///
     /// @param signed all unmet requirements, lost VMs and single points of failure, filled up to five
@@ -41,8 +44,9 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
     /// @param ofMigration the risks of converting its VMs
     public Ranking rank(List<String> ofMigration) {
         var risks = new DesignRisks(design);
+        List<Obstacle> obstacles = Obstacle.of(design.requirements());
         List<String> serious = Stream.of(
-                        Obstacle.of(design.requirements()).stream().map(Obstacle::text),
+                        obstacles.stream().filter(Obstacle::nearest).map(Obstacle::text),
                         designFailures(),
                         design.coverage().unprotected().stream()
                                 .map(vms -> vms.check().text()),
@@ -57,12 +61,21 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
                         inputs().flatMap(threshold -> tightAssumption(threshold).stream()),
                         risks.longInitialReplications(),
                         nearlyFull(),
-                        design.checks(CheckOutcome.WARNING).stream().map(Check::text))
+                        risks.warnings()
+                                .filter(check -> !REMARK_RULES.contains(check.rule()))
+                                .map(Check::text))
                 .flatMap(Function.identity())
                 .distinct()
                 .toList());
         int signed = Math.min(all.size(), Math.max(SIGNED_RISKS, serious.size()));
-        return new Ranking(all.subList(0, signed), all.subList(signed, all.size()));
+        Stream<String> remarks = Stream.concat(
+                risks.warnings()
+                        .filter(check -> REMARK_RULES.contains(check.rule()))
+                        .map(Check::text),
+                obstacles.stream().filter(obstacle -> !obstacle.nearest()).map(Obstacle::text));
+        return new Ranking(
+                all.subList(0, signed),
+                Stream.concat(all.stream().skip(signed), remarks).toList());
     }
 
     /// Several checks bound a link, so its limit can exceed the bandwidth that the writes require.
@@ -107,14 +120,11 @@ public record WeakPoints(DesignResult design, List<Threshold> thresholds) {
                         + ". " + threshold.consequence());
     }
 
-    private Stream<String> designFailures() {
-        return failures(design.failures().stream()
-                .filter(result -> !new DesignRisks(design).explains(result))
-                .toList());
-    }
-
     /// Describes the worst failure of each kind after which VMs do not return or miss their targets.
-    public static Stream<String> failures(List<FailureResult> results) {
+    private Stream<String> designFailures() {
+        List<FailureResult> results = design.failures().stream()
+                .filter(result -> !new DesignRisks(design).explains(result))
+                .toList();
         return Stream.concat(
                 worstOfEachKind(results, VmOutcome::isLost, "does not return", "do not return"),
                 worstOfEachKind(

@@ -18,6 +18,7 @@ import io.faultline.planning.result.DesignTitle;
 import io.faultline.planning.result.hardware.ArchitectureName;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.ReasonKind;
+import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -125,12 +126,22 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                 .or(() -> fits(other) ? Optional.empty() : obstacle(other))
                 .or(() -> other.rating().disadvantageTo(best.rating()))
                 .orElseGet(() -> other.unmet() > best.unmet()
-                        ? statement(CheckOutcome.WARNING, "It meets fewer requirements.")
+                        ? statement(CheckOutcome.WARNING, fewerRequirements(other, best))
                         : statement(
                                         CheckOutcome.WARNING,
                                         "It is equally suitable, but ranks lower by purchases, open questions or recovery.",
                                         "Also suitable.")
                                 .withKind(ReasonKind.TIE));
+    }
+
+    private static String fewerRequirements(DesignPlan other, DesignPlan best) {
+        return best.results().stream()
+                .map(result -> result.requirement().need())
+                .filter(need -> other.results().stream()
+                        .noneMatch(own -> own.requirement().need() == need))
+                .findFirst()
+                .map(need -> "It misses the requirement “" + ScenarioTerms.title(need) + "”.")
+                .orElse("It meets fewer requirements.");
     }
 
     /// Prefers a requirement that the best plan meets. The short text of a design rule is a heading for Today only.

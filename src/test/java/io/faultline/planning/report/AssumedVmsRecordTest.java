@@ -42,7 +42,7 @@ class AssumedVmsRecordTest {
     @Test
     void theDiagramAndTheChecksAgreeWithTheBill() {
         assertThat(write(PLANTS))
-                .contains("34 VMs<br/>Recovered", "controller) | Second site", "media to seed 22 TiB")
+                .contains("34 VMs<br/>Recovered", "Additional domain controller | Second site", "media to seed 22 TiB")
                 .contains("in each of DR01 and DR02", "room for the required 25.4 TiB", "Disk Witness", "version 2022")
                 .doesNotContain("second site: specify it", "Physical Disk", "The hosts differ", "pass-through HBA");
     }

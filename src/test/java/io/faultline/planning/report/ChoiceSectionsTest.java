@@ -43,8 +43,8 @@ class ChoiceSectionsTest {
         assertThat(option(report, "Cluster with Site Recovery (recommended)"))
                 .doesNotContain(DecisionReasons.NO_ADVANTAGE);
         assertThat(ReportMarkdown.write(report))
-                .contains("### Reasons\n\nCompared with " + RECOMMENDED, "Rationale:\n\n> Our data stays here.")
-                .containsSubsequence("### Trade-offs", "Why the advisor did not rank it first: " + LOST_BECAUSE);
+                .contains("Compared with " + RECOMMENDED, "Rationale:\n\n> Our data stays here.")
+                .containsSubsequence("### Ranking by the rules", LOST_BECAUSE);
     }
 
     @Test
@@ -131,9 +131,9 @@ class ChoiceSectionsTest {
         String smaller = fewer + ", smaller hosts";
 
         assertThat(option(report(priced, fewer, DecisionNotes.NONE), smaller))
-                .containsPattern("The chosen design costs [\\d,]+ EUR less to buy");
+                .containsPattern("This option costs [\\d,]+ EUR more to buy");
         assertThat(option(report(priced, smaller, DecisionNotes.NONE), fewer + " (recommended)"))
-                .containsPattern("It costs [\\d,]+ EUR less to buy");
+                .containsPattern("This option costs [\\d,]+ EUR less to buy");
 
         assertThat(option(report(unpriced, fewer, DecisionNotes.NONE), smaller)).doesNotContain("costs");
         assertThat(signed(report(priced.replace("host: 20000, ", ""), fewer, DecisionNotes.NONE)))

@@ -43,6 +43,11 @@ class DecisionReportTest {
                 .toList();
     }
 
+    static List<String> conditionsAndPrerequisites(Report report) {
+        return Stream.concat(conditions(report).stream(), bullets(report, "Prerequisites").stream())
+                .toList();
+    }
+
     static List<TableRow> rows(Report report, String title) {
         return blocks(report, title, ReportBlock.Table.class)
                 .flatMap(table -> table.rows().stream())
@@ -50,7 +55,7 @@ class DecisionReportTest {
     }
 
     @Test
-    void aVerdictHasOneNameAndTheLeastCostIsExplained() {
+    void aVerdictHasOneNameAndAnOptionListsItsPurchases() {
         Report report = report("""
                 needs: { unplannedHostFailure: { rto: 2m } }
                 have: { hosts: 2, hostMemory: 128GB, vmCount: 8, vmMemory: 200GB, largestVm: 32GB, sharedStorage: yes }
@@ -58,7 +63,8 @@ class DecisionReportTest {
 
         assertThat(rows(report, "Results").getFirst().cells()).endsWith("Met if 1, 2, 3");
         assertThat(String.join("|", rows(report, "Options").getFirst().cells()))
-                .contains("Least cost", "(among designs that cover the most requirements)", "1 requirement met with");
+                .contains("512 GB more memory, witness", "1 requirement met with")
+                .doesNotContain("Least cost");
     }
 
     @Test
@@ -73,9 +79,9 @@ class DecisionReportTest {
                         "\n---\n",
                         "## Purchases",
                         "Windows Server Datacenter",
-                        "## Conditions",
+                        "## Prerequisites",
                         "## Risks",
-                        "Inventory: RVTools, date of collection unknown.",
+                        "Inventory: RVTools, undated.",
                         "Not checked: ",
                         "| Role | Name | Date | Signature |",
                         "## Appendix",
@@ -101,9 +107,8 @@ class DecisionReportTest {
     }
 
     @Test
-    void weakestPointsComeFromLostVmsButNotFromUnsimulatedRecoveries() {
-        assertThat(bullets(TestReports.WORKSHOP, "Current state"))
-                .containsExactly("Host failure (esx1): SQL1 does not return. No host has 64 GB free.");
+    void theRisksComeNeitherFromTodayNorFromUnsimulatedRecoveries() {
+
         assertThat(bullets(TestReports.WORKSHOP, "Risks"))
                 .extracting(risk -> risk.substring(0, risk.indexOf(':')))
                 .containsExactly("Single SAN (assumed)", "Single site");

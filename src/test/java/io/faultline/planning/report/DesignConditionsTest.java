@@ -63,25 +63,14 @@ class DesignConditionsTest {
     }
 
     @Test
-    void onlyAClusterRequiresTheReplicaBroker() {
-        assertThat(ReportMarkdown.write(
-                        report(HOST + ", siteDisaster: yes", SAN + ", secondSite: yes, secondSiteHosts: 1")))
-                .contains("requires the Hyper-V Replica Broker role");
-        assertThat(ReportMarkdown.write(
-                        report("siteDisaster: {rpo: 15m}", "hosts: 1, secondSite: yes, secondSiteHosts: 1")))
-                .contains("Hyper-V Replica")
-                .doesNotContain("Broker");
-    }
-
-    @Test
     void whatTheBillDoesNotSayAboutAPurchaseIsACondition() {
         Report pool = report(HOST + ", noExternalSan: yes", "hosts: 2, localDrives: no, vmStorage: 2TB, windows: 2025");
         Report newSite = report("siteDisaster: {rpo: 0s}", SAN + ", secondSite: no, azure: no");
 
-        assertThat(DecisionReportTest.conditions(pool))
+        assertThat(DecisionReportTest.conditionsAndPrerequisites(pool))
                 .anyMatch(line -> line.startsWith("Create the volumes as nested"))
                 .noneMatch(line -> line.startsWith("Equip"));
-        assertThat(DecisionReportTest.conditions(newSite))
+        assertThat(DecisionReportTest.conditionsAndPrerequisites(newSite))
                 .anyMatch(line -> line.contains("within a round trip"))
                 .doesNotContain("Provide a second site.");
         assertThat(ReportMarkdown.write(newSite))

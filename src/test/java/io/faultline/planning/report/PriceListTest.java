@@ -149,7 +149,7 @@ class PriceListTest {
         assertThat(TestReports.of(priced.scenario(), Optional.empty(), DecisionNotes.NONE)
                         .summary()
                         .toString())
-                .contains("It costs 900 EUR less per month");
+                .contains("costs 900 EUR less per month");
     }
 
     private static PriceList list(Map<PurchaseKind, Integer> amounts) {

@@ -45,7 +45,7 @@ class RecordMatchesScreensTest {
         }
         assertThat(replaced.summary().toString() + replaced.details()).doesNotContainIgnoringCase("met if");
         assertThat(DecisionReportTest.rows(replaced, "Options").getFirst().cells())
-                .hasSize(3)
+                .hasSize(4)
                 .endsWith("1 requirement met (calculated)");
     }
 

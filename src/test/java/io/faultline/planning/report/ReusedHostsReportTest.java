@@ -135,7 +135,7 @@ class ReusedHostsReportTest {
 
     @Test
     void theExpectedDataLossOfReplicaIsExplained() {
-        assertThat(report(cluster(3, REPLICA))).contains("Expected RPO: the calculated worst case");
+        assertThat(report(cluster(3, REPLICA))).contains("Expected RPO of Hyper-V Replica: the calculated worst case");
         assertThat(report(cluster(3, LOCAL))).doesNotContain("Expected RPO");
     }
 

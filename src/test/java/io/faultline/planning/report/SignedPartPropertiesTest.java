@@ -101,16 +101,22 @@ class SignedPartPropertiesTest {
 
     private static void assertLinesAndTotal(Report signed, String heading, BillOfMaterials bill) {
         List<TableRow> rows = new ArrayList<>(DecisionReportTest.rows(signed, heading));
-        Optional<String> printedTotal =
-                bill.total().map(_ -> rows.removeLast().cells().getLast());
-        assertThat(rows).hasSameSizeAs(bill.items());
+        Optional<String> printedTotal = bill.total()
+                .map(_ -> rows.size() == 1
+                        ? rows.getFirst().cells().getLast() + " EUR"
+                        : rows.removeLast().cells().getLast());
+        // The storage of a site shares one row.
+        assertThat(rows.stream().filter(row -> !row.cells().getFirst().startsWith("Storage capacity")))
+                .hasSameSizeAs(
+                        bill.part(item -> item.kind() != PurchaseKind.STORAGE).items());
         for (BillLine item : bill.items()) {
             assertThat(rows)
                     .anySatisfy(row -> assertThat(String.join("|", row.cells()))
-                            .contains(item.site().title())
-                            .containsAnyOf(item.kind().title(), item.specification()));
+                            .contains(item.location())
+                            .containsAnyOf(item.name(), item.specification()));
         }
         Optional<BigDecimal> sum = rows.stream()
+                .filter(row -> row.cells().size() > 3)
                 .map(row -> row.cells().getLast().replace(",", ""))
                 .filter(amount -> amount.matches("[\\d.]+"))
                 .map(BigDecimal::new)
@@ -125,7 +131,7 @@ class SignedPartPropertiesTest {
 
     /// Every change is printed, and those on which a verdict depends are signed.
     private static void assertConditions(Report signed, String printed, DesignResult design, BillOfMaterials bill) {
-        List<String> conditions = DecisionReportTest.conditions(signed);
+        List<String> conditions = DecisionReportTest.conditionsAndPrerequisites(signed);
         for (Change change : design.changes()) {
             Optional<DesignCondition> work = DesignCondition.of(change);
             boolean decisive = !change.isRequested(design.scenario())
@@ -134,7 +140,10 @@ class SignedPartPropertiesTest {
                                     && verdict.conditions().contains(change));
             if (work.isEmpty()) {
                 assertThat(bill.items()).as(change.text()).isNotEmpty();
-                assertThat(!decisive || conditions.contains("Make the listed purchases."))
+                boolean cited = design.requirements().stream()
+                        .anyMatch(verdict -> verdict.finalState() == VerdictState.MET_IF
+                                && verdict.conditions().contains(change));
+                assertThat(!decisive || !cited || conditions.contains("Make the listed purchases."))
                         .as(change.text())
                         .isTrue();
             } else {

@@ -59,12 +59,11 @@ class SummaryPagesTest {
 
     @Test
     void everyTechnologyHasAReasonAndAssumedTimesAreNamed() {
-        assertThat(ReportMarkdown.write(REPORT)).contains("### Reasons\n\nCluster with Replica: ");
+        assertThat(ReportMarkdown.write(REPORT)).contains("### Ranking by the rules\n\n- Cluster with Replica: ");
         assertThat(bullets(REPORT, "Reasons").stream().limit(3))
                 .hasSize(3)
-                .allMatch(line -> line.matches(".+, for .+: .+ \\(\\w+-\\d+\\)"))
-                .anyMatch(line -> line.startsWith(
-                        "Hyper-V Replica, for site failure (each cluster requires the Hyper-V Replica Broker role): "));
+                .allMatch(line -> line.matches("Use .+ \\(.+\\)\\. .+ \\(\\w+-\\d+\\)"))
+                .anyMatch(line -> line.startsWith("Use Hyper-V Replica (site failure). "));
         assertThat(REPORT.summary().toString())
                 .contains("VM boot 45 s, failover decision 15 min")
                 .doesNotContain("shortened", "…");
@@ -79,7 +78,7 @@ class SummaryPagesTest {
                         "Single heartbeat network",
                         "Standalone hosts at the second site",
                         "Replication is no backup");
-        assertThat(DecisionReportTest.conditions(REPORT))
+        assertThat(DecisionReportTest.conditionsAndPrerequisites(REPORT))
                 .anyMatch(text -> text.startsWith("Someone starts the recovery from a site failure"));
         Report pooled = report("""
                 needs: {unplannedHostFailure: yes, noExternalSan: yes}

@@ -24,7 +24,6 @@ import io.faultline.planning.assessment.purchase.Purchases;
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.report.summary.PurchaseSummary;
-import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Change;
@@ -371,8 +370,11 @@ class ArchitectureChoiceTest {
         assertThat(reasons(ASSESSOR.assess(file("slow-restore", "")).recommended())
                         .getFirst())
                 .contains("restore 6 d");
-        assertThat(ArchitectureText.alternatives(
-                        ASSESSOR.assess(file("slow-restore", "")).designs()))
+        assertThat(ASSESSOR.assess(file("slow-restore", ""))
+                        .recommended()
+                        .choice()
+                        .orElseThrow()
+                        .others())
                 .isNotEmpty()
                 .allMatch(other -> other.reason().result() == CheckOutcome.FAILED);
     }

@@ -83,14 +83,16 @@ class ArchitecturePropertiesTest {
 
         // No key states the update or the racks of a campus cluster, and its round trip of 1 ms leaves no margin.
         boolean campus = owned.design().topology().campus();
-        // Nor does a key say that replication has priority over backups on the same link.
-        boolean sharedLink =
-                proposal.limits().stream().anyMatch(limit -> limit.rule().equals("DBK-007"));
+        // Nor does a key say that replication has priority over backups on the same link, or how a daily RPO counts.
+        List<String> unstated = proposal.limits().stream()
+                .map(Check::rule)
+                .filter(List.of("DBK-007", "DTG-006")::contains)
+                .toList();
         assertThat(owned.requirements().stream()
                         .flatMap(verdict -> verdict.trace().stream())
                         .filter(Check::isLimit)
                         .map(Check::rule)
-                        .filter(rule -> !(sharedLink && rule.equals("DBK-007")))
+                        .filter(rule -> !unstated.contains(rule))
                         .distinct())
                 .as(text)
                 .containsExactlyElementsOf(campus ? List.of("DST-016", "DST-017", "DRP-004") : List.of());
@@ -99,7 +101,7 @@ class ArchitecturePropertiesTest {
                 .allMatch(verdict -> verdict.conditions().isEmpty());
         assertThat(owned.state())
                 .as("%s %s %s for %s", owned.title(), Assessments.changes(owned), Assessments.questions(owned), text)
-                .isEqualTo(campus || sharedLink ? VerdictState.MET_IF : VerdictState.MET);
+                .isEqualTo(campus || !unstated.isEmpty() ? VerdictState.MET_IF : VerdictState.MET);
         assertThat(owned.architecture().type())
                 .as(text)
                 .isEqualTo(proposal.architecture().type());

@@ -4,7 +4,6 @@ import static io.faultline.planning.search.Assessments.assess;
 import static io.faultline.planning.search.Assessments.changes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.DecisionReport;
@@ -60,7 +59,8 @@ class BackupVerdictTest {
         DesignResult design =
                 assess(FIVE_DAYS, OFFICE + "backupInterval: 24h, " + measured).recommended();
 
-        assertThat(design.finalState()).isEqualTo(VerdictState.MET);
+        assertThat(design.changes()).isEmpty();
+        assertThat(design.limits()).map(Check::rule).containsExactly("DTG-006");
         assertThat(design.requirements().getFirst().restoreTest()).isEmpty();
         assertThat(design.requirements().getFirst().rto().orElseThrow().value()).isEqualTo(Duration.ofMinutes(minutes));
     }
@@ -70,16 +70,16 @@ class BackupVerdictTest {
         String have = OFFICE + "backupInterval: 24h, restoreTime: 8h";
         DesignResult design = assess(FIVE_DAYS, have).recommended();
 
-        assertThat(design.state()).isEqualTo(VerdictState.MET);
-        assertThat(design.checks(CheckOutcome.WARNING))
+        assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
+        assertThat(design.limits())
                 .map(Check::text)
                 .singleElement()
                 .asString()
-                .contains("(up to 4 min at an assumed 1 Gbit/s), back up every 12 h");
+                .contains("loses up to 4 min more (at an assumed 1 Gbit/s)");
         assertThat(assess("siteDisaster: { rpo: 25h, rto: 5d }", have)
                         .recommended()
-                        .checks(CheckOutcome.WARNING))
-                .isEmpty();
+                        .state())
+                .isEqualTo(VerdictState.MET);
         assertThat(changes(assess("siteDisaster: { rpo: 1439m, rto: 5d }", have).recommended()))
                 .containsExactly("Back up the VMs to another location every 12 h");
     }

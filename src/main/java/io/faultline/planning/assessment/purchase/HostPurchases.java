@@ -103,10 +103,10 @@ final class HostPurchases {
                         PurchaseKind.MEMORY,
                         gigabytes,
                         Sizes.NONE,
-                        change.text() + (gigabytes > 0 && owned > 1 ? "; the quantity is the total to add" : ""),
+                        change.text(),
                         "Assumes that the present modules stay in use."
                                 + (owned > 1
-                                        ? " All hosts are brought to one minimum size; upgrading only some of them was not assessed and can cost less."
+                                        ? " The quantity is the total to add. All hosts are brought to one minimum size; upgrading only some of them was not assessed and can cost less."
                                         : ""));
             } else if (change.piece() == Piece.PROCESSORS
                     && change.values().has(site.primary() ? HOST_CORES : SECOND_SITE_HOST_CORES)) {

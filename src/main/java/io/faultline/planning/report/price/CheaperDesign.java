@@ -45,6 +45,11 @@ public record CheaperDesign(
         return Optional.of(pair).filter(_ -> meets && priced && saves);
     }
 
+    /// Returns the comparison from the side of the dearer design.
+    public CheaperDesign reversed() {
+        return new CheaperDesign(reference, referenceBill, design, bill);
+    }
+
     private static Set<String> unprotectedVms(DesignResult design) {
         return design.coverage().unprotected().stream()
                 .flatMap(vms -> vms.names().stream())
@@ -68,7 +73,7 @@ public record CheaperDesign(
     }
 
     private boolean isTradeOff() {
-        return oneTimeSaving().signum() < 0 || monthlySaving().signum() < 0;
+        return oneTimeSaving().signum() * monthlySaving().signum() < 0;
     }
 
     /// Names the design and the difference, including what would reduce the saving.
@@ -88,11 +93,11 @@ public record CheaperDesign(
     private String difference() {
         String once = difference(oneTimeSaving()) + " to buy";
         String monthly = difference(monthlySaving()) + " per " + bill.period();
-        boolean savesOnce = oneTimeSaving().signum() > 0;
-        String other = (savesOnce ? monthlySaving() : oneTimeSaving()).signum() == 0
+        boolean onceFirst = oneTimeSaving().signum() > 0 || (oneTimeSaving().signum() < 0 && !isTradeOff());
+        String other = (onceFirst ? monthlySaving() : oneTimeSaving()).signum() == 0
                 ? ""
-                : (isTradeOff() ? ", but " : " and ") + (savesOnce ? monthly : once);
-        return "costs " + (savesOnce ? once : monthly) + other + breakEven(oneTimeSaving());
+                : (isTradeOff() ? ", but " : " and ") + (onceFirst ? monthly : once);
+        return "costs " + (onceFirst ? once : monthly) + other + breakEven(oneTimeSaving());
     }
 
     /// Says when the monthly difference has made up for a one-time difference; empty if it never does.
@@ -112,7 +117,7 @@ public record CheaperDesign(
         boolean fallback = bill.hasFallbackPrices() || referenceBill.hasFallbackPrices();
         return difference()
                 + (fallback ? ", at fallback prices." : ".")
-                + (licenses.signum() < 0
+                + (licenses.signum() != 0
                         ? " With the licenses to confirm, it costs "
                                 + difference(oneTimeSaving().add(licenses)) + " to buy"
                                 + breakEven(oneTimeSaving().add(licenses)) + "."

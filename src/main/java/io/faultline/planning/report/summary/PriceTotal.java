@@ -68,7 +68,7 @@ public record PriceTotal(String amount, String recurring, String caveats) {
         return switch (line.kind()) {
             case BOOT_DRIVE -> "boot drives";
             case AZURE_ADOPTION -> line.title();
-            default -> line.title().toLowerCase(Locale.ROOT);
+            default -> line.name().toLowerCase(Locale.ROOT);
         };
     }
 }

@@ -9,11 +9,11 @@ import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,20 +48,17 @@ public final class PurchaseSummary {
                 .toList();
     }
 
-    /// Returns what the bill orders for each site. A witness is only configured, and left out.
+    /// Returns what the bill orders for each location.
     public static List<String> orders(DesignResult design) {
-        Map<BillLine.Site, String> bySite = design.bill().lines().stream()
-                .filter(line -> line.kind() != PurchaseKind.WITNESS)
+        Map<String, String> bySite = design.bill().lines().stream()
+                .sorted(Comparator.comparing(BillLine::site))
                 .collect(Collectors.groupingBy(
-                        line -> line.kind() == PurchaseKind.AZURE_PROTECTION
-                                        || line.kind() == PurchaseKind.AZURE_ADOPTION
-                                ? BillLine.Site.AZURE
-                                : line.site(),
-                        TreeMap::new,
+                        BillLine::location,
+                        LinkedHashMap::new,
                         Collectors.mapping(PurchaseSummary::order, Collectors.joining("; "))));
-        boolean onlyPrimary = bySite.keySet().equals(Set.of(BillLine.Site.PRIMARY));
+        boolean onlyPrimary = bySite.keySet().equals(Set.of(BillLine.Site.PRIMARY.title()));
         return bySite.entrySet().stream()
-                .map(site -> (onlyPrimary ? "" : site.getKey().title() + ": ") + site.getValue() + ".")
+                .map(site -> (onlyPrimary ? "" : site.getKey() + ": ") + site.getValue() + ".")
                 .toList();
     }
 
@@ -86,7 +83,9 @@ public final class PurchaseSummary {
                         + (line.disputed() ? ", if your reseller confirms that the replica hosts need licenses" : "");
             case AZURE_PROTECTION -> "Site Recovery for " + Plural.of(count, "VM") + ", monthly";
             case AZURE_RESOURCES, AZURE_ADOPTION -> line.kind().title();
-            case SECOND_SITE, BACKUP, PROJECT, APPLICATION_INSTANCE -> inSentence(line.specification());
+            case SECOND_SITE, BACKUP, PROJECT -> inSentence(line.specification());
+            case APPLICATION_INSTANCE, WITNESS -> inSentence(line.isMain() ? line.specification() : line.name());
+            case MEMORY -> amount + " more memory" + details;
             case BOOT_DRIVE -> Plural.of(count, item);
             case SWITCH ->
                 Plural.of(count, "switch", "switches") + " ("
@@ -113,6 +112,7 @@ public final class PurchaseSummary {
             case CAPACITY_DRIVE, CACHE_DRIVE -> counted;
             case MEMORY -> (sum > 0 ? Units.count(sum) + " GB more " : "") + noun;
             case WAN_LINK -> speed > 0 ? LinkSizing.format(speed) + " link" : noun;
+            case APPLICATION_INSTANCE -> line.isMain() ? noun : inSentence(line.name());
             default -> noun;
         };
     }

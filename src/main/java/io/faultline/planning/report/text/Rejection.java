@@ -3,13 +3,12 @@ package io.faultline.planning.report.text;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.report.price.CheaperDesign;
 import io.faultline.planning.result.DecisionReasons;
+import io.faultline.planning.result.DecisionReasons.RejectedOption;
 import io.faultline.planning.result.DesignResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Why options were not chosen: how they differ from the chosen design, also in price.
 ///
@@ -30,32 +29,35 @@ public record Rejection(String options, String reason) {
                 prices);
     }
 
-    private static List<Rejection> merge(
-            List<DecisionReasons.RejectedOption> options, DesignResult chosen, UnitPrices prices) {
-        Map<String, String> byReason = new LinkedHashMap<>();
-        for (DecisionReasons.RejectedOption option : options) {
-            byReason.merge(
-                    reason(option, chosen, prices),
-                    option.name() + (option.recommended() ? " (recommended)" : ""),
-                    (first, next) -> first + "; " + next);
-        }
+    private static List<Rejection> merge(List<RejectedOption> options, DesignResult chosen, UnitPrices prices) {
+        Map<String, List<RejectedOption>> byReason = options.stream()
+                .collect(Collectors.groupingBy(
+                        option -> option.reason()
+                                .orElseGet(() -> option.design()
+                                                .flatMap(other -> CheaperDesign.of(chosen, other, prices))
+                                                .isPresent()
+                                        ? ""
+                                        : DecisionReasons.NO_ADVANTAGE),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         return byReason.entrySet().stream()
-                .map(entry -> new Rejection(entry.getValue(), entry.getKey()))
+                .map(entry -> new Rejection(
+                        entry.getValue().stream()
+                                .map(option -> option.name() + (option.recommended() ? " (recommended)" : ""))
+                                .collect(Collectors.joining("; ")),
+                        (entry.getKey() + costs(entry.getValue(), chosen, prices)).strip()))
                 .toList();
     }
 
     /// The reader must also see that a rejected design is cheaper.
-    private static String reason(DecisionReasons.RejectedOption option, DesignResult chosen, UnitPrices prices) {
-        Optional<CheaperDesign> cheaper = option.design().flatMap(other -> CheaperDesign.of(other, chosen, prices));
-        Optional<CheaperDesign> dearer = option.design().flatMap(other -> CheaperDesign.of(chosen, other, prices));
-        return Stream.of(
-                        option.reason()
-                                .or(() -> Optional.of(DecisionReasons.NO_ADVANTAGE)
-                                        .filter(_ -> dearer.isEmpty())),
-                        cheaper.map(saving -> "It " + saving.costs())
-                                .or(() -> dearer.map(saving -> "The chosen design " + saving.costs())))
-                .flatMap(Optional::stream)
-                .collect(Collectors.joining(" "));
+    private static String costs(List<RejectedOption> alike, DesignResult chosen, UnitPrices prices) {
+        return alike.stream()
+                .flatMap(option -> option.design().stream())
+                .flatMap(other -> CheaperDesign.of(other, chosen, prices)
+                        .or(() -> CheaperDesign.of(chosen, other, prices).map(CheaperDesign::reversed))
+                        .map(pair -> " " + (alike.size() == 1 ? "This option" : other.name()) + " " + pair.costs())
+                        .stream())
+                .collect(Collectors.joining());
     }
 
     public String text() {

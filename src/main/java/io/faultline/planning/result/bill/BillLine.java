@@ -50,7 +50,7 @@ public record BillLine(
         DISPUTED,
         /// It is charged monthly.
         RECURRING,
-        /// It costs little although its kind is a main item, such as a second domain controller.
+        /// It is an additional domain controller, which costs little although its kind is a main item.
         MINOR
     }
 
@@ -77,6 +77,10 @@ public record BillLine(
         Set<Flag> flags = kind.isRecurring() || site == Site.AZURE ? Set.of(Flag.RECURRING) : Set.of();
         String name = kind.priceName(text);
         return new BillLine(kind, site, quantity, Math.max(1, quantity), sizes, text, note, "", flags, name);
+    }
+
+    public BillLine withQuantity(long count) {
+        return new BillLine(kind, site, count, ranked, sizes, specification, note, priceHint, flags, pricedAs);
     }
 
     public BillLine withRanked(long count) {
@@ -120,6 +124,23 @@ public record BillLine(
 
     public String title() {
         return kind.title() + (disputed() ? " (to confirm)" : "");
+    }
+
+    /// Returns the title, or a more exact name where one kind covers different things.
+    public String name() {
+        if (kind == PurchaseKind.WITNESS) {
+            return site == Site.AZURE ? "Cloud witness" : "Quorum witness";
+        }
+        return flags.contains(Flag.MINOR) ? "Additional domain controller" : title();
+    }
+
+    /// Returns where it is provided. The site of a service is that of the VMs that it protects.
+    public String location() {
+        return switch (kind) {
+            case AZURE_PROTECTION, AZURE_ADOPTION -> Site.AZURE.title();
+            case BACKUP -> "Off-site";
+            default -> site.title();
+        };
     }
 
     /// Returns the key of its price under `prices.items`; empty if the price of the kind is exact.

@@ -177,8 +177,8 @@ final class DiagramBuilder {
                 .mapToLong(host -> Math.ceilDiv(host.memoryBytes(), 1L << 30) << 30)
                 .summaryStatistics();
 
-        String size = Units.memory(memory.getMin())
-                + (memory.getMin() == memory.getMax() ? "" : " to " + Units.memory(memory.getMax()))
+        String size = Phrases.size(memory.getMin())
+                + (memory.getMin() == memory.getMax() ? "" : " to " + Phrases.size(memory.getMax()))
                 + " of memory" + (memory.getCount() > 1 ? " each" : "")
                 + ifAssumed(primary ? ScenarioField.HOST_MEMORY : ScenarioField.SECOND_SITE_HOST_MEMORY);
         return new DiagramLayer(

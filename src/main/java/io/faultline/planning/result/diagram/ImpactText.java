@@ -48,6 +48,12 @@ final class ImpactText {
                         + (location == Location.NOWHERE && onlyVmsWithoutTargetStayDown() ? " (no target)" : ""));
             }
         }
+        int takenOver =
+                (int) impact.stopped().stream().filter(StoppedVm::takenOver).count();
+        if (takenOver > 0) {
+            phrases.add(subject(takenOver, phrases.isEmpty()) + (takenOver == 1 && isCounted() ? " is" : " are")
+                    + " replaced by a running instance");
+        }
         if (phrases.isEmpty()) {
             phrases.add("All VMs keep running");
         }
@@ -97,13 +103,19 @@ final class ImpactText {
     /// VMs that a stretch cluster restarts by itself are counted together. The diagram shows where they run.
     private int count(Location location) {
         if (!design.topology().stretched() || impact.needsOperator()) {
-            return impact.count(location);
+            return recovered(location);
         }
         return switch (location) {
-            case PRIMARY_SITE -> impact.count(Location.PRIMARY_SITE) + impact.count(Location.SECOND_SITE);
+            case PRIMARY_SITE -> recovered(Location.PRIMARY_SITE) + recovered(Location.SECOND_SITE);
             case SECOND_SITE -> 0;
-            case AZURE, RESTORED, NOWHERE -> impact.count(location);
+            case AZURE, RESTORED, NOWHERE -> recovered(location);
         };
+    }
+
+    private int recovered(Location location) {
+        return (int) impact.stopped().stream()
+                .filter(vm -> vm.location() == location && !vm.takenOver())
+                .count();
     }
 
     private List<String> causes() {

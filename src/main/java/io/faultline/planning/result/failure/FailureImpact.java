@@ -60,6 +60,7 @@ public record FailureImpact(
     /// @param downtime   empty if it stays down, or if a calculation lacks a value
     /// @param dataLoss   empty if it stays down, or if a calculation lacks a value
     /// @param cause      a sentence that says why it stays down; otherwise empty
+    /// @param takenOver  whether another instance of its application continues, and not the VM itself
     public record StoppedVm(
             String name,
             String workload,
@@ -67,7 +68,8 @@ public record FailureImpact(
             String host,
             Optional<Duration> downtime,
             Optional<Duration> dataLoss,
-            String cause) {
+            String cause,
+            boolean takenOver) {
 
         public boolean returns() {
             return location != Location.NOWHERE;

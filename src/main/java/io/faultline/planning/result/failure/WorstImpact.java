@@ -56,7 +56,8 @@ public final class WorstImpact {
                         vm.host(),
                         vm.downtime(),
                         vm.dataLoss().map(own -> losses.getOrDefault(vm.name(), own)),
-                        vm.cause()))
+                        vm.cause(),
+                        vm.takenOver()))
                 .toList();
         return new FailureImpact(
                 worst.failure(),

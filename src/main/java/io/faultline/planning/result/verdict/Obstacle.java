@@ -3,39 +3,57 @@ package io.faultline.planning.result.verdict;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One reason why requirements are not met, however many workloads and technologies run into it.
 ///
 /// @param subject the requirements that it stops, and the technology if it stops only one
 /// @param check the first check that reported it; its message ends with the remedy, if there is one
-public record Obstacle(String subject, Check check) {
+/// @param nearest whether it stops the technology that comes nearest to meeting a requirement
+public record Obstacle(String subject, Check check, boolean nearest) {
 
-    private record Report(RequirementVerdict verdict, Check check) {}
+    private record Report(RequirementVerdict verdict, Check check) {
+
+        boolean isNearest() {
+            return check.technology().equals(verdict.finalReasons().getFirst().technology());
+        }
+    }
 
     /// Returns the obstacles of all verdicts. Shortages that one purchase would end are one obstacle.
     public static List<Obstacle> of(List<RequirementVerdict> verdicts) {
         Map<String, List<Report>> alike = new LinkedHashMap<>();
+        Map<String, String> keys = new HashMap<>();
         for (RequirementVerdict verdict : verdicts) {
             for (Check check : reasons(verdict)) {
-                String key = check.remedy().isEmpty() ? check.statement() : check.remedy();
+                String key = keys.computeIfAbsent(
+                        check.statement(), text -> check.remedy().isEmpty() ? text : check.remedy());
                 alike.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Report(verdict, check));
             }
         }
         return alike.values().stream()
                 .map(reports -> new Obstacle(
-                        subject(reports, verdicts), reports.getFirst().check()))
+                        subject(reports, verdicts),
+                        reports.getFirst().check(),
+                        reports.stream().anyMatch(Report::isNearest)))
                 .toList();
     }
 
+    /// For the nearest technology, every purchase is named, because one alone would not meet the requirement.
     private static List<Check> reasons(RequirementVerdict verdict) {
-        if (verdict.finalState() != VerdictState.NOT_MET) {
-            return List.of();
-        }
-        return verdict.reasons().isEmpty() ? List.of(RequirementVerdict.MISSED_IN_SWEEP) : verdict.reasons();
+        List<Check> reasons = verdict.finalReasons();
+        Stream<Check> nearest = reasons.stream()
+                .limit(1)
+                .flatMap(first -> Stream.concat(
+                        Stream.of(first),
+                        verdict.trace().stream()
+                                .filter(check -> !check.remedy().isEmpty()
+                                        && check.technology().equals(first.technology()))));
+        return Stream.concat(nearest, reasons.stream()).toList();
     }
 
     private static String subject(List<Report> reports, List<RequirementVerdict> all) {
@@ -48,6 +66,9 @@ public record Obstacle(String subject, Check check) {
                 .map(need -> Phrases.lowerFirst(ScenarioTerms.title(need)) + workloads(need, reports, all))
                 .toList();
         List<Optional<Technology>> technologies = reports.stream()
+                .filter(report -> report.check()
+                        .remedy()
+                        .equals(reports.getFirst().check().remedy()))
                 .map(report -> report.check().technology())
                 .distinct()
                 .toList();

@@ -23,7 +23,7 @@ public record RecoveryFigure(Duration value, Optional<Duration> target, boolean 
     }
 
     /// Rounds up, but not beyond a target that the exact value meets.
-    private Duration rounded() {
+    public Duration rounded() {
         long step = step().toMillis();
         Duration rounded = Duration.ofMillis(Math.ceilDiv(value.toMillis(), step) * step);
         return target.filter(limit -> !isMissed() && limit.compareTo(rounded) < 0)

@@ -4,6 +4,7 @@ import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.planning.design.DesignValues;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The verdict on one need of one workload, with its evidence.
@@ -165,6 +167,25 @@ public record RequirementVerdict(
                         time,
                         demand.rto().optional(),
                         state == VerdictState.UNKNOWN || expected.orElseThrow().isEstimated()));
+    }
+
+    /// Returns why the verdict that is shown is Not met, with the RPO and the RTO as they are shown.
+    public List<Check> finalReasons() {
+        if (finalState() != VerdictState.NOT_MET) {
+            return List.of();
+        }
+        return reasons.isEmpty()
+                ? List.of(MISSED_IN_SWEEP)
+                : reasons.stream().map(this::withShownTime).toList();
+    }
+
+    private Check withShownTime(Check reason) {
+        boolean dataLoss = reason.topic() == DesignTopic.RPO;
+        return (dataLoss ? rpo() : rto().filter(_ -> reason.topic() == DesignTopic.RTO))
+                .flatMap(shown -> expected.map(exact -> Times.words(dataLoss ? exact.rpo() : exact.rto()))
+                        .map(exact -> reason.text().replaceFirst("\\b" + Pattern.quote(exact), shown.text())))
+                .map(text -> reason.withText(text, reason.shortText()))
+                .orElse(reason);
     }
 
     /// Returns what a test restore must show if the outage rests on a restore that nobody measured.

@@ -67,10 +67,6 @@ public final class DesignSimulation {
         return openNeed(part).isPresent() || openKind(part).isPresent();
     }
 
-    public boolean isFinished() {
-        return openNeeds.isEmpty() && openKinds.isEmpty();
-    }
-
     /// Simulates at most one run of a failure that [is open][#isOpen].
     ///
     /// @throws io.faultline.source.ProblemException if it cannot be simulated; call [#abandon] then

@@ -93,7 +93,8 @@ final class ImpactEvaluator {
                                 vm,
                                 Location.SECOND_SITE,
                                 storageFailover.flatMap(RecoveryEstimate::knownRto),
-                                storageFailover.map(RecoveryEstimate::rpo)))
+                                storageFailover.map(RecoveryEstimate::rpo),
+                                false))
                 .toList();
         return Optional.of(new FailureImpact(
                 new SingleFailure(Kind.STORAGE, "Storage of the primary site"),
@@ -111,12 +112,23 @@ final class ImpactEvaluator {
 
     private StoppedVm down(DesignVm vm, String cause) {
         return new StoppedVm(
-                vm.name(), design.group(vm).name(), Location.NOWHERE, "", Optional.empty(), Optional.empty(), cause);
+                vm.name(),
+                design.group(vm).name(),
+                Location.NOWHERE,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                cause,
+                false);
     }
 
     private StoppedVm calculated(
-            DesignVm vm, Location location, Optional<Duration> downtime, Optional<Duration> dataLoss) {
-        return new StoppedVm(vm.name(), design.group(vm).name(), location, "", downtime, dataLoss, "");
+            DesignVm vm,
+            Location location,
+            Optional<Duration> downtime,
+            Optional<Duration> dataLoss,
+            boolean takenOver) {
+        return new StoppedVm(vm.name(), design.group(vm).name(), location, "", downtime, dataLoss, "", takenOver);
     }
 
     private Location locationOf(String host) {
@@ -217,7 +229,8 @@ final class ImpactEvaluator {
                     measured.host(),
                     Optional.of(downtime),
                     dataLoss,
-                    "");
+                    "",
+                    false);
         }
 
         /// The stand-in storage of a stretch cluster is at both sites, so it shows no loss and needs no operator.
@@ -243,7 +256,12 @@ final class ImpactEvaluator {
                                     && design.group(vm).technologies().containsKey(Need.UNPLANNED_HOST_FAILURE)))) {
                 location = Location.PRIMARY_SITE;
             }
-            return calculated(vm, location, recovery.rto(), recovery.rpo());
+            return calculated(
+                    vm,
+                    location,
+                    recovery.rto(),
+                    recovery.rpo(),
+                    recovery.technology() == Technology.APPLICATION_AVAILABILITY);
         }
     }
 }

@@ -5,7 +5,6 @@ import io.faultline.advisor.format.AdviceJson;
 import io.faultline.planning.assessment.check.HostSizes;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
-import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.workshop.Workshop;
@@ -51,7 +50,7 @@ public final class DesignChoices {
         this.proposals = proposals;
         this.withoutPurchases = withoutPurchases;
         List<String> plain = designs.stream()
-                .map(design -> ArchitectureText.label(design) + ": " + design.title())
+                .map(design -> design.label() + ": " + design.title())
                 .toList();
         for (int index = 0; index < designs.size(); index++) {
             String label = plain.get(index);

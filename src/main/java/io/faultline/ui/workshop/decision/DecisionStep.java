@@ -133,7 +133,9 @@ public final class DecisionStep extends StepPane {
                 .forEach(one ->
                         conditions.add(StatusIcon.UNCHECKED.line(one.title() + " depends on an open question.")));
         conditions.add(CoverageNotes.lines(state, design, state::selectedIndex));
-        VerdictConditions.of(design).texts().forEach(text -> conditions.add(StatusIcon.CONDITION.line(text)));
+        VerdictConditions all = VerdictConditions.of(design);
+        all.texts().forEach(text -> conditions.add(StatusIcon.CONDITION.line(text)));
+        all.prerequisiteTexts().forEach(text -> conditions.add(StatusIcon.CONDITION.line("Prerequisite: " + text)));
         if (conditions.getComponentCount() == 0) {
             conditions.add(Controls.hint("None."));
         }

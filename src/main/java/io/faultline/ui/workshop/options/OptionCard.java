@@ -21,7 +21,6 @@ import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.price.TotalLabel;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
-import io.faultline.units.Plural;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -99,11 +98,11 @@ final class OptionCard extends Article {
         verdict.removeAll();
         verdict.add(StatusIcon.of(worst)
                 .line(design.coverage().describe(worst) + (failed.isEmpty() ? "" : ": " + String.join("; ", failed))));
-        int count = VerdictConditions.of(design).items().size();
-        conditions.setText(
-                Plural.of(count, "condition") + (worst != VerdictState.MET_IF ? "" : count == 1 ? " holds" : " hold"));
+        VerdictConditions all = VerdictConditions.of(design);
+        conditions.setText(all.count().orElse("")
+                + (worst != VerdictState.MET_IF ? "" : all.items().size() == 1 ? " holds" : " hold"));
         conditions.setAriaLabel(conditions.getText() + ": " + design.name());
-        conditions.setVisible(count > 0);
+        conditions.setVisible(all.count().isPresent());
     }
 
     /// Selects the design from its line, which disappears together with the focus.

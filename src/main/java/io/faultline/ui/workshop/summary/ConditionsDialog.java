@@ -20,11 +20,13 @@ public final class ConditionsDialog {
 
     private static Component items(FlowState state, DesignResult design) {
         VerdictConditions all = VerdictConditions.of(design);
-        return all.items().isEmpty() && all.remarks().isEmpty()
+        return all.count().isEmpty() && all.remarks().isEmpty()
                 ? new Paragraph("No conditions remain.")
                 : new Div(
                         DesignContent.section(
                                 design.name(), OpenItemList.ofConditions(state, design, all.conditions())),
+                        DesignContent.section(
+                                "Prerequisites", OpenItemList.ofConditions(state, design, all.prerequisites())),
                         DesignContent.section(
                                 "Setup and remarks", OpenItemList.ofConditions(state, design, all.remarks())));
     }

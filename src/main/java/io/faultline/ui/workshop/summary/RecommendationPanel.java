@@ -54,7 +54,7 @@ public final class RecommendationPanel extends Aside {
         this.state = state;
         addClassNames("flow-card", "recommendation");
         getElement().setAttribute("aria-label", "Hardware check");
-        offer = Pieces.div("flow-heading", Controls.hint("Get your RPO and RTO, and what to buy."));
+        offer = Pieces.div("hardware-offer", Controls.hint("Get your RPO and RTO, and what to buy."));
         if (state.canEdit()) {
             offer.add(Pieces.div(
                     "flow-row",
@@ -140,12 +140,10 @@ public final class RecommendationPanel extends Aside {
 
             content.add(Pieces.span("subject", PurchaseSummary.labeled(design)));
         }
-        List<String> conditions = VerdictConditions.of(design).texts();
-        if (!conditions.isEmpty()) {
-            content.add(Pieces.div(
-                    "flow-row",
-                    Controls.link(Plural.of(conditions.size(), "condition"), () -> ConditionsDialog.open(state, 0))));
-        }
+        VerdictConditions.of(design)
+                .count()
+                .ifPresent(count -> content.add(
+                        Pieces.div("flow-row", Controls.link(count, () -> ConditionsDialog.open(state, 0)))));
         List<String> disabled = design.scenario().off();
         if (!disabled.isEmpty()) {
             content.add(StatusIcon.UNCHECKED.line(Plural.of(disabled.size(), "rule") + " disabled"));

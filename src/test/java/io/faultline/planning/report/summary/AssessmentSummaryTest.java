@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.report.BillOfMaterials;
 import io.faultline.planning.report.price.PriceRow;
-import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
@@ -84,8 +83,11 @@ class AssessmentSummaryTest {
 
     @Test
     void anAlternativeHasTheShortTextOfItsRule() {
-        assertThat(ArchitectureText.alternatives(
-                        assess("needs: {siteDisaster: {rpo: 15m, rto: 1h}}\nhave: {secondSite: yes, azure: yes}")))
+        assertThat(assess("needs: {siteDisaster: {rpo: 15m, rto: 1h}}\nhave: {secondSite: yes, azure: yes}")
+                        .getFirst()
+                        .choice()
+                        .orElseThrow()
+                        .others())
                 .extracting(other -> other.reason().summary())
                 .contains("Misses the RPO.");
     }

@@ -14,7 +14,6 @@ import io.faultline.planning.inventory.InventoryHost;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVolume;
-import io.faultline.planning.report.text.ArchitectureText;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
@@ -96,8 +95,8 @@ class PurchaseAdviceTest {
                 .contains(
                         "Licenses for 10 secondary hosts are not included.",
                         "Confirm 16.9 TiB of second-site storage for the running VMs.");
-        assertThat(ArchitectureText.alternatives(designs.stream().toList()))
-                .anyMatch(other -> other.text().contains("68 nodes in all, and one cluster supports 64"));
+        assertThat(designs.getFirst().choice().orElseThrow().others())
+                .anyMatch(other -> other.reason().text().contains("68 nodes in all, and one cluster supports 64"));
         Advice advice = designs.getFirst().advice();
         assertThat(Stream.concat(advice.options().stream(), advice.further().stream())
                         .flatMap(option -> option.blockedBy().stream())

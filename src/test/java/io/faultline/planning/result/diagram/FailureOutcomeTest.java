@@ -78,7 +78,7 @@ class FailureOutcomeTest {
     @Test
     void vmsThatStayDownComeFirstAndHaveNoTime() {
         var down = new StoppedVm(
-                "VM2", "", Location.NOWHERE, "", Optional.empty(), Optional.empty(), "No host has the memory.");
+                "VM2", "", Location.NOWHERE, "", Optional.empty(), Optional.empty(), "No host has the memory.", false);
         FailureOutcome partly = hostFailure(restarted(Duration.ofMinutes(1)), down);
 
         assertThat(partly.failed()).isTrue();
@@ -103,7 +103,7 @@ class FailureOutcomeTest {
 
     private static StoppedVm restarted(Duration downtime) {
         return new StoppedVm(
-                "VM1", "", Location.PRIMARY_SITE, "HV02", Optional.of(downtime), Optional.of(Duration.ZERO), "");
+                "VM1", "", Location.PRIMARY_SITE, "HV02", Optional.of(downtime), Optional.of(Duration.ZERO), "", false);
     }
 
     private static FailureOutcome hostFailure(StoppedVm... stopped) {

@@ -83,7 +83,7 @@ class AdvisorAnswerTest extends FlowFixture {
                 .fill("Decided by", "Ada and Grace");
 
         assertThat(browser.texts("h1").getFirst()).isEqualTo("S2D cluster, smaller hosts");
-        assertThat(browser.text()).contains("3 hosts of 384 GB");
+        assertThat(browser.text()).contains("3 hosts (16 cores, 384 GB)");
         assertThat(new String(FileTransfers.download(browser, "Save as Markdown"), StandardCharsets.UTF_8))
                 .contains(
                         "> Nobody is there at night.",

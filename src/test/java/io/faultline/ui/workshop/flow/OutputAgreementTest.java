@@ -104,7 +104,9 @@ class OutputAgreementTest extends FlowFixture {
         assertThat(printed.recordConditions())
                 .filteredOn(text -> !text.startsWith("Make the listed purchases") && !text.startsWith("Someone starts"))
                 .isSubsetOf(printed.jsonConditions(0, "text"));
-        assertThat(printed.jsonConditions(0, "detail")).allMatch(printed.record()::contains);
+        assertThat(printed.jsonConditions(0, "detail"))
+                .map(detail -> detail.replace("Holds while ", "Confirm that "))
+                .allMatch(printed.record()::contains);
     }
 
     private static void assertScreensAgree(SimulatedBrowser browser, PrintedAdvice printed) {

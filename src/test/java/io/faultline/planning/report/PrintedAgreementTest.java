@@ -1,0 +1,180 @@
+package io.faultline.planning.report;
+
+import static io.faultline.planning.report.DecisionReportTest.bullets;
+import static io.faultline.planning.report.DecisionReportTest.conditions;
+import static io.faultline.planning.report.DecisionReportTest.rows;
+
+import io.faultline.Sweep;
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.Scenario;
+import io.faultline.audit.Customer;
+import io.faultline.audit.CustomerGenerator;
+import io.faultline.planning.InProcessProduct;
+import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.diagram.FailedPart;
+import io.faultline.planning.result.diagram.FailureOutcome;
+import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.search.Assessor;
+import io.faultline.planning.simulation.sweep.DesignSimulation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.assertj.core.api.SoftAssertions;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Compares the printed statements about generated customers with each other, as a reader of the card, the summary and
+/// the record would. No expected value comes from the result behind them.
+@NullMarked
+@Tag("long")
+class PrintedAgreementTest {
+
+    private static final Assessor ASSESSOR = new Assessor(Advisor.shipped());
+
+    /// Larger customers take too long to simulate.
+    private static final int MOST_SIMULATED_VMS = 30;
+
+    private final SoftAssertions softly = new SoftAssertions();
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Sweep.of(20, 200));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noStatementContradictsAnother(long seed) {
+        Customer customer = CustomerGenerator.draw(seed);
+        check(InProcessProduct.scenario(customer), customer.vms().size() <= MOST_SIMULATED_VMS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"betweenSites: 1Gbit/s", "betweenSites: 20Mbit/s, buy: nothing"})
+    void norForDomainControllersOrAMissedRpo(String link) {
+        check(Scenario.of("groups.yaml", """
+            format: faultline/scenario/1
+            needs: { siteDisaster: { rpo: 1h, rto: 4h } }
+            have: { windows: 2025, hosts: 2, hostMemory: 256GB, sharedStorage: yes, vmCount: 12, vmMemory: 96GB,
+                    secondSite: yes, secondSiteHosts: 1, secondSiteHostMemory: 256GB, azure: no,
+                    writes: 8MB/s, averageWrites: 1MB/s, peakDuration: 15m, %s }
+            workloads:
+              - { name: Ledger, kind: sqlServer, vms: 2, needs: { siteDisaster: { rpo: 15m } } }
+              - { name: Directory, kind: domainController, vms: 2 }
+            """.formatted(link)), true);
+    }
+
+    private void check(Scenario scenario, boolean small) {
+        Assessment assessment = ASSESSOR.assess(scenario);
+        List<DesignResult> designs = new ArrayList<>(assessment.allDesigns());
+        boolean simulated = small
+                && designs.getFirst().isBuilt()
+                && designs.getFirst().finalState().compareTo(VerdictState.MET_IF) <= 0;
+        if (simulated) {
+            designs.set(0, DesignSimulation.complete(designs.getFirst(), ProductLimits.shipped()));
+        }
+        Report report = DecisionReport.write(
+                assessment.scenario(), designs, 0, Optional.empty(), List.of(), Optional.empty(), DecisionNotes.NONE);
+        String text = ReportMarkdown.write(report.asPrinted());
+        String signed = text.substring(0, text.indexOf("## Appendix"));
+
+        checkConditions(report);
+        checkPurchases(report, AdviceSummary.write(assessment).replace("\n    ", " "));
+        checkRisks(report);
+        softly.assertThat(text.contains("### Further risks"))
+                .as("further risks")
+                .isEqualTo(signed.contains("further risks"));
+        if (simulated) {
+            checkCard(designs.getFirst(), FailedPart.HOST, "Host failure", report);
+            checkCard(designs.getFirst(), FailedPart.SITE, "Site failure", report);
+            checkRecoveredVms(FailureOutcome.of(designs.getFirst(), FailedPart.SITE), signed);
+        }
+        softly.assertAll();
+    }
+
+    private void checkConditions(Report report) {
+        softly.assertThat(find("(?:if|,) (\\d+)", column(report, "Results", 4)))
+                .as("cited conditions")
+                .hasSameElementsAs(IntStream.rangeClosed(1, conditions(report).size())
+                        .mapToObj(String::valueOf)
+                        .toList());
+    }
+
+    private void checkPurchases(Report report, String summary) {
+        softly.assertThat(rows(report, "Purchases"))
+                .as("distinct purchases")
+                .map(row -> row.cells().subList(0, 2))
+                .doesNotHaveDuplicates();
+        if (rows(report, "Purchases").stream()
+                .anyMatch(row -> String.join("|", row.cells()).matches("Shared storage\\|Second site\\|\\d.*"))) {
+            softly.assertThat(summary).as("ordered storage").doesNotContain("Storage at the second site");
+        }
+        String items = column(report, "Purchases", 0) + column(report, "Recurring charges, per month", 0);
+        if (items.toLowerCase(Locale.ROOT).contains("witness") && summary.contains("\nRecommendation:")) {
+            softly.assertThat(find("\nBuy:(.*(?:\n  - .*)*)", summary))
+                    .as("witness to buy")
+                    .anyMatch(orders -> orders.contains("witness"));
+        }
+    }
+
+    private void checkRisks(Report report) {
+        List<String> risks = bullets(report, "Risks");
+        softly.assertThat(risks.stream()
+                        .filter(risk -> risk.matches("(Partial disaster recovery|Not protected against a site).*")))
+                .as("unprotected groups")
+                .hasSizeLessThan(2);
+        String figures = column(report, "Results", 3);
+        softly.assertThat(find(
+                        "(?m)^(?:Host|Site) failure(?: \\([^)]*\\))?: .*?(?:loses up to|Recovery takes) ((?:about )?\\d.*?) (?:of data|\\()",
+                        String.join("\n", risks)))
+                .as("times of missed targets in %s", figures)
+                .allMatch(time -> figures.contains("–") || figures.contains("O " + time));
+        if (!column(report, "Results", 4).contains("Not met")) {
+            softly.assertThat(risks).as("doubts about a met RPO").noneMatch(risk -> risk.startsWith("The RPO "));
+        }
+    }
+
+    private void checkCard(DesignResult design, FailedPart part, String requirement, Report report) {
+        String results = rows(report, "Results").stream()
+                .map(TableRow::cells)
+                .filter(cells -> cells.getFirst().startsWith(requirement))
+                .map(cells -> (cells.get(3).startsWith("RTO") ? "RPO 0 s, " : "") + cells.get(3) + ",")
+                .collect(Collectors.joining());
+        FailureOutcome.of(design, part)
+                .figures()
+                .filter(_ -> !results.isEmpty())
+                .ifPresent(card -> softly.assertThat(results)
+                        .as("figures of the card")
+                        .containsIgnoringCase("RPO " + card.dataLoss().text() + ",")
+                        .containsIgnoringCase("RTO " + card.downtime().text() + ","));
+    }
+
+    private void checkRecoveredVms(FailureOutcome card, String signed) {
+        for (String drawn : find("\"(\\d+) VMs?<br/>Recovered here after a site failure, plus", signed)) {
+            softly.assertThat(card.text())
+                    .as("VMs that fail over")
+                    .containsPattern("\\b" + drawn + "( of \\d+ VMs)? (fail|restart)");
+        }
+    }
+
+    private static String column(Report report, String section, int index) {
+        return rows(report, section).stream().map(row -> row.cells().get(index)).collect(Collectors.joining("\n"));
+    }
+
+    private static List<String> find(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+}
