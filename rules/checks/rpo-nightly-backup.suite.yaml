@@ -17,6 +17,7 @@ reports:
       - BackupTransfer: { intervalSeconds: 24h, uncountedSeconds: 1h }
       - DataLossEstimate: { technology: BACKUP, hasTarget: yes, expectedSeconds: 24h, targetSeconds: 25h }
     state: passed
+    says: 'also within the RPO'
 silent:
   - case: the RPO is missed anyway
     facts:

@@ -4,6 +4,12 @@ reports:
     facts:
       - DowntimeEstimate: { restartsVms: yes }
     state: not checked
+    says: 'it needs the number of VMs'
+  - case: Azure starts the VMs
+    facts:
+      - DowntimeEstimate: { restartsVms: yes, technology: AZURE_SITE_RECOVERY }
+    state: not checked
+    says: 'a test failover'
 silent:
   - case: specified
     facts:

@@ -4,7 +4,7 @@ reports:
     facts:
       - EstimatedShare: { figures: 4 TiB of disks }
     state: passed
-    says: 'their share of the totals: 4 TiB of disks'
+    says: 'at most 4 TiB of disks (estimated'
 silent:
   - case: no estimate
     facts:

@@ -236,8 +236,12 @@ final class VmSelection {
                 .filter(writes::canScaleTo)
                 .ifPresent(stated -> {
                     writes.scaleTo(stated);
-                    remarks.warn("The VMs of the inventory write " + Units.byteRate(listed) + " together. Their rates "
-                            + "are scaled to the stated peak of " + Units.byteRate(stated.longValue()) + ".");
+                    // Less than 1% is rounding.
+                    if (Math.abs(stated - listed) * 100 >= listed) {
+                        remarks.warn("The VMs of the inventory write " + Units.byteRate(listed)
+                                + " together. Their rates " + "are scaled to the stated peak of "
+                                + Units.byteRate(stated.longValue()) + ".");
+                    }
                 });
         for (int vm = 0; vm < vms.size(); vm++) {
             boolean peak = source(vm).writeSamples() != null

@@ -150,7 +150,12 @@ public final class AdviceSummary {
             lines.addAll(ReportText.wrap("  " + (index + 1) + ". ", "    ", numbered.get(index), ReportText.WIDTH));
         }
         list("Prerequisites", conditions.prerequisiteTexts().stream());
-        list("Setup and remarks", conditions.remarks().stream().map(DesignCondition::text));
+        list(
+                "Setup and remarks",
+                conditions.remarks().stream()
+                        .map(DesignCondition::text)
+                        .reduce((all, next) -> all + " " + next)
+                        .stream());
         var risks = new DesignRisks(design);
         String single =
                 risks.singlePoints().stream().map(DesignRisks.Risk::title).collect(Collectors.joining(". "));
@@ -191,7 +196,7 @@ public final class AdviceSummary {
                 .filter(change -> rejections.stream()
                         .noneMatch(other -> change.causes().stream()
                                 .anyMatch(cause -> other.reason().contains(cause.statement()))))
-                .map(change -> "Reason for the " + change.piece().title() + ": " + change.reason());
+                .map(change -> "Without this purchase (" + change.piece().title() + "): " + change.reason());
     }
 
     /// Workloads with the same result share a line.

@@ -13,7 +13,6 @@ final class CapacityTables {
 
     static void write(SectionWriter out, DesignResult design) {
         DesignSizing figures = design.figures();
-
         for (StorageChain chain : figures.storage()) {
             out.subsection(chain.title());
             out.table(
@@ -26,6 +25,7 @@ final class CapacityTables {
         out.table(
                 List.of("Item", "Decimal (binary)"),
                 figures.driveRows().entrySet().stream()
+                        .filter(_ -> design.hasPool() || out.isFull())
                         .map(row -> TableRow.of(row.getKey(), row.getValue()))
                         .toList());
     }

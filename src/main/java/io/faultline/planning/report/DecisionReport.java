@@ -19,6 +19,7 @@ import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignFindings;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.TopicSummary;
 import io.faultline.planning.result.WeakPoints;
 import io.faultline.planning.result.answer.RoughEstimates;
 import io.faultline.planning.result.answer.ScenarioAnswer;
@@ -162,7 +163,7 @@ public final class DecisionReport {
             sources.addAll(plan.sources());
         });
         sizing(evidence.designs());
-        assumptions();
+        assumptions(evidence.proof().isPresent() || out.isFull());
         weakestPoints(evidence);
         new OptionSections(out, this::cite).write(reasons);
         if (out.isFull()) {
@@ -174,26 +175,32 @@ public final class DecisionReport {
 
     private void reasons() {
         out.subsection("Reasons");
-
         List<TechnologyAnswer> uses = ScenarioAnswer.of(design, advice).technologies();
         out.bullets(uses.stream()
                 .map(use ->
                         use.line() + use.reason().map(line -> " " + cite(line)).orElse(""))
                 .toList());
-        lines("Trade-offs", advice.design().despite());
+        List<Line> stated = uses.stream().flatMap(use -> use.reason().stream()).toList();
+        lines(
+                "Trade-offs",
+                advice.design().despite().stream()
+                        .filter(line -> !stated.contains(line))
+                        .toList());
     }
 
     static List<String> topics(DesignResult design, String qualifier) {
-        String quorum = VerdictText.topic(design.quorum());
         return List.of(
                 "CPU compatibility" + qualifier + ": " + VerdictText.topic(design.cpuCompatibility()) + ". "
                         + design.cpuCompatibility().text(),
-                "Quorum" + qualifier + ": " + quorum + ". " + design.quorum().text());
+                "Quorum" + qualifier + ": " + VerdictText.topic(design.quorum()) + ". "
+                        + design.quorum().text());
     }
 
     private void design() {
         out.section("Design");
-        out.bullets(topics(design, ""));
+        out.bullets(topics(design, "").stream()
+                .skip(TopicSummary.isCpuUnused(design) ? 1 : 0)
+                .toList());
         reasons();
         out.subsection("Workloads");
         out.table(
@@ -272,7 +279,7 @@ public final class DecisionReport {
                 .forEach(check -> sources.add(check.source()));
     }
 
-    private void assumptions() {
+    private void assumptions(boolean withSimulation) {
         out.section("Assumptions");
         out.subsection("Not checked");
         out.bullets(
@@ -300,7 +307,7 @@ public final class DecisionReport {
         ruleFindings("Contradictory inputs", advice.findings(Finding.About.CONTRADICTION));
         out.subsection("Not simulated");
         out.bullets(values.stream()
-                .filter(row -> !row.omittedBecause().isEmpty())
+                .filter(row -> withSimulation && !row.omittedBecause().isEmpty())
                 .collect(Collectors.groupingBy(
                         DesignValueRow::omittedBecause,
                         LinkedHashMap::new,
@@ -330,7 +337,6 @@ public final class DecisionReport {
         out.section("Weakest points");
         out.subsection("Further risks");
         out.bullets(evidence.furtherRisks());
-
         out.subsection("Limits of this design");
         out.table(
                 List.of("Value", "Limit", "Otherwise not met"),

@@ -1,6 +1,7 @@
 package io.faultline.planning.result;
 
 import io.faultline.advisor.Cost;
+import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.hardware.ArchitectureName;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Check;
@@ -47,6 +48,8 @@ public record ArchitectureChoice(
 
     /// The outline of a design that is not assessed in full. Listing its architecture under `compare` does that.
     ///
+    /// @param purchases without the headroom that a full assessment adds
     /// @param meetsEverything whether no requirement is Unknown or Not met
-    public record BestDesign(String title, Cost cost, List<Change> changes, boolean meetsEverything) {}
+    public record BestDesign(
+            String title, Cost cost, List<Change> changes, List<BillLine> purchases, boolean meetsEverything) {}
 }

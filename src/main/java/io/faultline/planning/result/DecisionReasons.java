@@ -88,8 +88,8 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
         });
         summary.designs().getFirst().choice().stream()
                 .flatMap(choice -> choice.others().stream())
-                .forEach(other ->
-                        options.add(new RejectedOption(other.name().text(), Optional.empty(), false, against(other))));
+                .forEach(other -> options.add(
+                        new RejectedOption(other.name().text(), Optional.empty(), false, Optional.of(against(other)))));
         return options;
     }
 
@@ -103,19 +103,22 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
                         .filter(_ -> !other.isSameDesign(summary.designs().getFirst()))
                         .flatMap(choice -> objection(choice.reason(), choice.trace())))
                 .or(() -> advantages(other).map(list -> "The chosen design " + list + "."))
-                .or(() -> new DesignAdvantages(chosen(), other).furtherPurchasesOfOther())
+                .or(() -> DesignAdvantages.furtherPurchases(other.bill().lines(), chosen()))
                 .or(() -> shortfalls.stream().findFirst().map(open -> "It has an open question: " + open.problem()));
     }
 
-    /// Returns the same for an architecture that has no design in the assessment.
-    public Optional<String> against(OtherArchitecture other) {
+    /// Returns the same for an architecture that has no design in the assessment, so that its results are not known.
+    public String against(OtherArchitecture other) {
         List<Change> changes =
                 other.best().map(ArchitectureChoice.BestDesign::changes).orElse(List.of());
         return missingSite(changes)
                 .or(() -> objection(other.reason(), other.trace()))
-                .or(() -> DesignAdvantages.furtherPurchases(changes, chosen()))
-                .or(() -> Optional.of("It would not meet more requirements.")
-                        .filter(_ -> other.best().isEmpty() && followsRecommendation()));
+                .or(() -> other.best().flatMap(best -> DesignAdvantages.furtherPurchases(best.purchases(), chosen())))
+                .orElse(
+                        other.best().isPresent()
+                                ? "It is also suitable, but was not assessed in full."
+                                : "It would not meet more requirements"
+                                        + (followsRecommendation() ? "." : " than the first option."));
     }
 
     /// A site that does not exist outweighs any difference in complexity.

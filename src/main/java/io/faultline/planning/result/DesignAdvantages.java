@@ -1,10 +1,8 @@
 package io.faultline.planning.result;
 
-import io.faultline.advisor.Piece;
 import io.faultline.planning.design.DesignHost;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
-import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.ScenarioTerms;
@@ -12,7 +10,6 @@ import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Finds what one design does better than another. It compares their results and decides no verdict.
 record DesignAdvantages(DesignResult design, DesignResult other) {
@@ -68,35 +65,26 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
         return found;
     }
 
-    /// Names what the bill of the other design has more of; empty if there is nothing.
-    Optional<String> furtherPurchasesOfOther() {
-        return alsoNeeds(other.bill().lines().stream()
+    /// Names what some purchases have more of than the bill of the chosen design; empty if there is nothing.
+    static Optional<String> furtherPurchases(List<BillLine> purchases, DesignResult chosen) {
+        List<String> nouns = purchases.stream()
                 .map(BillLine::kind)
-                .filter(kind -> quantity(other, kind) > quantity(design, kind))
+                .filter(kind ->
+                        quantity(purchases, kind) > quantity(chosen.bill().lines(), kind))
                 .map(kind -> kind == PurchaseKind.HOST ? "hosts" : kind.noun())
-                .filter(noun -> !noun.isEmpty()));
+                .filter(noun -> !noun.isEmpty())
+                .distinct()
+                .toList();
+        return Optional.of("It needs further purchases: " + String.join(", ", nouns) + ".")
+                .filter(_ -> !nouns.isEmpty());
     }
 
     /// Counts the items that a summary gives one name, such as the licenses of both editions.
-    private static long quantity(DesignResult result, PurchaseKind kind) {
-        return result.bill().lines().stream()
+    private static long quantity(List<BillLine> purchases, PurchaseKind kind) {
+        return purchases.stream()
                 .filter(line -> line.kind().noun().equals(kind.noun()))
                 .mapToLong(line -> Math.max(1, line.quantity()))
                 .sum();
-    }
-
-    /// Names what only some changes of an architecture without a bill would buy; empty if there is nothing.
-    static Optional<String> furtherPurchases(List<Change> changes, DesignResult chosen) {
-        List<Piece> own = chosen.changes().stream().map(Change::piece).toList();
-        return alsoNeeds(changes.stream()
-                .filter(change -> change.isPurchase() && !own.contains(change.piece()))
-                .map(change -> change.piece().title()));
-    }
-
-    private static Optional<String> alsoNeeds(Stream<String> purchases) {
-        return Optional.of(purchases.distinct().toList())
-                .filter(nouns -> !nouns.isEmpty())
-                .map(nouns -> "It needs further purchases: " + String.join(", ", nouns) + ".");
     }
 
     private static void compare(RequirementSummary ours, RequirementSummary theirs, List<String> found) {

@@ -92,7 +92,7 @@ public record DesignRisks(DesignResult assessed) {
         if (design.topology().secondaryHosts() == 1) {
             risks.add(new Risk(
                     "Single host at the second site" + assumed(ScenarioField.SECOND_SITE_HOSTS),
-                    "after a site failure, every recovered VM depends on it."));
+                    "after a site failure, every VM recovered there depends on it."));
         } else if (design.replicatesTo(ReplicaTarget.SECONDARY_SITE)
                 && design.technologies().contains(Technology.HYPER_V_REPLICA)
                 && design.layout().second().cluster().isEmpty()) {

@@ -40,15 +40,12 @@ import static io.faultline.advisor.ScenarioField.WITNESS_APART;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 import static io.faultline.advisor.ScenarioField.WRITES;
 
-import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Told;
 import io.faultline.planning.design.ReplicaTarget;
 import io.faultline.planning.result.verdict.Check;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -82,22 +79,6 @@ public final class QuestionFields {
             BETWEEN_SITES);
 
     private QuestionFields() {}
-
-    /// Returns the values whose absence leaves a verdict of a design Unknown, in the order of the form's questions.
-    static List<ScenarioField<?>> missing(DesignResult design) {
-        Holdings known = design.scenario().together().have();
-        // New hosts are sized from the other answers.
-        boolean replaced = design.scenario().target().is(TargetHardware.Strategy.REPLACE);
-        Stream<ScenarioField<?>> fields = design.questions().stream()
-                .sorted(Comparator.comparing(Check::topic))
-                .flatMap(QuestionFields::named);
-        return relevant(fields, design, design.scenario())
-                .filter(field ->
-                        !OPTIONAL.contains(field) && !design.design().values().isStated(field))
-                .filter(field -> !known.has(field) && !(replaced && TargetHardware.HOST_FIELDS.contains(field)))
-                .distinct()
-                .toList();
-    }
 
     /// Returns whether the policy or another answer makes a question pointless.
     public static boolean isRuledOut(ScenarioField<?> field, Scenario scenario) {

@@ -1,6 +1,5 @@
 package io.faultline.planning.result;
 
-import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.result.hardware.ArchitectureName;
 import io.faultline.planning.result.verdict.Check;
@@ -41,19 +40,7 @@ record RecommendationText(List<DesignResult> designs) {
         if (!first.isBuilt()) {
             return "answer the open questions to get a recommendation";
         }
-        return advantage(first) + openQuestions(first);
-    }
-
-    /// Names the first missing answer. It gives no count, because one answer can make others unnecessary.
-    private static String openQuestions(DesignResult design) {
-        if (design.questions().isEmpty()) {
-            return "";
-        }
-        List<ScenarioField<?>> missing = QuestionFields.missing(design);
-        if (missing.isEmpty()) {
-            return ". " + design.questions().getFirst().text().replaceFirst("\\.$", "");
-        }
-        return "; no answer yet for “" + missing.getFirst().label() + (missing.size() > 1 ? "” and others" : "”");
+        return advantage(first);
     }
 
     /// A clause can end with a rule's question.

@@ -25,7 +25,7 @@ public record TopicSummary(VerdictState state, String text) {
                 || design.design().technologies().contains(Technology.LIVE_MIGRATION)
                 || design.requirements().stream().anyMatch(verdict -> verdict.need() == Need.PLANNED_HOST_MAINTENANCE);
         if (!migrates) {
-            return new TopicSummary(VerdictState.MET, "No live migration");
+            return new TopicSummary(VerdictState.MET, "Live migration is not used");
         }
         Optional<String> directions = directions(design.cpuCompatibility(), state);
         if (directions.isPresent()) {
@@ -92,11 +92,16 @@ public record TopicSummary(VerdictState state, String text) {
 
     /// Returns whether the verdict on CPU compatibility says more than that it is unknown or does not apply.
     public static boolean isCpuRelevant(DesignResult design) {
+        return design.isRelevant(design.cpuCompatibility()) && !isCpuUnused(design);
+    }
+
+    /// Returns whether the processors allow a live migration that the design does not use.
+    public static boolean isCpuUnused(DesignResult design) {
         TopicVerdict verdict = design.cpuCompatibility();
-        boolean unused = !design.design().topology().clustered()
-                && !design.technologies().contains(Technology.LIVE_MIGRATION);
-        return design.isRelevant(verdict)
-                && !(unused && verdict.directions().isEmpty() && verdict.state().equals(Optional.of(VerdictState.MET)));
+        return !design.design().topology().clustered()
+                && !design.technologies().contains(Technology.LIVE_MIGRATION)
+                && verdict.directions().isEmpty()
+                && verdict.state().equals(Optional.of(VerdictState.MET));
     }
 
     /// Returns the verdict on CPU compatibility with its reason.

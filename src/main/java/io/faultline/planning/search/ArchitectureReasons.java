@@ -183,6 +183,7 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
                                                 DesignTitle.of(plan.design()),
                                                 plan.cost(),
                                                 plan.changes(),
+                                                plan.purchases(),
                                                 DesignShortlist.meetsEverything(plan))))
                                 : unfit(plan.outline(), ofAlternative(plan)));
             }

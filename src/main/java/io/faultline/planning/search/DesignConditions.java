@@ -98,7 +98,7 @@ final class DesignConditions {
     private static String witnessReason(InfrastructureDesign design) {
         Optional<Witness.Kind> stated = design.values().given().get(ScenarioField.WITNESS_KIND);
         if (stated.isPresent() && !stated.equals(design.witness())) {
-            return "because a " + Phrases.witness(stated.get()) + " does not suit";
+            return "because this cluster cannot rely on a " + Phrases.witness(stated.get());
         }
         if (design.topology().stretched()) {
             return "so that either site keeps quorum";

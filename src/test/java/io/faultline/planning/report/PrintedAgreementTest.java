@@ -30,6 +30,7 @@ import java.util.stream.LongStream;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,31 @@ class PrintedAgreementTest {
             """.formatted(link)), true);
     }
 
+    @Test
+    void norForAzureBesideASecondInstance() {
+        check(Scenario.of("clinic.yaml", """
+            format: faultline/scenario/1
+            needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 1h, rto: 8h }, noExternalSan: yes }
+            have: { windows: 2025, datacenterEdition: yes, domain: yes, hosts: 3, hostMemory: 512GB, hostCores: 48,
+                    oneCluster: yes, sharedStorage: yes, localDrives: no, storageNetwork: 10Gbit/s, vmCount: 50,
+                    vmMemory: 700GB, vmStorage: 12TB, writes: 26MB/s, secondSite: no, azure: yes, toAzure: 500Mbit/s }
+            workloads:
+              - { name: Records, kind: sqlServer, vms: 3, memory: 240GB, writes: 9MB/s, needs: { siteDisaster: { rpo: 5m } } }
+              - { name: Applications, kind: other, vms: 47 }
+            """), false);
+    }
+
+    @Test
+    void norForTwoStandaloneHosts() {
+        check(Scenario.of("pair.yaml", """
+            format: faultline/scenario/1
+            needs: { unplannedHostFailure: { rpo: 15m, rto: 2h } }
+            have: { windows: 2022, datacenterEdition: no, hosts: 2, hostMemory: 128GB, hostCores: 16, oneCluster: no,
+                    processors: [Intel Xeon Silver 4314], sharedStorage: no, localDrives: yes, vmCount: 8,
+                    vmMemory: 88GB, writes: 6MB/s, storageNetwork: 10Gbit/s, secondSite: no, azure: no }
+            """), true);
+    }
+
     private void check(Scenario scenario, boolean small) {
         Assessment assessment = ASSESSOR.assess(scenario);
         List<DesignResult> designs = new ArrayList<>(assessment.allDesigns());
@@ -90,6 +116,7 @@ class PrintedAgreementTest {
         checkConditions(report);
         checkPurchases(report, AdviceSummary.write(assessment).replace("\n    ", " "));
         checkRisks(report);
+        checkAppendix(report, designs);
         softly.assertThat(text.contains("### Further risks"))
                 .as("further risks")
                 .isEqualTo(signed.contains("further risks"));
@@ -141,6 +168,21 @@ class PrintedAgreementTest {
         if (!column(report, "Results", 4).contains("Not met")) {
             softly.assertThat(risks).as("doubts about a met RPO").noneMatch(risk -> risk.startsWith("The RPO "));
         }
+    }
+
+    private void checkAppendix(Report report, List<DesignResult> designs) {
+        softly.assertThat(bullets(report, "Trade-offs"))
+                .as("trade-offs")
+                .noneMatch(text -> String.join(" ", bullets(report, "Reasons")).contains(text));
+        if (designs.getFirst().cpuSummary().text().matches("(?i).*live migration.*")) {
+            softly.assertThat(bullets(report, "Design")).noneMatch(text -> text.contains("live-migrate between all"));
+        }
+        softly.assertThat(rows(report, "Why this option"))
+                .as("no advantage over an option that was not assessed")
+                .filteredOn(row -> row.cells().getLast().contains("no advantage"))
+                .flatMap(row -> List.of(
+                        row.cells().getFirst().replace(" (recommended)", "").split("; ", -1)))
+                .isSubsetOf(designs.stream().map(DesignResult::name).toList());
     }
 
     private void checkCard(DesignResult design, FailedPart part, String requirement, Report report) {

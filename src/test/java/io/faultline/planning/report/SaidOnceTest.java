@@ -166,6 +166,11 @@ class SaidOnceTest {
                     .anyMatch(verdict -> verdict.expected()
                             .filter(expected -> expected.isManual())
                             .isPresent());
+            assertThat(rejection.reason().contains("monthly Azure charges")
+                            && chosen.bill().lines().stream().anyMatch(line -> line.site() == BillLine.Site.AZURE))
+                    .isFalse();
+            assertThat(rejection.reason().contains("storage at each site") && chosen.hasSecondSite())
+                    .isFalse();
             assertThat(manual && rejection.reason().contains("still be manual")).isFalse();
             assertThat(rejection.reason().contains("needs no purchases")
                             && !chosen.bill().lines().isEmpty())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.planning.report.AdviceSummary;
@@ -17,6 +18,7 @@ import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.workshop.analysis.DesignKey;
+import io.faultline.planning.workshop.edit.OpenQuestions;
 import io.faultline.source.ProblemException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -55,8 +57,8 @@ class ComparedArchitecturesTest {
 
         assertThat(cards(open, 0))
                 .containsExactly("Cluster with Site Recovery", "Cluster with Replica", "Cluster with Storage Replica");
-        assertThat(AssessmentSummary.of(open.designs()).headline())
-                .endsWith("; no answer yet for “Upload bandwidth to Azure”.");
+        assertThat(AssessmentSummary.of(open.designs()).headline()).endsWith("may meet both requirements.");
+        assertThat(OpenQuestions.ranked(open.designs(), open.scenario())).startsWith(ScenarioField.TO_AZURE);
         assertThat(AdviceSummary.write(open))
                 .contains("Cluster with Replica has no open question: All 2 met, 1 with conditions.");
         assertThat(new DecisionReasons(AssessmentSummary.of(open.designs()), 0).rejected())
@@ -130,7 +132,7 @@ class ComparedArchitecturesTest {
     }
 
     @Test
-    void theHeadlineAsksForNoSizeOfHostsThatAreReplaced() {
+    void theAdvisorAsksForNoSizeOfHostsThatAreReplaced() {
         Scenario scenario = Scenario.of("test.yaml", """
             format: faultline/scenario/1
             needs: {unplannedHostFailure: {rto: 10m}}
@@ -138,8 +140,9 @@ class ComparedArchitecturesTest {
             target: replace
             """);
 
-        assertThat(AssessmentSummary.of(ASSESSOR.assess(scenario).designs()).headline())
-                .endsWith("; no answer yet for “Total VM memory”.");
+        assertThat(OpenQuestions.ranked(ASSESSOR.assess(scenario).designs(), scenario))
+                .contains(ScenarioField.VM_MEMORY)
+                .doesNotContain(ScenarioField.HOST_MEMORY);
     }
 
     private static List<String> cards(Assessment assessment, int selected) {

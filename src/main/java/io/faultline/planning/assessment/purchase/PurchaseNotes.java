@@ -162,7 +162,7 @@ final class PurchaseNotes {
                     .mapToLong(host -> sets * CoreLicenses.packs(site, host))
                     .sum();
             add(
-                    "Check the Windows Server Standard licenses.",
+                    "Confirm that you own " + packs + " two-core packs of Windows Server Standard.",
                     "Check that each existing host is licensed for " + vms + " VMs: at least " + packs
                             + " Standard two-core packs in total, if all run Windows Server.");
         }

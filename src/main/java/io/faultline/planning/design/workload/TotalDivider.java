@@ -56,7 +56,12 @@ public record TotalDivider(List<GroupOutline> groups, Holdings have, Map<Scenari
                                         .mapToLong(group -> weights[group])
                                         .sum()
                 || (open.length == 0 && rest > 0)) {
-            conflict(total, "the workloads, which add up to " + format(total, stated));
+            // Totals that differ little are rounded to the same text.
+            boolean close = rest != 0 && Math.abs(rest) < stated / 100;
+            conflict(
+                    total,
+                    "the workloads, which add up to " + format(total, close ? Math.abs(rest) : stated)
+                            + (!close ? "" : rest > 0 ? " less" : " more"));
         } else {
             share(figures, open, rest, weights, Math.max(1, least));
         }

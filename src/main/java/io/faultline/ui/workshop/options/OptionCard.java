@@ -59,9 +59,11 @@ final class OptionCard extends Article {
                 .map(topic -> new ComparisonRow(state, topic, () -> index))
                 .toList();
         addClassName("option-card");
-        add(Pieces.div("option-name", name, badge, remove), technologies, diagram, impact, rows.getFirst(), totalRow);
+        add(Pieces.div("option-name", name, badge, remove), technologies, diagram, impact);
+        add(Pieces.div("option-result", Pieces.div("option-verdict", verdict, conditions), select));
+        add(rows.getFirst(), totalRow);
         rows.stream().skip(1).forEach(this::add);
-        add(conditionRow, Pieces.div("option-result", Pieces.div("option-verdict", verdict, conditions), select));
+        add(conditionRow);
     }
 
     /// Shows everything that does not depend on the selected failure.
@@ -99,7 +101,8 @@ final class OptionCard extends Article {
         verdict.add(StatusIcon.of(worst)
                 .line(design.coverage().describe(worst) + (failed.isEmpty() ? "" : ": " + String.join("; ", failed))));
         VerdictConditions all = VerdictConditions.of(design);
-        conditions.setText(all.count().orElse("")
+        conditions.setText((all.items().isEmpty() ? "with " : "")
+                + all.count().orElse("")
                 + (worst != VerdictState.MET_IF ? "" : all.items().size() == 1 ? " holds" : " hold"));
         conditions.setAriaLabel(conditions.getText() + ": " + design.name());
         conditions.setVisible(all.count().isPresent());

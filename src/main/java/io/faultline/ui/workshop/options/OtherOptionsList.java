@@ -41,7 +41,7 @@ final class OtherOptionsList extends UnorderedList {
         }
         var others = designs.getFirst().choice().map(ArchitectureChoice::others).orElse(List.of());
         for (var other : others) {
-            ListItem line = addLine(other.name().text(), reasons.against(other).orElse(NO_ADVANTAGE));
+            ListItem line = addLine(other.name().text(), reasons.against(other));
             if (state.canEdit() && other.best().isPresent()) {
                 line.add(link(
                         "Assess",

@@ -50,7 +50,7 @@ class AssessmentSummaryTest {
         assertThat(impossible.hasRecommendation()).isFalse();
         assertThat(summarize(HOST_FAILURE + "have: {hosts: 3, sharedStorage: yes}")
                         .headline())
-                .endsWith("may meet “Host failure”; no answer yet for “Memory per host” and others.");
+                .endsWith("may meet “Host failure”.");
         assertThat(AssessmentSummary.of(List.of()).headline()).startsWith("Select a requirement");
         assertThat(summarize("needs: {storageMoveWithoutDowntime: yes}\nhave: {secondVolume: yes}")
                         .headline())

@@ -174,7 +174,7 @@ class QuorumDesignTest {
             sharedStorage: yes, hosts: 2, witness: no                        | so that either node keeps quorum.
             sharedStorage: yes, hosts: 4, witness: no                        | so that a tie cannot stop the cluster.
             sharedStorage: yes, hosts: 2, stretched: yes, secondSite: yes, secondSiteHosts: 2, witness: no | so that either site keeps quorum.
-            oneCluster: yes, hosts: 2, capacityDrives: 4, witnessKind: disk  | because a disk witness does not suit.
+            oneCluster: yes, hosts: 2, capacityDrives: 4, witnessKind: disk  | because this cluster cannot rely on a disk witness.
             """)
     void aProposedWitnessHasItsReason(String have, String reason) {
         assertThat(recommend(scenario(have)).conditions())
