@@ -209,10 +209,12 @@ record ArchitectureReasons(DesignEvaluator evaluator, List<InfrastructureDesign>
 
     private static OtherArchitecture unfit(InfrastructureDesign outline, Check reason) {
         StandardArchitecture type = ArchitectureName.of(outline).type();
-        boolean cluster =
-                type == StandardArchitecture.S2D_CLUSTER || type == StandardArchitecture.SHARED_STORAGE_CLUSTER;
+        // Their reason may be about the backup, which only the name of the outline mentions.
+        boolean oneSite = type == StandardArchitecture.S2D_CLUSTER
+                || type == StandardArchitecture.SHARED_STORAGE_CLUSTER
+                || type == StandardArchitecture.STANDALONE;
         return new OtherArchitecture(
-                cluster ? ArchitectureName.of(outline) : new ArchitectureName(type, "", type.title()),
+                oneSite ? ArchitectureName.of(outline) : new ArchitectureName(type, "", type.title()),
                 reason,
                 List.of(reason),
                 Optional.empty());
