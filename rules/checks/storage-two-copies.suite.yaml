@@ -5,7 +5,7 @@ reports:
       - PoolLayout: { servers: 2, resiliency: two-way mirror }
       - DesignWindows: { version: '2019' }
     state: warning
-    says: 'needs more capacity'
+    says: 'less usable capacity'
   - case: before nested resiliency
     facts:
       - PoolLayout: { servers: 2, resiliency: two-way mirror }

@@ -4,7 +4,7 @@ reports:
     facts:
       - EstimatedShare: { figures: 4 TiB of disks }
     state: passed
-    says: 'at most 4 TiB of disks (estimated'
+    says: 'the estimate of 4 TiB of disks is not exceeded'
 silent:
   - case: no estimate
     facts:

@@ -76,10 +76,11 @@ class MetVerdictCasesTest {
 
     @Test
     void aProtectedGroupIsSizedByItsShareUntilItStatesItsFigures() throws IOException {
-        assertThat(summary(ONE_GROUP.formatted(""))).contains("6 TB usable", "at most 28 vCPUs and 2.6 TiB");
+        assertThat(summary(ONE_GROUP.formatted("")))
+                .containsIgnoringWhitespaces("6 TB usable", "the estimate of 28 vCPUs and 2.6 TiB of disks for Orders");
         assertThat(summary(ONE_GROUP.formatted(", vcpus: 40, storage: 6TB, averageWrites: 100GB/day")))
                 .contains("11 TB usable")
-                .doesNotContain("share of the totals");
+                .doesNotContain("the estimate of");
     }
 
     @Test

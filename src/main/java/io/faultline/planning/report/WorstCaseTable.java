@@ -79,6 +79,11 @@ record WorstCaseTable(DesignResult design, VerdictConditions conditions, Section
                         VerdictText.target(verdict),
                         RequirementSummary.of(design, verdict)
                                 .outcome()
+                                // The diagram has the capacity.
+                                .map(text -> verdict.need() == Need.NO_EXTERNAL_SAN
+                                                && verdict.rpo().isEmpty()
+                                        ? "No downtime"
+                                        : text)
                                 .orElse(
                                         verdict.simulated()
                                                         .filter(runs -> runs.missed() > 0)

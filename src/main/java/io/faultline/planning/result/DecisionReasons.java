@@ -9,6 +9,7 @@ import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Obstacle;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.ReasonKind;
+import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
@@ -144,8 +145,13 @@ public record DecisionReasons(AssessmentSummary summary, int selected) {
                         + first.verdicts().getFirst().finalReasons().stream()
                                 .filter(cause -> !stopsChosen(cause))
                                 .findFirst()
-                                .map(cause -> " " + cause.statement())
+                                .map(cause -> " " + group(first.verdicts().getFirst()) + cause.statement())
                                 .orElse(""));
+    }
+
+    /// A cause that stops one group may be acceptable for the others.
+    private String group(RequirementVerdict verdict) {
+        return chosen().groupCount() > 1 ? "For " + verdict.workload() + ": " : "";
     }
 
     /// Returns the weightiest objection that does not apply to the chosen design too.

@@ -71,8 +71,9 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
                 .map(BillLine::kind)
                 .filter(kind ->
                         quantity(purchases, kind) > quantity(chosen.bill().lines(), kind))
-                .map(kind -> kind == PurchaseKind.HOST ? "hosts" : kind.noun())
-                .filter(noun -> !noun.isEmpty())
+                .filter(kind -> kind == PurchaseKind.HOST || !kind.noun().isEmpty())
+                .map(kind -> (quantity(chosen.bill().lines(), kind) > 0 ? "more " : "")
+                        + (kind == PurchaseKind.HOST ? "hosts" : kind.noun()))
                 .distinct()
                 .toList();
         return Optional.of("It needs further purchases: " + String.join(", ", nouns) + ".")

@@ -105,17 +105,21 @@ public record DesignRisks(DesignResult assessed) {
         return assessed.design().values().isStated(field) ? "" : " (assumed)";
     }
 
-    /// Describes each copy that takes a day or more. One that exceeds its time window has a rule's warning instead.
+    /// Describes the copies that take a day or more. One that exceeds its time window has a rule's warning instead.
     public Stream<String> longInitialReplications() {
-        return assessed.facts().stream()
+        List<String> copies = assessed.facts().stream()
                 .filter(InitialReplication.class::isInstance)
                 .map(InitialReplication.class::cast)
                 .filter(copy -> !copy.seeded()
                         && copy.copySeconds() >= Duration.ofDays(1).toSeconds()
                         && copy.copySeconds() <= copy.windowSeconds())
-                .map(copy -> "Initial replication takes " + (copy.complete() ? "up to " : "at least ")
-                        + Times.roundedUp(copy.copySeconds()) + " on the " + copy.name()
-                        + "; VMs are unprotected until then.");
+                .map(copy -> (copy.complete() ? "up to " : "at least ") + Times.roundedUp(copy.copySeconds())
+                        + " on the " + copy.name())
+                .distinct()
+                .toList();
+        return copies.isEmpty()
+                ? Stream.empty()
+                : Stream.of("Initial replication takes " + Phrases.list(copies) + "; VMs are unprotected until then.");
     }
 
     /// Returns the warnings of the rules, without the one on unprotected groups if a single point names those.

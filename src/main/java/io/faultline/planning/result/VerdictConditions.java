@@ -45,8 +45,15 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
     public static VerdictConditions of(DesignResult design) {
         List<Item> items = new ArrayList<>();
         List<DesignCondition> remarks = new ArrayList<>();
-        List<RequirementVerdict> buying =
-                dependingOn(design, change -> DesignCondition.of(change).isEmpty() || change.isPurchase(), true);
+        List<RequirementVerdict> buying = Stream.concat(
+                        dependingOn(design, change -> DesignCondition.of(change).isEmpty() || change.isPurchase(), true)
+                                .stream(),
+                        // Site Recovery is on the bill although it changes nothing on the hosts.
+                        select(
+                                design,
+                                verdict -> verdict.technology().equals(Optional.of(Technology.AZURE_SITE_RECOVERY)))
+                                .stream())
+                .toList();
         if (!buying.isEmpty()) {
             items.add(new Item(PURCHASES, buying));
         }
@@ -212,14 +219,19 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
                 .toList();
     }
 
-    /// Returns a verdict with the numbers of its conditions, such as `Met if 1, 3`.
+    /// Returns a verdict with the numbers of its conditions, such as `Met if 1, 3`. One that is Met cites what it
+    /// shares
+    /// with another, such as `Met, given 1`.
     public String describe(RequirementVerdict verdict) {
+        String numbers = IntStream.range(0, items.size())
+                .filter(index -> items.get(index).verdicts().contains(verdict))
+                .mapToObj(index -> String.valueOf(index + 1))
+                .collect(Collectors.joining(", "));
         return verdict.finalVerdict()
-                + (verdict.finalState() != VerdictState.MET_IF
-                        ? ""
-                        : IntStream.range(0, items.size())
-                                .filter(index -> items.get(index).verdicts().contains(verdict))
-                                .mapToObj(index -> String.valueOf(index + 1))
-                                .collect(Collectors.joining(", ", " ", "")));
+                + switch (verdict.finalState()) {
+                    case MET_IF -> " " + numbers;
+                    case MET -> numbers.isEmpty() ? "" : ", given " + numbers;
+                    case UNKNOWN, NOT_MET -> "";
+                };
     }
 }

@@ -56,7 +56,12 @@ final class ShareConditions {
                 .stream()
                         .flatMap(resource -> describe(resource, estimated, protectedAlike(result.requirement())))
                         .toList();
-        return evaluator.checkAlone(new EstimatedShare(Phrases.list(figures))).stream()
+        List<String> names = plan.design().groups().stream()
+                .filter(protectedAlike(result.requirement()))
+                .map(group -> group.name().isEmpty() ? "the other VMs" : group.name())
+                .toList();
+        String share = figures.isEmpty() ? "" : Phrases.list(figures) + " for " + Phrases.shortList(names);
+        return evaluator.checkAlone(new EstimatedShare(share)).stream()
                 .map(RemediableCheck::check)
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.faultline.planning.report;
 import static io.faultline.planning.report.DecisionReportTest.bullets;
 import static io.faultline.planning.report.DecisionReportTest.conditions;
 import static io.faultline.planning.report.DecisionReportTest.rows;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
 import io.faultline.advisor.Advisor;
@@ -76,7 +77,7 @@ class PrintedAgreementTest {
 
     @Test
     void norForAzureBesideASecondInstance() {
-        check(Scenario.of("clinic.yaml", """
+        Report report = check(Scenario.of("clinic.yaml", """
             format: faultline/scenario/1
             needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 1h, rto: 8h }, noExternalSan: yes }
             have: { windows: 2025, datacenterEdition: yes, domain: yes, hosts: 3, hostMemory: 512GB, hostCores: 48,
@@ -86,6 +87,14 @@ class PrintedAgreementTest {
               - { name: Records, kind: sqlServer, vms: 3, memory: 240GB, writes: 9MB/s, needs: { siteDisaster: { rpo: 5m } } }
               - { name: Applications, kind: other, vms: 47 }
             """), false);
+
+        assertThat(column(report, "Why this option", 1))
+                .contains("For Records: Replication every 5 min loses", "purchases: more hosts");
+        assertThat(bullets(report, "Risks"))
+                .filteredOn(risk -> risk.startsWith("Initial replication"))
+                .singleElement()
+                .asString()
+                .contains("WAN link", "link to Azure");
     }
 
     @Test
@@ -99,7 +108,7 @@ class PrintedAgreementTest {
             """), true);
     }
 
-    private void check(Scenario scenario, boolean small) {
+    private Report check(Scenario scenario, boolean small) {
         Assessment assessment = ASSESSOR.assess(scenario);
         List<DesignResult> designs = new ArrayList<>(assessment.allDesigns());
         boolean simulated = small
@@ -126,14 +135,28 @@ class PrintedAgreementTest {
             checkRecoveredVms(FailureOutcome.of(designs.getFirst(), FailedPart.SITE), signed);
         }
         softly.assertAll();
+        return report;
     }
 
     private void checkConditions(Report report) {
-        softly.assertThat(find("(?:if|,) (\\d+)", column(report, "Results", 4)))
+        softly.assertThat(find("(?:if|given|,) (\\d+)", column(report, "Results", 4)))
                 .as("cited conditions")
                 .hasSameElementsAs(IntStream.rangeClosed(1, conditions(report).size())
                         .mapToObj(String::valueOf)
                         .toList());
+        for (TableRow row : rows(report, "Results")) {
+            List<String> cited = find("(\\d+)(?:,|$)", row.cells().get(4)).stream()
+                    .map(number -> conditions(report).get(Integer.parseInt(number) - 1))
+                    .toList();
+            if (row.cells().get(1).equals("Azure Site Recovery")
+                    && row.cells().get(4).startsWith("Met")) {
+                softly.assertThat(cited)
+                        .as("conditions of %s", row.cells())
+                        .containsAll(conditions(report).stream()
+                                .filter(text -> text.matches("Make the listed.*|Someone starts .* site failure.*"))
+                                .toList());
+            }
+        }
     }
 
     private void checkPurchases(Report report, String summary) {

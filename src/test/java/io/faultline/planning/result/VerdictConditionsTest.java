@@ -10,6 +10,8 @@ import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.Assessor;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
 class VerdictConditionsTest {
@@ -59,6 +61,24 @@ class VerdictConditionsTest {
                 .map(obstacle -> obstacle.check().remedy())
                 .anyMatch(remedy -> remedy.contains("WAN link"))
                 .anyMatch(remedy -> remedy.contains("memory"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no, no, true", "no, yes, false", "yes, no, false"})
+    void drivesThatHoldTheVmsAreEmptiedForAPool(String sharedStorage, String clustered, boolean emptied) {
+        DesignResult design = new Assessor(Advisor.shipped())
+                .assess(Scenario.of("pair.yaml", """
+            format: faultline/scenario/1
+            needs: { unplannedHostFailure: { rto: 10m }, noExternalSan: yes }
+            have: { hosts: 2, hostMemory: 128GB, vmCount: 8, vmMemory: 64GB, localDrives: yes,
+                    sharedStorage: %s, oneCluster: %s }
+            """.formatted(sharedStorage, clustered)))
+                .recommended();
+
+        assertThat(design.hasPool()).isTrue();
+        assertThat(String.join(" ", VerdictConditions.of(design).prerequisiteTexts())
+                        .contains("off the local drives"))
+                .isEqualTo(emptied);
     }
 
     private static DesignResult assess(String needs, String have) {

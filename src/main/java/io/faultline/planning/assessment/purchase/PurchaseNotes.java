@@ -45,8 +45,8 @@ final class PurchaseNotes {
         List<SiteHosts> sites = SiteHosts.both(design, changes);
         result.notes.addAll(HostPurchaseNotes.of(design, changes));
         result.addSeedingMedia(facts);
-
         result.addLogSpace();
+        result.addEmptyDrives(sites.getFirst());
         result.addVolumes(lines);
         result.notes.addAll(new ExistingStorageNotes(design).list());
         result.addStatedSecondSiteStorage();
@@ -90,6 +90,21 @@ final class PurchaseNotes {
             add(
                     "Provide free space for the replication logs.",
                     "Provide free space for the replication logs: the policy leaves none, and a full volume pauses its VMs.");
+        }
+    }
+
+    /// Standalone hosts without shared storage keep their VMs on the drives that a new pool claims.
+    private void addEmptyDrives(SiteHosts primary) {
+        Holdings today = design.values().given();
+        if (design.storage().kind() == StorageLayout.Kind.POOL
+                && !primary.owned().isEmpty()
+                && !design.layout().esxi()
+                && today.told(ScenarioField.LOCAL_DRIVES) == Told.YES
+                && today.told(ScenarioField.SHARED_STORAGE) == Told.NO
+                && today.told(ScenarioField.ONE_CLUSTER) == Told.NO) {
+            add(
+                    "Move the VMs off the local drives while the pool is created.",
+                    "Provide temporary storage for the VMs: Storage Spaces Direct claims only empty drives. It is not on the bill.");
         }
     }
 

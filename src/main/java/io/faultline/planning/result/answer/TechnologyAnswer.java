@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /// @param reason empty if no scenario rule speaks for the technology
 /// @param prerequisites empty once hardware is entered, because the purchases and conditions then replace them
 /// @param gaps what it does not protect against, unless another technology of the design does
+/// @param rival empty for only some groups, because the rules rate the technologies for the scenario as a whole
 public record TechnologyAnswer(
         Need need,
         List<String> workloads,
@@ -67,7 +68,7 @@ public record TechnologyAnswer(
                                 .isEmpty())
                         .sorted(Comparator.comparing(line -> holdsForAll(line, design.advice())))
                         .toList(),
-                Rival.find(design.advice(), need, used(design, need)));
+                Rival.find(design.advice(), need, used(design, need)).filter(_ -> forAll));
     }
 
     private static boolean holdsForAll(Line gap, Advice advice) {

@@ -71,6 +71,19 @@ class ScenarioAnswerTest {
     }
 
     @Test
+    void anAnswerForSomeGroupsQuotesNoRivalFromTheTargetsOfOthers() {
+        ScenarioAnswer answer = answer("""
+            needs: { siteDisaster: { rpo: 1h, rto: 8h } }
+            have: { secondSite: yes }
+            workloads:
+              - { name: Ledger, kind: sqlServer, applicationReplication: yes, needs: { siteDisaster: { rpo: 5m } } }
+              - { name: Files, kind: other }
+            """);
+
+        assertThat(answer.technologies()).hasSize(2).allMatch(use -> use.rival().isEmpty());
+    }
+
+    @Test
     void oneTechnologyIsNoGapOfAnother() {
         String both = "needs: { plannedHostMaintenance: yes, unplannedHostFailure: yes }";
 

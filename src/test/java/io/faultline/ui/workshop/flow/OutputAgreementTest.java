@@ -62,6 +62,11 @@ class OutputAgreementTest extends FlowFixture {
         String text = scenario + DATE;
         PrintedAdvice printed = PrintedAdvice.of(write("scenario.yaml", text));
 
+        if (printed.summary().startsWith("The scenario has no requirements.")) {
+            assertThat(scenario).as("its only group").contains("exempt");
+            assertThat(printed.jsonVerdicts(0)).isEmpty();
+            return;
+        }
         assertPrintedOutputsAgree(printed);
         assertScreensAgree(advisor(Scenario.of("scenario.yaml", text), FlowStep.REQUIREMENTS), printed);
     }
