@@ -1,5 +1,6 @@
 package io.faultline.workbench;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.live.ConsoleLog;
 import io.faultline.workbench.live.LiveAttempt;
@@ -8,6 +9,7 @@ import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptTry;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.ConsoleEntry;
+import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.RetryRefusedException;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 
 /// Starts new tries. The caller has checked whose attempt it is.
 final class Retries {
@@ -101,9 +104,7 @@ final class Retries {
         Branch branch = Branch.of(around.replay(), beginning, around.lines().written(source.id()), point, knowledge);
         List<ConsoleEntry> typed = branch.lines().isEmpty()
                 ? List.of()
-                : around.lines().typed(source.id(), ConsoleLog.KEPT).stream()
-                        .filter(entry -> branch.run().now().isAfter(entry.at()))
-                        .toList();
+                : consoleOf(branch, around.lines().typed(source.id(), ConsoleLog.KEPT));
         return new SeededAttempt(beginning, branch.run(), branch.lines(), branch.stretches(), typed)
                 .open(source.owner(), source.openedAt(), attempts, around, retry -> {
                     // A server that takes the current try over later must find it replaced.
@@ -118,5 +119,28 @@ final class Retries {
                             .add(tries, source.id(), retry, branch.run().now());
                     givens.replace(tries.getLast().id(), retry);
                 });
+    }
+
+    /// Of the entries at the time of the branch, keeps those up to the last one that issued a copied command.
+    private static List<ConsoleEntry> consoleOf(Branch branch, List<ConsoleEntry> all) {
+        SimTime now = branch.run().now();
+        int kept =
+                (int) all.stream().takeWhile(entry -> now.isAfter(entry.at())).count();
+        List<String> inputs = branch.lines().stream()
+                .filter(line ->
+                        line.kind() == JournalLine.Kind.COMMAND && line.at().equals(now))
+                .map(JournalLine::typed)
+                .filter(input -> !input.isEmpty())
+                .distinct()
+                .toList();
+        for (String input : inputs) {
+            kept = IntStream.range(kept, all.size())
+                    .filter(index -> all.get(index).at().equals(now)
+                            && all.get(index).typed().contains(input))
+                    .map(index -> index + 1)
+                    .findFirst()
+                    .orElse(kept);
+        }
+        return all.subList(0, kept);
     }
 }

@@ -80,6 +80,39 @@ class RetriesTest {
     }
 
     @Test
+    void aRetryKeepsTheConsoleUpToTheCommandThatItKeeps() {
+        String kept = "Invoke-Fault -PowerLoss HV01";
+        LabSession first = open(LAB, Mode.GUIDED).fastForward(1);
+        first.run("Get-ClusterNode", kept, "Invoke-Fault -PowerLoss HV02", "Get-Date");
+
+        LabSession second =
+                retry(first, new RetryPoint.AfterLines(1, first.view().now()));
+
+        assertThat(BENCH.around.lines().typed(second.id, 10))
+                .extracting(entry -> entry.typed())
+                .containsExactly("Get-ClusterNode", kept);
+    }
+
+    @Test
+    void retryingAnIndependentStepUndoesItsEarlyWorkAndKeepsWhatCameBefore() {
+        var lab = LabLibrary.shipped().lab("patch-a-host-without-downtime");
+        BENCH.labs(_ -> lab);
+        LabSession first = open(new Task.OfLab(lab.id()), Mode.GUIDED).answer("stand-still", "blink");
+        var variant = first.attempt().beginning().play().orElseThrow().variant();
+        first.run(variant.text("Move-ClusterVirtualMachineRole SQL01 -Node {{plan.refuge}}"))
+                .fastForward(2);
+        first.run(variant.text("Suspend-ClusterNode {{plan.third}} -Drain")).fastForward(3);
+        first.run(variant.text("Suspend-ClusterNode {{plan.patched}} -Drain")).fastForward(3);
+        first.run(variant.text("Install-HostUpdate {{plan.patched}}")).fastForward(20);
+        assertThat(first.sheet().done()).contains("patch");
+
+        LabSession second = retry(first, new RetryPoint.StepStart("blocked"));
+
+        assertThat(second.sheet().done()).containsExactly("move");
+        assertThat(second.journal()).noneMatch(line -> line.contains("Suspend-ClusterNode"));
+    }
+
+    @Test
     void hintsWrongAnswersAndRevealedPredictionsCarryOver() {
         LabSession first = open(LAB, Mode.ASSISTED).moveVm();
         var _ = first.attempt().hint("fail", 1);

@@ -7,7 +7,8 @@ public sealed interface RetryPoint {
     /// The initial state, before any command.
     record Start() implements RetryPoint {}
 
-    /// The moment at which a step opened, or before the command that failed one of its tasks ahead of that.
+    /// The moment at which a step was open and the steps above it were finished, or before the command that decided
+    /// one of its tasks ahead of that.
     record StepStart(String step) implements RetryPoint {}
 
     /// A past moment, including the commands that were run at it.

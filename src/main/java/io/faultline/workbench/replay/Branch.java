@@ -8,6 +8,7 @@ import io.faultline.grading.HintBought;
 import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
+import io.faultline.lab.Lab;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.CarriedLine;
@@ -60,14 +61,13 @@ public final class Branch {
             case RetryPoint.At(SimTime time) ->
                 branch.replay(source.lines().size(), time.isAfter(source.end()) ? source.end() : time, () -> false);
             case RetryPoint.StepStart(String step) -> {
-                Optional<JournalLine> ahead = branch.replayToStep(step)
-                        .filter(_ -> beginning
-                                .play()
-                                .orElseThrow()
-                                .lab()
-                                .scoring()
-                                .rules()
-                                .requiresEvidence());
+                Lab lab = beginning
+                        .play()
+                        .orElseThrow(() -> new RetryRefusedException("The sandbox has no steps."))
+                        .lab();
+                KeptSteps kept = new Branch(replay.fresh(beginning), source).keptSteps(lab, step);
+                Optional<JournalLine> ahead = branch.replayToStep(step, kept)
+                        .filter(_ -> lab.scoring().rules().requiresEvidence());
                 Optional<JournalLine> culprit = ahead.isPresent() ? ahead : branch.commandThatFailed(beginning, step);
                 if (culprit.isPresent()) {
                     branch = new Branch(replay.fresh(beginning), source);
@@ -109,10 +109,18 @@ public final class Branch {
                 .toList();
     }
 
+    private KeptSteps keptSteps(Lab lab, String step) {
+        return KeptSteps.find(
+                lab,
+                step,
+                run.stage().grader().orElseThrow(),
+                reached -> replay(source.lines().size(), source.end(), reached));
+    }
+
     /// Replays until the step opens, and returns the first command that was run for it before then.
-    private Optional<JournalLine> replayToStep(String step) {
-        Grader grader = run.stage().grader().orElseThrow(() -> new RetryRefusedException("The sandbox has no steps."));
-        replay(source.lines().size(), source.end(), () -> grader.hasBegun(step));
+    private Optional<JournalLine> replayToStep(String step, KeptSteps kept) {
+        Grader grader = run.stage().grader().orElseThrow();
+        replay(source.lines().size(), source.end(), () -> grader.hasBegun(step) && kept.areFinished(grader));
         int earlier = lines.size();
         replay(source.lines().size(), source.end(), () -> grader.openedAt(step).isPresent());
         if (grader.openedAt(step).isEmpty()) {
