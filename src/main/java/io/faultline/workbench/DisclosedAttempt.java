@@ -101,7 +101,9 @@ final class DisclosedAttempt {
 
     BenchView past(BenchView view) {
         Disclosure disclosure = disclosure();
-        if (disclosure.showsAnswers()
+        Optional<Sheet> sheet = view.sheet().map(this::disclose);
+        if (sheet.equals(view.sheet())
+                && disclosure.showsAnswers()
                 && disclosure.showsMap()
                 && view.hiddenSetup().isEmpty()) {
             return view;
@@ -124,13 +126,21 @@ final class DisclosedAttempt {
                 view.nextFault().filter(_ -> showsCountdowns),
                 view.flows(),
                 view.speeds(),
-                view.sheet().map(sheet -> disclosure.apply(lab, sheet)),
+                sheet,
                 view.notices(),
                 view.newCommands().stream()
                         .filter(command -> command.number() > lastCommand)
                         .toList(),
                 view.newConsole(),
                 setup);
+    }
+
+    private synchronized Sheet disclose(Sheet sheet) {
+        Disclosure disclosure = disclosure();
+        Sheet shown = disclosure.apply(lab, sheet);
+        return disclosure.showsPoints() && !disclosure.resultsVisible()
+                ? PendingRedaction.sheet(lab, lab(), shown)
+                : shown;
     }
 
     synchronized SimTime setupEnd() {

@@ -152,7 +152,11 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
         if (showsPoints()) {
             return resultsVisible || submitted
                     ? ReadingLimit.NONE
-                    : ReadingLimit.atFirst(lab, check -> check.isPrediction() && holdsText(check, lab, sheet, waived));
+                    : ReadingLimit.atFirst(
+                            lab,
+                            check -> check.isPrediction()
+                                    ? holdsText(check, lab, sheet, waived)
+                                    : lab.scoring().rules().allowsSkipping() && isOpenQuestion(check, sheet));
         }
         return withholdsExplanations(lab)
                 ? ReadingLimit.atFirst(lab, check -> isOpenQuestion(check, sheet))

@@ -151,6 +151,7 @@ final class SubmitSummary extends Div {
         return telling.ticks()
                 && check.tense().isDeed()
                 && !check.isAcceptance()
+                && !TaskWords.isHidden(lab, check)
                 && sheet.open().contains(check.step())
                 && sheet.verdict(check.id())
                         .filter(verdict -> verdict.state() == Verdict.State.OPEN)

@@ -32,8 +32,8 @@ public record Telling(boolean ticks, boolean seen, boolean answers) {
         return new Telling(disclosure.showsPoints(), disclosure.showsFeedback(), disclosure.showsAnswers());
     }
 
-    /// Returns why a check matters. While answers are withheld, only the verdict on a correct answer says so.
+    /// Returns why a check matters; empty if the disclosed verdict does not say so.
     public String why(Check check, Verdict verdict) {
-        return answers || !check.why().isEmpty() ? check.why() : verdict.why();
+        return verdict.why().isEmpty() || check.why().isEmpty() ? verdict.why() : check.why();
     }
 }

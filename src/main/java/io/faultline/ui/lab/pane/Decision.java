@@ -5,6 +5,7 @@ import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
+import io.faultline.ui.verdict.TaskWords;
 import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
 import java.util.Comparator;
@@ -36,6 +37,8 @@ public record Decision(Check check, Verdict.State state, SimTime at) {
         SimTime at = verdict.at();
         return at == null
                 ? Stream.empty()
-                : lab.check(verdict.checkId()).stream().map(check -> new Decision(check, verdict.state(), at));
+                : lab.check(verdict.checkId()).stream()
+                        .filter(check -> !TaskWords.isHidden(lab, check))
+                        .map(check -> new Decision(check, verdict.state(), at));
     }
 }

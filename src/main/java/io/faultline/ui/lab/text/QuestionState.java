@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record QuestionState(Phase phase, Answered answered, boolean judged, String note, String lockedAt) {
 
     /// Replaces feedback that may not be shown yet.
-    static final String WRONG_ANSWER = "Incorrect.";
+    private static final String WRONG_ANSWER = "Incorrect.";
 
     /// What can be done about it.
     enum Phase {
@@ -137,7 +137,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
         if (!telling.ticks()) {
             return "Saved. You can change your answer for fewer points.";
         }
-        String said = telling.seen() && !seen.isEmpty() && !check.failRevealsAnswer() ? seen : WRONG_ANSWER;
+        String said = telling.seen() && !seen.isEmpty() ? seen : WRONG_ANSWER;
         String next = ", worth at most " + worth(check, question, left) + " of " + check.points() + " points.";
         return said + " " + (left == 1 ? "One try is left" : left + " tries are left")
                 + (left == 1 ? next : next.replace(", worth", ", the next worth"));

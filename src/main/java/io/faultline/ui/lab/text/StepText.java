@@ -85,7 +85,7 @@ final class StepText extends Div {
 
     private String whenItAppears() {
         if (mode != Mode.EXAM) {
-            return "This step appears after the predictions in the earlier steps.";
+            return "This step appears after the questions in the earlier steps.";
         }
         return "In an exam, this step appears when the questions in the earlier steps have been answered"
                 + (lab.scoring().rules().withholdsExplanations()

@@ -60,10 +60,7 @@ final class TaskDetails extends NativeDetails {
         Paragraph reason = new Paragraph(feedback(check, verdict));
         reason.addClassName("task-reason");
         content.add(reason, state);
-        // Why a prediction matters would tell its outcome.
-        if (check.isPrediction() && verdict.state() == Verdict.State.OPEN) {
-            return;
-        }
+
         String why = telling.why(check, verdict);
         if (!why.isEmpty()) {
             content.add(new Paragraph(why));
@@ -73,7 +70,6 @@ final class TaskDetails extends NativeDetails {
         }
     }
 
-    /// Withholds the true answer while another try is left.
     private static String feedback(Check check, Verdict verdict) {
         if (verdict.seen().isEmpty()) {
             return check.isPrediction()
@@ -82,7 +78,6 @@ final class TaskDetails extends NativeDetails {
                             ? "Not done yet."
                             : "Met so far. This is graded when the step is complete.";
         }
-        boolean withheld = verdict.state() == Verdict.State.OPEN && !check.isPrediction() && check.failRevealsAnswer();
-        return withheld ? QuestionState.WRONG_ANSWER : verdict.seen();
+        return verdict.seen();
     }
 }

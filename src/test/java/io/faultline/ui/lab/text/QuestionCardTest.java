@@ -13,15 +13,15 @@ import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Question;
 import io.faultline.lab.TextBlock;
-import io.faultline.rehearsal.Play;
-import io.faultline.rehearsal.Rehearsal;
-import io.faultline.rehearsal.Stage;
 import io.faultline.testing.DraftLab;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.glossary.TermMarker;
 import io.faultline.ui.lab.pane.QuietBench;
 import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.ModeSeat;
+import io.faultline.workbench.model.Purpose;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -242,7 +242,6 @@ class QuestionCardTest {
                         """)
                 .library()
                 .lab(DraftLab.ID);
-        Stage stage = Rehearsal.of(Play.of(lab, 1, Mode.ASSISTED)).stage();
         TaskLine task = new TaskLine(
                 new TextBlock.Task(1, "Count", List.of("nodes")),
                 1,
@@ -254,13 +253,16 @@ class QuestionCardTest {
                 () -> {});
         Telling telling = Telling.of(Mode.ASSISTED, false);
 
-        stage.answer("nodes", "9");
-        task.show(stage.grader().orElseThrow().sheet(), telling, TaskSequence.Display.CURRENT);
-        assertThat(Screens.text(task)).contains("One try is left").doesNotContain("There are 4");
+        try (ModeSeat seat = new ModeSeat(lab, Mode.ASSISTED, 1)) {
+            Attempt attempt = seat.learner(Purpose.PRACTICE);
+            var _ = attempt.answer("nodes", "9");
+            task.show(attempt.look().join().sheet().orElseThrow(), telling, TaskSequence.Display.CURRENT);
+            assertThat(Screens.text(task)).contains("One try is left").doesNotContain("There are 4");
 
-        stage.answer("nodes", "8");
-        task.show(stage.grader().orElseThrow().sheet(), telling, TaskSequence.Display.CURRENT);
-        assertThat(Screens.text(task)).contains("There are 4 nodes.");
+            var _ = attempt.answer("nodes", "8");
+            task.show(attempt.look().join().sheet().orElseThrow(), telling, TaskSequence.Display.CURRENT);
+            assertThat(Screens.text(task)).contains("There are 4 nodes.");
+        }
     }
 
     @Test
