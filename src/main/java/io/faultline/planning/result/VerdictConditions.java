@@ -3,19 +3,12 @@ package io.faultline.planning.result;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
-import io.faultline.advisor.Times;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.DesignCondition;
-import io.faultline.planning.result.verdict.Phrases;
-import io.faultline.planning.result.verdict.RecoveryEstimate;
-import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.RequirementVerdict;
-import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.units.Plural;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -148,44 +141,10 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
                 .toList();
     }
 
-    /// A design that shortens the decision has that change as its condition.
     private static Optional<Item> decision(DesignResult design, Need need) {
-        List<RequirementVerdict> manual = select(
-                design,
-                verdict -> verdict.need() == need
-                        && verdict.expected().filter(RecoveryEstimate::isManual).isPresent()
-                        && verdict.conditions().stream()
-                                .noneMatch(change -> change.values().has(ScenarioField.DECISION)));
-        if (manual.isEmpty()) {
-            return Optional.empty();
-        }
-        Duration planned = design.design().get(ScenarioField.DECISION);
-        boolean assumed = new DesignAssumptions(design).assumes(ScenarioField.DECISION);
-        return manual.stream()
-                .flatMap(verdict -> assumed ? slack(verdict).map(planned::plus).stream() : Stream.of(planned))
-                .min(Comparator.naturalOrder())
-                .map(time -> new Item(
-                        work("Someone starts the recovery from a " + Phrases.lowerFirst(ScenarioTerms.title(need))
-                                + " within " + Times.words(time) + ", at any hour"
-                                + (time.equals(planned)
-                                                || manual.stream()
-                                                        .allMatch(verdict ->
-                                                                verdict.rto().isEmpty())
-                                        ? "."
-                                        : "; the RTO shown assumes " + Times.words(planned) + ".")),
-                        manual));
-    }
-
-    /// Returns what the RTO leaves, in whole quarters of an hour. Nobody has to commit to a shorter, assumed time.
-    private static Optional<Duration> slack(RequirementVerdict verdict) {
-        Duration outage = verdict.rto()
-                .map(RecoveryFigure::rounded)
-                .orElse(verdict.expected().orElseThrow().rto());
-        return verdict.demand()
-                .rto()
-                .optional()
-                .map(target ->
-                        Duration.ofMinutes(Math.max(0, target.minus(outage).toMinutes() / 15 * 15)));
+        List<RequirementVerdict> manual =
+                select(design, verdict -> verdict.need() == need && RecoveryStart.appliesTo(verdict));
+        return RecoveryStart.condition(design, need, manual).map(text -> new Item(work(text), manual));
     }
 
     private static DesignCondition work(String text) {
