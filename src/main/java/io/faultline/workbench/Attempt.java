@@ -185,15 +185,6 @@ public final class Attempt {
         return play().filter(play -> play.lab().opensPanels()).isPresent();
     }
 
-    /// Returns the check IDs of every task, including those not shown yet; empty while their state is withheld.
-    public List<List<String>> checksByTask() {
-        return play().filter(_ -> disclosure().showsPoints()).stream()
-                .flatMap(play -> play.lab().steps().stream())
-                .flatMap(step -> step.tasks().stream())
-                .map(task -> task.checks())
-                .toList();
-    }
-
     /// Reveals what follows an open prediction, which can still be answered. It has no effect in an exam or in a lab
     /// that can skip it, and is not stored.
     public void readPast(String prediction) {

@@ -5,13 +5,14 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Sheet;
+import io.faultline.grading.task.TaskList;
 import io.faultline.lab.Lab;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.pane.TitleBar;
+import io.faultline.units.Plural;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.Notice;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ final class BenchHead extends TitleBar implements Pane {
     private final Div act = new Div();
     private final Span progress = new Span();
     private final Anchor result;
-    private List<List<String>> tasks = List.of();
+
     private @Nullable Sheet counted;
 
     BenchHead(Attempt attempt) {
@@ -61,16 +62,15 @@ final class BenchHead extends TitleBar implements Pane {
     }
 
     private void showProgress(Lab lab, Sheet sheet) {
-        if (tasks.isEmpty()) {
-            tasks = attempt.checksByTask();
-        }
-        TaskProgress now = TaskProgress.of(lab, tasks, sheet);
+        TaskList.Count now = new TaskList(lab, sheet, attempt.disclosure().showsPoints()).progress();
         boolean measured = now.total() > 0;
         progress.setClassName("measured", measured);
         if (measured) {
             progress.getStyle().set("--share", 100 * now.finished() / now.total() + "%");
         }
-        String text = measured ? now.text() : sheet.handedIn() ? "Submitted" : "Graded at submission";
+        String text = measured
+                ? now.finished() + " of " + Plural.of(now.total(), now.ofSteps() ? "step" : "task")
+                : sheet.handedIn() ? "Submitted" : "Graded at submission";
         if (!text.equals(progress.getText())) {
             progress.setText(text);
         }

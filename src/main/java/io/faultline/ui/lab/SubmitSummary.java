@@ -10,14 +10,15 @@ import io.faultline.grading.HealthResult;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.TestResult;
 import io.faultline.grading.Verdict;
+import io.faultline.grading.task.TaskList;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
+import io.faultline.ui.verdict.Asking;
 import io.faultline.ui.verdict.HealthRule;
 import io.faultline.ui.verdict.Points;
 import io.faultline.ui.verdict.TaskWords;
 import io.faultline.ui.verdict.Telling;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,9 +41,17 @@ final class SubmitSummary extends Div {
         this.telling = telling;
         addClassName("hand-in");
         setClassName("has-damage", !health.deductions().isEmpty());
-        OpenWork open = OpenWork.of(lab, sheet);
-        List<Check> openTasks = lab.checks().stream().filter(this::isOpenTask).toList();
-        List<String> undone = OpenWork.undoneTasks(lab, sheet, telling);
+        var tasks = new TaskList(lab, sheet, telling.ticks());
+        List<Check> openTasks = tasks.openActions();
+        List<String> questions = tasks.unansweredQuestions().stream()
+                .map(check -> Asking.where(lab, check.id())
+                        + check.question().orElseThrow().ask())
+                .toList();
+        List<String> undone = tasks.undone().stream()
+                .map(check -> withReason(
+                        title(check), sheet.verdict(check.id()).orElseThrow().undoneReason()))
+                .distinct()
+                .toList();
         List<String> incomplete = incompleteTasks(openTasks, health);
         addList("This damage costs points", "This damage costs points", damage(health));
         addList(
@@ -50,26 +59,26 @@ final class SubmitSummary extends Div {
                 "These tasks no longer hold and earn no points",
                 undone);
         addList("This task is not complete", "These tasks are not complete", incomplete);
-        List<String> failed = failedTasks();
+        List<String> failed = titles(tasks.failed());
         addList("This task has lost points", "These tasks have lost points", failed);
-        List<String> skipped = skippedActions();
+        List<String> skipped = titles(tasks.skippedActions());
         addList(
                 "You skipped this task, and can still do it",
                 "You skipped these tasks, and can still do them",
                 skipped);
         String state = openTasks.isEmpty() ? "not complete" : "also not complete";
-        addList("This step is " + state, "These steps are " + state, otherSteps(open, openTasks));
-        addList("This question is not answered", "These questions are not answered", open.questions());
+        addList("This step is " + state, "These steps are " + state, otherSteps(tasks));
+        addList("This question is not answered", "These questions are not answered", questions);
         if (lab.hasAcceptanceTests()) {
             addTests(health.tests());
-        } else if (open.isNothing() && undone.isEmpty() && incomplete.isEmpty()) {
+        } else if (tasks.openSteps().isEmpty() && questions.isEmpty() && undone.isEmpty() && incomplete.isEmpty()) {
             add(new Paragraph(
                     sheet.skipped().isEmpty() && failed.isEmpty()
                             ? "All steps are complete and all questions are answered."
                             : "No step or question is open."));
         }
         addHealthNote(health);
-        if (!(telling.ticks() ? openTasks : open.steps()).isEmpty() && lab.hasFabric()) {
+        if (!(telling.ticks() ? openTasks : tasks.openSteps()).isEmpty() && lab.hasFabric()) {
             add(
                     new Paragraph(
                             "An operation that is still running, such as a migration or a replication, earns no points until it has finished."));
@@ -119,45 +128,6 @@ final class SubmitSummary extends Div {
                 : explanation;
     }
 
-    /// Returns the tasks, other than questions, that have lost points for good. An exam does not reveal them.
-    private List<String> failedTasks() {
-        return lab.checks().stream()
-                .filter(check -> telling.ticks() && check.question().isEmpty() && !check.isAcceptance())
-                .filter(check -> !sheet.skipped().contains(check.id()) && !TaskWords.isHidden(lab, check))
-                .filter(check -> sheet.verdict(check.id())
-                        .filter(verdict -> !verdict.wasUndone() && verdict.points() < check.points())
-                        .map(Verdict::state)
-                        .filter(state -> state == Verdict.State.FAILED || state == Verdict.State.PARTLY)
-                        .isPresent())
-                .map(check -> TaskWords.plain(TaskWords.html(lab, check)))
-                .distinct()
-                .toList();
-    }
-
-    /// An exam does not reveal which of them were done after all.
-    private List<String> skippedActions() {
-        return lab.checks().stream()
-                .filter(check -> check.question().isEmpty() && sheet.skipped().contains(check.id()))
-                .filter(check -> sheet.verdict(check.id())
-                        .filter(verdict -> verdict.state() != Verdict.State.PASSED && !verdict.wasUndone())
-                        .isPresent())
-                .map(check -> TaskWords.plain(TaskWords.html(lab, check)))
-                .distinct()
-                .toList();
-    }
-
-    /// An exam does not reveal which task of a step is open.
-    private boolean isOpenTask(Check check) {
-        return telling.ticks()
-                && check.tense().isDeed()
-                && !check.isAcceptance()
-                && !TaskWords.isHidden(lab, check)
-                && sheet.open().contains(check.step())
-                && sheet.verdict(check.id())
-                        .filter(verdict -> verdict.state() == Verdict.State.OPEN)
-                        .isPresent();
-    }
-
     /// Returns each task once, with the reasons of its checks. A step that has not opened is listed as a whole instead.
     private List<String> incompleteTasks(List<Check> openTasks, HealthResult health) {
         Map<String, Set<String>> reasons = new LinkedHashMap<>();
@@ -170,8 +140,7 @@ final class SubmitSummary extends Div {
                             .filter(task -> !verdict.wasUndone() && task.check().equals(check.id()))
                             .map(HealthResult.UnmetTask::reason)
                             .findFirst();
-            reason.ifPresent(text -> reasons.computeIfAbsent(
-                            TaskWords.plain(TaskWords.html(lab, check)), _ -> new LinkedHashSet<>())
+            reason.ifPresent(text -> reasons.computeIfAbsent(title(check), _ -> new LinkedHashSet<>())
                     .add(text));
         }
         return reasons.entrySet().stream()
@@ -184,26 +153,21 @@ final class SubmitSummary extends Div {
         return telling.seen() && !reason.isEmpty() ? task + " Now: " + reason : task;
     }
 
-    private List<String> otherSteps(OpenWork open, List<Check> openTasks) {
-        List<String> titles = new ArrayList<>(open.steps());
-        openTasks.stream()
-                .map(Check::step)
-                .distinct()
-                .forEach(step -> lab.step(step).map(Step::title).ifPresent(titles::remove));
-        // A step whose actions are done waits only for questions, which are listed by themselves.
-        lab.steps().stream()
-                .filter(step -> telling.ticks() && hasFinishedActions(step))
+    /// A step whose actions are done waits only for questions, which are listed by themselves.
+    private List<String> otherSteps(TaskList tasks) {
+        List<String> listed = tasks.openActions().stream().map(Check::step).toList();
+        return tasks.openSteps().stream()
+                .filter(step -> !listed.contains(step.id()) && !tasks.hasFinishedActions(step))
                 .map(Step::title)
-                .forEach(titles::remove);
-        return titles;
+                .toList();
     }
 
-    private boolean hasFinishedActions(Step step) {
-        List<Verdict> actions = lab.checksOf(step).stream()
-                .filter(check -> check.tense().isDeed())
-                .flatMap(check -> sheet.verdict(check.id()).stream())
-                .toList();
-        return !actions.isEmpty() && actions.stream().noneMatch(verdict -> verdict.state() == Verdict.State.OPEN);
+    private List<String> titles(List<Check> checks) {
+        return checks.stream().map(this::title).distinct().toList();
+    }
+
+    private String title(Check check) {
+        return TaskWords.plain(TaskWords.html(lab, check));
     }
 
     private void addList(String singular, String plural, List<String> items) {

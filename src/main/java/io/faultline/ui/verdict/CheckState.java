@@ -2,6 +2,7 @@ package io.faultline.ui.verdict;
 
 import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Verdict;
+import io.faultline.grading.task.TaskProgress;
 import io.faultline.kernel.SimTime;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
@@ -72,7 +73,11 @@ public enum CheckState {
 
     /// Of a task with these checks: one that failed fails it, and all must hold.
     public static CheckState of(List<Verdict> verdicts) {
-        return combine(verdicts.stream().map(verdict -> of(verdict.state())).toList());
+        return of(TaskProgress.combine(verdicts.stream().map(Verdict::state).toList()));
+    }
+
+    public static CheckState of(TaskProgress task) {
+        return task.awaitsGrading() ? DONE : task.graded() ? of(task.result()) : OPEN;
     }
 
     /// Returns the state of a task or step whose checks have these states.

@@ -2,6 +2,8 @@ package io.faultline.ui.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.grading.HealthResult;
+import io.faultline.grading.task.TaskList;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
@@ -14,21 +16,24 @@ class OpenWorkTest {
     @Test
     void whatIsNotDoneAndNotAnsweredIsSaidBeforeHandingIn() {
         PlayedLab played = PlayedLab.in(Mode.GUIDED).throughThePause().answer("guess", "200");
-        OpenWork open = OpenWork.of(played.lab(), played.sheet());
-        assertThat(open.steps()).hasSize(2).last().isEqualTo("Put it right");
-        assertThat(open.questions()).containsExactly("Why does the cluster wait?", "When would you wait for less?");
+        TaskList open = new TaskList(played.lab(), played.sheet(), true);
+
+        assertThat(open.openSteps()).map(step -> step.title()).hasSize(2).last().isEqualTo("Put it right");
+        assertThat(open.unansweredQuestions())
+                .map(check -> check.question().orElseThrow().ask())
+                .containsExactly("Why does the cluster wait?", "When would you wait for less?");
     }
 
     @Test
     void withEverythingDoneNothingIsOpen() {
         PlayedLab played = PlayedLab.in(Mode.GUIDED).throughEverything().answer("essay", "Long enough to be read.");
-        assertThat(OpenWork.of(played.lab(), played.sheet()).isNothing()).isTrue();
+        assertThat(summary(played, Telling.ALL)).contains("All steps are complete and all questions are answered.");
     }
 
     @Test
     void aQuestionThatCanBeAnsweredNoMoreIsNotOpenWork() {
         PlayedLab played = PlayedLab.in(Mode.GUIDED).throughThePause().settle();
-        assertThat(OpenWork.of(played.lab(), played.sheet()).questions())
+        assertThat(summary(played, Telling.ALL))
                 .doesNotContain(played.check("guess").question().orElseThrow().ask());
     }
 
@@ -45,15 +50,19 @@ class OpenWorkTest {
     void submitWarnsOfATaskThatNoLongerHolds() {
         PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.GUIDED)
                 .type("Set-ClusterQuorum -CloudWitness -AccountName branch -AccessKey key");
-        assertThat(OpenWork.undoneTasks(played.lab(), played.sheet(), Telling.ALL))
-                .isEmpty();
+        assertThat(summary(played, Telling.ALL)).doesNotContain("no longer hold");
 
         played.type("Set-ClusterQuorum -NoWitness");
-        assertThat(OpenWork.undoneTasks(played.lab(), played.sheet(), Telling.ALL))
-                .singleElement()
-                .asString()
-                .contains("Now: The witness type is None.");
-        assertThat(OpenWork.undoneTasks(played.lab(), played.sheet(), Telling.of(Mode.CHALLENGE, false)))
-                .containsExactly("Configure a quorum witness for the cluster.");
+        assertThat(summary(played, Telling.ALL))
+                .contains("This task no longer holds", "Now: The witness type is None.");
+        assertThat(summary(played, Telling.of(Mode.CHALLENGE, false)))
+                .contains("earns no pointsConfigure a quorum witness for the cluster.")
+                .doesNotContain("Now:");
+    }
+
+    private static String summary(PlayedLab played, Telling telling) {
+        return new SubmitSummary(played.lab(), played.sheet(), HealthResult.NONE, telling, false)
+                .getElement()
+                .getTextRecursively();
     }
 }

@@ -2,10 +2,20 @@ package io.faultline.ui.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.grading.Grader;
+import io.faultline.grading.Sheet;
+import io.faultline.grading.Verdict;
+import io.faultline.grading.task.CheckProgress;
+import io.faultline.grading.task.TaskList;
+import io.faultline.grading.task.TaskProgress;
+import io.faultline.lab.Check;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.rehearsal.Play;
+import io.faultline.rehearsal.Rehearsal;
+import io.faultline.rehearsal.SolutionPlayback;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.QuorumLab;
 import java.util.List;
@@ -80,8 +90,8 @@ class TaskProgressTest {
         int total = progress(played).total();
 
         assertThat(progress(played).finished()).isEqualTo(total - 1);
-        assertThat(progress(played.answer("essay", "Long enough to be read.")).text())
-                .isEqualTo(total + " of " + total + " tasks");
+        assertThat(progress(played.answer("essay", "Long enough to be read.")))
+                .isEqualTo(new TaskList.Count(total, total, false));
     }
 
     @Test
@@ -92,7 +102,7 @@ class TaskProgressTest {
                 .answer("choose-site-failure", "replica")
                 .answer("choose-maintenance", "live-migration");
 
-        assertThat(progress(played).text()).isEqualTo("4 of 5 tasks");
+        assertThat(progress(played)).isEqualTo(new TaskList.Count(4, 5, false));
         assertThat(progress(played.answer("choose-storage", "s2d")).total()).isZero();
     }
 
@@ -100,15 +110,49 @@ class TaskProgressTest {
     void stepsAreCountedWhileTheTasksAreWithheld() {
         PlayedLab played = PlayedLab.in(Mode.EXAM).throughThePause();
 
-        assertThat(TaskProgress.of(played.lab(), List.of(), played.sheet()).text())
-                .isEqualTo("1 of 3 steps");
+        assertThat(new TaskList(played.lab(), played.sheet(), false).progress())
+                .isEqualTo(new TaskList.Count(1, 3, true));
     }
 
-    private static TaskProgress progress(PlayedLab played) {
-        List<List<String>> tasks = played.lab().steps().stream()
-                .flatMap(step -> step.tasks().stream())
-                .map(TextBlock.Task::checks)
-                .toList();
-        return TaskProgress.of(played.lab(), tasks, played.sheet());
+    @ParameterizedTest
+    @MethodSource("labsWithSolutions")
+    void aTaskThatShowsAsPassedIsCounted(String id) {
+        Play play = Play.of(LabLibrary.shipped().lab(id), 1, Mode.ASSISTED);
+
+        for (Sheet sheet : new SolutionPlayback(play, "golden.yaml").sheets()) {
+            var tasks = new TaskList(play.lab(), sheet, true);
+            assertThat(play.lab().steps().stream().flatMap(step -> tasks.tasksOf(step).stream()))
+                    .filteredOn(task -> task.result() == Verdict.State.PASSED)
+                    .allMatch(TaskProgress::isFinished);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("labsWithSolutions")
+    void skippedWorkIsNeitherCountedNorTicked(String id) {
+        Play play = Play.of(LabLibrary.shipped().lab(id), 1, Mode.ASSISTED);
+        Grader grader = Rehearsal.of(play).stage().grader().orElseThrow();
+
+        play.lab().checks().forEach(check -> grader.skip(check.id()));
+
+        var tasks = new TaskList(play.lab(), grader.sheet(), true);
+        for (Step step : play.lab().steps()) {
+            assertThat(tasks.tasksOf(step))
+                    .filteredOn(task -> task.checks().stream().anyMatch(CheckProgress::isStillSkipped))
+                    .allSatisfy(task -> {
+                        assertThat(task.isFinished() || task.awaitsGrading()).isFalse();
+                        assertThat(tasks.stateOf(step)).isNotEqualTo(TaskList.StepState.COMPLETE);
+                    });
+        }
+        assertThat(grader.sheet().skipped().isEmpty())
+                .isEqualTo(play.lab().checks().stream().noneMatch(Check::isSkippable));
+    }
+
+    static List<String> labsWithSolutions() {
+        return SolutionPlayback.labs(Mode.ASSISTED);
+    }
+
+    private static TaskList.Count progress(PlayedLab played) {
+        return new TaskList(played.lab(), played.sheet(), true).progress();
     }
 }

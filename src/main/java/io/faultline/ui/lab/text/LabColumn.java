@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Article;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.grading.Sheet;
+import io.faultline.grading.task.TaskList;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
@@ -85,7 +86,7 @@ final class LabColumn {
         StepText text = text(shown);
         Step step = lab.steps().get(shown);
         Telling telling = Telling.of(attempt, sheet.handedIn());
-        steps.show(lab, sheet, shown, bench.isReadOnly());
+        steps.show(new TaskList(lab, sheet, telling.ticks()), shown, bench.isReadOnly());
         constraints.show(sheet, telling);
         text.ignoreFirstCommands(CommandHistory.countBefore(step, lab, sheet, commandTimes));
         text.show(

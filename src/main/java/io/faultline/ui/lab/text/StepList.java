@@ -4,13 +4,13 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Sheet;
-import io.faultline.grading.Verdict;
+import io.faultline.grading.task.TaskList;
+import io.faultline.grading.task.TaskList.StepState;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.verdict.CheckState;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
@@ -20,7 +20,7 @@ final class StepList extends Nav {
     private List<Row> rows = List.of();
     private boolean all;
 
-    private record Row(int index, String id, String title, CheckState state) {}
+    private record Row(int index, String id, String title, StepState state) {}
 
     StepList(IntConsumer turnTo) {
         this.turnTo = turnTo;
@@ -38,14 +38,15 @@ final class StepList extends Nav {
     /// Updates the rows.
     ///
     /// @param listsAll whether to list every step, for somebody who only reads
-    void show(Lab lab, Sheet sheet, int shown, boolean listsAll) {
+    void show(TaskList tasks, int shown, boolean listsAll) {
+        Lab lab = tasks.lab();
         all = listsAll && lab.steps().size() > 1;
         List<Row> now = IntStream.range(0, all ? lab.steps().size() : shown)
                 .mapToObj(i -> new Row(
                         i,
                         lab.steps().get(i).id(),
                         title(lab, lab.steps().get(i)),
-                        state(lab, lab.steps().get(i), sheet)))
+                        tasks.stateOf(lab.steps().get(i))))
                 .toList();
         if (now.equals(rows)) {
             return;
@@ -62,9 +63,10 @@ final class StepList extends Nav {
 
     private void addFolded() {
         String title = all ? "All steps" : "Steps 1 " + (rows.size() == 2 ? "and " : "to ") + rows.size();
+        StepState least =
+                rows.stream().map(Row::state).min(Comparator.naturalOrder()).orElseThrow();
         // One failed task must not mark all steps as failed; its own row has the cross.
-        boolean open = rows.stream().anyMatch(row -> row.state() == CheckState.OPEN);
-        NativeButton fold = button(title, open ? CheckState.OPEN : CheckState.PASSED);
+        NativeButton fold = button(title, least, CheckState.PARTLY);
         Div unfolded = new Div();
         fold.addClassName("step-fold");
         fold.getElement().setAttribute("aria-expanded", "false");
@@ -80,38 +82,30 @@ final class StepList extends Nav {
     }
 
     private NativeButton button(Row row) {
-        NativeButton button = button(row.title(), row.state());
+        NativeButton button = button(row.title(), row.state(), CheckState.FAILED);
         button.getElement().setAttribute("data-step", row.id());
         button.addClickListener(_ -> turnTo.accept(row.index()));
         return button;
     }
 
-    private static NativeButton button(String title, CheckState state) {
+    private static NativeButton button(String title, StepState state, CheckState ifFailed) {
         Span words = new Span(title);
         words.addClassName("task-words");
         NativeButton button = new NativeButton();
         button.addClassName("text-row");
-        button.add(state.glyph(), words);
-        String spoken = state == CheckState.FAILED
-                ? "with failed tasks"
-                : state == CheckState.OPEN ? state.word().toLowerCase(Locale.ROOT) : "complete";
+        CheckState mark = switch (state) {
+            case OPEN, SKIPPED -> CheckState.OPEN;
+            case FAILED -> ifFailed;
+            case COMPLETE -> CheckState.PASSED;
+        };
+        button.add(mark.glyph(), words);
+        String spoken = switch (state) {
+            case OPEN -> "not completed";
+            case SKIPPED -> "with skipped tasks";
+            case FAILED -> "with failed tasks";
+            case COMPLETE -> "complete";
+        };
         button.setAriaLabel(title + ", " + spoken);
         return button;
-    }
-
-    /// A wrong guess without points is no failure.
-    private static CheckState state(Lab lab, Step step, Sheet sheet) {
-        boolean asks = !sheet.handedIn()
-                && lab.checksOf(step).stream()
-                        .flatMap(check -> sheet.answer(check.id()).stream())
-                        .anyMatch(answer -> !answer.isGiven() && !answer.isLocked());
-        if (asks || !sheet.done().contains(step.id())) {
-            return CheckState.OPEN;
-        }
-        boolean failed = lab.checksOf(step).stream()
-                .filter(check -> check.points() > 0)
-                .flatMap(check -> sheet.verdict(check.id()).stream())
-                .anyMatch(verdict -> verdict.state() == Verdict.State.FAILED);
-        return failed ? CheckState.FAILED : CheckState.PASSED;
     }
 }

@@ -326,8 +326,7 @@ final class StepText extends Div {
                 .filter(_ -> eventDue && (mode.runsLines() || mode.copiesLines()))
                 .filter(_ -> sheet.open().contains(step.id()))
                 .filter(task -> !task.passage().hasChangeToRun())
-                .filter(task ->
-                        task.checks().stream().noneMatch(check -> TaskStatus.awaitsAnswer(check, sheet, Telling.ALL)));
+                .filter(task -> task.state(sheet, Telling.ALL).openQuestions().isEmpty());
         waiting.ifPresent(task -> task.addToHead(skipWait));
         skipWait.setVisible(waiting.isPresent());
     }

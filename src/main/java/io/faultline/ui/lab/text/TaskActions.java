@@ -63,10 +63,8 @@ final class TaskActions extends Footer {
 
     void show(Lab lab, Step step, StepText text, Optional<NextStep> nextStep, Sheet sheet, Telling telling) {
         Optional<TaskLine> current = text.current();
-        List<Check> questions = current.stream()
-                .flatMap(task -> task.checks().stream())
-                .filter(check -> TaskStatus.awaitsAnswer(check, sheet, telling))
-                .toList();
+        List<Check> questions =
+                current.map(task -> task.state(sheet, telling).openQuestions()).orElse(List.of());
         List<Check> predictions = questions.stream().filter(Check::isPrediction).toList();
         boolean withholds = text.endsWithCurrent()
                 && (step.partial()

@@ -7,9 +7,12 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.grading.Answered;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.TestResult;
 import io.faultline.grading.Verdict;
+import io.faultline.grading.task.CheckProgress;
+import io.faultline.grading.task.TaskProgress;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.TextBlock;
@@ -120,11 +123,15 @@ final class TaskLine extends ListItem {
 
     TaskSequence.Task progress(Sheet sheet, Telling telling) {
         boolean commandsRun = passage.commands().anyMatch(Passage.Part::changesSomething) && !passage.hasChangeToRun();
-        CheckState state = CheckState.of(verdicts(sheet));
+        TaskProgress state = state(sheet, telling);
         return new TaskSequence.Task(
-                TaskStatus.of(checks, sheet, telling, commandsRun),
-                state != CheckState.OPEN,
-                state == CheckState.FAILED);
+                TaskStatus.of(state, commandsRun),
+                state.result() != Verdict.State.OPEN,
+                state.result() == Verdict.State.FAILED);
+    }
+
+    TaskProgress state(Sheet sheet, Telling telling) {
+        return TaskProgress.of(lab, task, sheet, telling.ticks());
     }
 
     private List<Verdict> verdicts(Sheet sheet) {
@@ -143,13 +150,12 @@ final class TaskLine extends ListItem {
 
     /// Returns the checks that **Skip this task** skips. The rest of a task follows its prediction, so that goes first.
     List<Check> skippable(Sheet sheet) {
-        List<Check> open = checks.stream()
+        List<Check> open = state(sheet, Telling.ALL).checks().stream()
+                .filter(one ->
+                        one.isOpen() && one.answer().filter(Answered::isLocked).isEmpty())
+                .map(CheckProgress::check)
                 .filter(check -> lab.scoring().rules().allowsSkipping() && check.isSkippable() && !bench.isReadOnly())
                 .filter(check -> sheet.open().contains(check.step()) || check.isPrediction())
-                .filter(check -> TaskStatus.isOpen(check, sheet))
-                .filter(check -> sheet.answer(check.id())
-                        .map(answer -> !answer.isLocked())
-                        .orElse(true))
                 .toList();
         List<Check> predictions = open.stream().filter(Check::isPrediction).toList();
         return predictions.isEmpty() ? open : predictions;
@@ -193,7 +199,8 @@ final class TaskLine extends ListItem {
         if (wanted != display) {
             changeDisplay(wanted);
         }
-        Shown now = followState(sheet, telling);
+        TaskProgress state = state(sheet, telling);
+        Shown now = followState(sheet, state, telling);
         boolean current = display == Display.CURRENT;
         boolean open = expanded || display != Display.ROW || !now.passable().isEmpty();
         setClassName("expanded", expanded);
@@ -207,7 +214,7 @@ final class TaskLine extends ListItem {
         }
         showQuestions(sheet, telling);
         // No answer does what a command below a question does.
-        boolean commandsDue = onlyAsks() && !isStepDone(sheet) && passage.hasChangeToRun();
+        boolean commandsDue = onlyAsks() && !state.isStepDone() && passage.hasChangeToRun();
         if (display == Display.OUTCOME && !expanded && textOutdated) {
             passage.hide();
         } else if (display == Display.OUTCOME && !expanded && !commandsDue) {
@@ -222,7 +229,11 @@ final class TaskLine extends ListItem {
         }
         diagnosis.showIf(current);
         showDetails(now, current);
-        skip.show(expanded ? skippable(sheet) : List.of(), title(), hasSkippedAction(sheet));
+        skip.show(
+                expanded ? skippable(sheet) : List.of(),
+                title(),
+                !sheet.handedIn()
+                        && state.checks().stream().anyMatch(one -> !one.isQuestion() && one.isStillSkipped()));
     }
 
     private void changeDisplay(Display wanted) {
@@ -265,11 +276,11 @@ final class TaskLine extends ListItem {
         head.add(toggle);
     }
 
-    private Shown followState(Sheet sheet, Telling telling) {
+    private Shown followState(Sheet sheet, TaskProgress state, Telling telling) {
         List<Verdict> verdicts = verdicts(sheet);
         List<String> passable =
                 task.checks().stream().filter(sheet.passable()::contains).toList();
-        Shown now = new Shown(verdicts, state(sheet, verdicts, telling), telling, passable);
+        Shown now = new Shown(verdicts, CheckState.of(state), telling, passable);
         if (now.equals(shown)) {
             return now;
         }
@@ -339,35 +350,6 @@ final class TaskLine extends ListItem {
                 details.showTests(AcceptanceList.describe(tests));
             }
         }
-    }
-
-    private boolean hasSkippedAction(Sheet sheet) {
-        return !sheet.handedIn()
-                && checks.stream()
-                        .filter(check ->
-                                check.question().isEmpty() && sheet.skipped().contains(check.id()))
-                        .flatMap(check -> sheet.verdict(check.id()).stream())
-                        .anyMatch(verdict -> verdict.state() != Verdict.State.PASSED);
-    }
-
-    private boolean isStepDone(Sheet sheet) {
-        return checks.stream().allMatch(check -> sheet.done().contains(check.step()));
-    }
-
-    /// Where nothing is told yet, a task is done when its step is and no question of it waits for an answer.
-    private CheckState state(Sheet sheet, List<Verdict> verdicts, Telling telling) {
-        boolean answered = task.checks().stream()
-                .flatMap(check -> sheet.answer(check).stream())
-                .allMatch(answer -> answer.isGiven() || answer.isLocked());
-        boolean skipped = task.checks().stream().anyMatch(sheet.skipped()::contains);
-        if (telling.ticks()) {
-            CheckState state = CheckState.of(verdicts);
-            boolean saved = answered && checks.stream().allMatch(Check::isPrediction);
-            boolean awaitsGrading = saved || TaskStatus.hasPassedActions(checks, sheet);
-            return state == CheckState.OPEN && awaitsGrading ? CheckState.DONE : state;
-        }
-        boolean done = (onlyAsks() && lab.scoring().rules().allowsSkipping()) || isStepDone(sheet);
-        return done && answered && !skipped ? CheckState.DONE : CheckState.OPEN;
     }
 
     /// A remark is always shown, a time of day only while the task is expanded.

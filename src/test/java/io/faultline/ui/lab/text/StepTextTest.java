@@ -6,6 +6,8 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeDetails;
 import io.faultline.grading.Sheet;
+import io.faultline.grading.task.TaskList;
+import io.faultline.grading.task.TaskProgress;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
@@ -32,15 +34,19 @@ class StepTextTest {
     @Test
     void aTaskIsDoneWhileOnlyItsConditionWaitsForTheEndOfTheStep() {
         PlayedLab quorum = QuorumLab.withWitness();
-        var checks = List.of(quorum.check("each-lost"), quorum.check("stood"));
+        var task = new TextBlock.Task(1, "", List.of("each-lost", "stood"));
+        var condition = new TextBlock.Task(1, "", List.of("stood"));
         quorum.type("Invoke-Fault -PowerLoss HV01").settle();
         quorum.type("Repair-Fault -PowerLoss HV01").settle();
-        assertThat(TaskStatus.hasPassedActions(checks, quorum.sheet())).isFalse();
+        assertThat(TaskProgress.of(quorum.lab(), task, quorum.sheet(), true).awaitsGrading())
+                .isFalse();
 
         quorum.type("Invoke-Fault -PowerLoss HV02").settle();
 
-        assertThat(TaskStatus.hasPassedActions(checks, quorum.sheet())).isTrue();
-        assertThat(TaskStatus.hasPassedActions(List.of(quorum.check("stood")), quorum.sheet()))
+        assertThat(TaskProgress.of(quorum.lab(), task, quorum.sheet(), true).awaitsGrading())
+                .isTrue();
+        assertThat(TaskProgress.of(quorum.lab(), condition, quorum.sheet(), true)
+                        .awaitsGrading())
                 .isFalse();
     }
 
@@ -259,7 +265,7 @@ class StepTextTest {
 
     private static String firstRowLabel(PlayedLab played) {
         StepList steps = new StepList(_ -> {});
-        steps.show(played.lab(), played.sheet(), 1, false);
+        steps.show(new TaskList(played.lab(), played.sheet(), true), 1, false);
         return steps.getComponentAt(0).getElement().getAttribute("aria-label");
     }
 
