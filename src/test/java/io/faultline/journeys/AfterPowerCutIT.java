@@ -94,7 +94,8 @@ class AfterPowerCutIT extends Journey {
         String key = joins(server, page, "Ada Half", "&lab=choose-for-the-scenario");
         JoinIT.button(page, "I have written it down").click();
         String bench = bench(page);
-        JoinIT.button(page, "Next task").click();
+        page.getByText("Skip this task").click();
+        JoinIT.button(page, "Skip question").click();
         page.locator(".answer-text textarea").first().pressSequentially(HALF);
         assertThat(page.locator(".answer-text").first()).containsText(HALF.length() + " ");
         return new Left("Ada Half", key, bench);

@@ -77,19 +77,25 @@ class InstructorIT extends Journey {
                 .getByRole(AriaRole.HEADING)
                 .first()
                 .textContent();
-        JoinIT.button(learner, "Next task").click();
+        Locator card = learner.getByRole(
+                        AriaRole.GROUP, new GetByRoleOptions().setName("Which technology do you recommend?"))
+                .first();
+        Locator submit = card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Submit answer"));
+        card.getByRole(AriaRole.RADIO).nth(2).check();
+        submit.click();
+        // Whether that is right depends on the drawn scenario. The next task appears once the choice is graded.
+        Locator secondTry = card.getByText("One try is left");
+        assertThat(secondTry.or(learner.locator(".asked-card textarea"))).isVisible();
+        if (secondTry.isVisible()) {
+            card.getByRole(AriaRole.RADIO).nth(2).check();
+            submit.click();
+        }
         Locator why = learner.locator(".asked-card:has(textarea)").first();
         why.locator("textarea")
                 .fill("Because it is made for exactly this. " + "It meets every requirement. ".repeat(3));
         why.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Save"))
                 .click();
-        Locator card = learner.getByRole(
-                        AriaRole.GROUP, new GetByRoleOptions().setName("Which technology do you recommend?"))
-                .first();
-        card.getByRole(AriaRole.RADIO).nth(2).check();
-        card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Submit answer"))
-                .click();
-        assertThat(card.locator(".question-note")).isVisible();
+        assertThat(learner.getByText(Pattern.compile("^Continue to step 2"))).isVisible();
         Hands.withMouse(learner).handIn();
 
         go(page, assignmentUrl.replace("/assignments/", "/marking/"));

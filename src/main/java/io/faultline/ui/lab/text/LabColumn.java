@@ -81,7 +81,7 @@ final class LabColumn {
         Sheet sheet = view.sheet().orElseThrow();
         followDisclosure();
         if (!texts.containsKey(shown)) {
-            turnTo(shown < 0 ? first(lab, sheet) : shown);
+            turnTo(shown < 0 ? resumedStep(sheet) : shown);
         }
         StepText text = text(shown);
         Step step = lab.steps().get(shown);
@@ -130,6 +130,18 @@ final class LabColumn {
             }
         }
         return lab.steps().size() - 1;
+    }
+
+    /// A written answer does not hold up its step, so its draft can be in a step that is done.
+    private int resumedStep(Sheet sheet) {
+        int first = first(lab, sheet);
+        return new TaskList(lab, sheet, true)
+                .unansweredQuestions().stream()
+                        .filter(check ->
+                                !sheet.handedIn() && !bench.draft(check.id()).isEmpty())
+                        .mapToInt(check ->
+                                lab.steps().stream().map(Step::id).toList().indexOf(check.step()))
+                        .reduce(first, Math::min);
     }
 
     /// From a reopened step, the way leads past the finished steps that the learner has already been through.
