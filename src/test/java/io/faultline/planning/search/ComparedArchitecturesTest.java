@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.planning.report.AdviceSummary;
@@ -142,7 +143,7 @@ class ComparedArchitecturesTest {
 
         assertThat(OpenQuestions.ranked(ASSESSOR.assess(scenario).designs(), scenario))
                 .contains(ScenarioField.VM_MEMORY)
-                .doesNotContain(ScenarioField.HOST_MEMORY);
+                .doesNotContainAnyElementsOf(TargetHardware.HOST_FIELDS);
     }
 
     private static List<String> cards(Assessment assessment, int selected) {
