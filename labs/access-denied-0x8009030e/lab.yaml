@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: access-denied-0x8009030e
-revision: 9
+revision: 10
 title: Configure live migration authentication
 about: "Live migrate VMs between standalone hosts. Compare CredSSP with Kerberos constrained delegation, and run a shared-nothing live migration."
 language: en
@@ -293,18 +293,18 @@ hints:
   refused:
     - { after: { minutes: 4 }, cost: 2, text: "Consider which computer connects to {{job.to}}, and whose credentials it uses." }
   sign-in:
-    - { after: { minutes: 4 }, cost: 2, text: "Start with `mstsc /v:{{job.from}}`, and run `Move-VM` there." }
+    - { task: moved, after: { minutes: 4 }, cost: 2, text: "Start with `mstsc /v:{{job.from}}`, and run `Move-VM` there." }
   delegate:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `logoff`. Then use `Set-VMHost`, `Set-ADComputer` and `Set-ADAccountControl`." }
-    - { after: { minutes: 8 }, cost: 2, text: "After you configure delegation, `Compare-VM` shows whether anything still prevents the migration." }
+    - { task: entries, after: { minutes: 4 }, cost: 2, text: "Run `logoff`. Then use `Set-VMHost`, `Set-ADComputer` and `Set-ADAccountControl`." }
+    - { task: from-the-desk, after: { minutes: 8 }, cost: 2, text: "After you configure delegation, `Compare-VM` shows whether anything still prevents the migration." }
   back:
-    - { after: { minutes: 4 }, cost: 2, text: "Compare the settings of both hosts with `Get-VMHost` and `Get-ADComputer`." }
+    - { task: home, after: { minutes: 4 }, cost: 2, text: "Compare the settings of both hosts with `Get-VMHost` and `Get-ADComputer`." }
   disks:
     - { after: { minutes: 4 }, cost: 2, text: "`Get-ADComputer {{job.from}} -Properties msDS-AllowedToDelegateTo` must list cifs." }
   cluster:
-    - { after: { minutes: 4 }, cost: 2, text: "`Suspend-ClusterNode -Name {{role.to}} -Drain -Cluster CLU1` drains the node." }
+    - { task: drained, after: { minutes: 4 }, cost: 2, text: "`Suspend-ClusterNode -Name {{role.to}} -Drain -Cluster CLU1` drains the node." }
   help:
-    - { after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Name {{role.to}} -Cluster CLU1` resumes the node." }
+    - { task: in-order, after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Name {{role.to}} -Cluster CLU1` resumes the node." }
 
 equallyValid:
   - { step: back, choice: Set-ADComputer -Add, why: "This migration moves no storage, so it needs no cifs delegation." }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: choose-for-the-scenario
-revision: 8
+revision: 9
 title: Choose a high availability or recovery technology
 about: "For six customer scenarios, choose among live migration, storage migration, failover clustering, Storage Spaces Direct, Hyper-V Replica and Azure Site Recovery, and justify your choice."
 language: en
@@ -171,7 +171,7 @@ checks:
 
 hints:
   situation-1:
-    - { after: {}, cost: 2, text: "First identify the requirement: planned host maintenance, host failure, site failure or storage migration." }
+    - { task: choose-1, after: {}, cost: 2, text: "First identify the requirement: planned host maintenance, host failure, site failure or storage migration." }
   situation-4:
     - { after: {}, cost: 2, text: "An unknown fact does not rule out a technology. Note it as a question for the customer." }
 

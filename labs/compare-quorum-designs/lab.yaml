@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: compare-quorum-designs
-revision: 6
+revision: 7
 title: Compare quorum designs
 about: "Run the same site failure on a stretch cluster with and without a quorum witness. Predict each outcome, retry the step, and compare the downtime."
 language: en
@@ -69,6 +69,7 @@ checks:
   - id: detection
     step: failure
     points: 8
+    needs: [lost-quorum]
     answer: { kind: number, unit: s, ask: "How many seconds after the power loss does the cluster react?", tries: 3 }
     truth: "20.0"
     tolerance: 3
@@ -172,7 +173,7 @@ hints:
   votes:
     - { after: { minutes: 2 }, cost: 2, text: "`Get-ClusterNode -Cluster CLU1 | Format-Table Name, DynamicWeight` shows the current votes." }
   failure:
-    - { after: { minutes: 5 }, cost: 2, text: "You can add a witness only while the cluster is running. Retry the step, or restore power with `Repair-Fault -PowerLoss HV01, HV02` and wait until all VMs are online." }
+    - { task: witness-added, after: { minutes: 5 }, cost: 2, text: "You can add a witness only while the cluster is running. Retry the step, or restore power with `Repair-Fault -PowerLoss HV01, HV02` and wait until all VMs are online." }
 
 healthExceptions:
   - { fact: host-online, of: [HV01, HV02] }

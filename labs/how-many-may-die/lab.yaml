@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-many-may-die
-revision: 10
+revision: 11
 title: "Storage Spaces Direct fault tolerance and pool quorum"
 about: "Predict which drive and server failures two-way and three-way mirror volumes tolerate in Storage Spaces Direct. Then test the fault domains and pool quorum."
 language: en
@@ -282,6 +282,7 @@ checks:
   - id: reason
     step: last
     points: 6
+    needs: [last-failed]
     answer:
       kind: choice
       ask: "{{plan.safe}} is Up and holds a complete copy of the Data volume. Why is Data offline?"
@@ -316,19 +317,20 @@ guards:
 
 hints:
   drive:
-    - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -Drive {{plan.first}}-1` simulates a drive failure." }
+    - { task: drive-failed, after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -Drive {{plan.first}}-1` simulates a drive failure." }
   server:
-    - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -PowerLoss {{plan.first}}` cuts power to the server." }
+    - { task: server-failed, after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -PowerLoss {{plan.first}}` cuts power to the server." }
   mixed:
-    - { after: { minutes: 6 }, cost: 2, text: "Wait until all volumes are OK. Then use `Invoke-Fault -PowerLoss HV04` and `Invoke-Fault -Drive {{plan.first}}-2 -Condition Pulled`." }
+    - { task: mixed-failed, after: { minutes: 6 }, cost: 2, text: "Wait until all volumes are OK. Then use `Invoke-Fault -PowerLoss HV04` and `Invoke-Fault -Drive {{plan.first}}-2 -Condition Pulled`." }
   mend:
     - { after: { minutes: 6 }, cost: 2, text: "`Repair-Fault -Drive {{plan.first}}-2` reinserts the drive, and `Repair-Fault -PowerLoss HV04` restores power to the server. `Get-PhysicalDisk -CimSession CLU1` shows which drives are unhealthy." }
   two:
-    - { after: { minutes: 6 }, cost: 2, text: "`Invoke-Fault -PowerLoss` accepts a comma-separated list of servers." }
+    - { task: two-failed, after: { minutes: 6 }, cost: 2, text: "`Invoke-Fault -PowerLoss` accepts a comma-separated list of servers." }
   fewer:
-    - { after: { minutes: 6 }, cost: 2, text: "First run `Repair-Fault -PowerLoss` for all failed servers. When all volumes are OK, run `Remove-ClusterNode HV04 -CleanUpDisks -Cluster CLU1`." }
+    - { task: whole, after: { minutes: 6 }, cost: 2, text: "Run `Repair-Fault -PowerLoss` for all failed servers." }
+    - { task: left, after: { minutes: 6 }, cost: 2, text: "When all volumes are OK, run `Remove-ClusterNode HV04 -CleanUpDisks -Cluster CLU1`." }
   last:
-    - { after: { minutes: 5 }, cost: 2, text: "Cut power to {{plan.first}}, and wait until the node is Down. Then cut power to {{plan.second}}." }
+    - { task: last-failed, after: { minutes: 5 }, cost: 2, text: "Cut power to {{plan.first}}, and wait until the node is Down. Then cut power to {{plan.second}}." }
   copy:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Repair-Fault -PowerLoss {{plan.first}}`, then wait 4 minutes for the server to start." }
 

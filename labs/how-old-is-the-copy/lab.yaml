@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: how-old-is-the-copy
-revision: 8
+revision: 9
 title: Size the WAN link for Hyper-V Replica
 about: "Calculate the bandwidth that Hyper-V Replica needs for three VMs at normal and peak load, and choose a replication frequency that meets an RPO."
 language: en
@@ -190,13 +190,13 @@ guards:
 
 hints:
   calm:
-    - { after: { minutes: 4 }, cost: 2, text: "Wait for two replication cycles. `Measure-VMReplication` then shows the average size of a cycle, which contains 30 s of changes." }
+    - { task: changes, after: { minutes: 4 }, cost: 2, text: "Wait for two replication cycles. `Measure-VMReplication` then shows the average size of a cycle, which contains 30 s of changes." }
   late:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Set-VMLoad -Name SQL01` with `-ChangeRate` set to the MB that SQL01 writes per second. Then choose a higher speed on the clock." }
+    - { task: warned, after: { minutes: 4 }, cost: 2, text: "Run `Set-VMLoad -Name SQL01` with `-ChangeRate` set to the MB that SQL01 writes per second. Then choose a higher speed on the clock." }
   peak:
-    - { after: { minutes: 4 }, cost: 2, text: "All three VMs share the WAN link. Clear the backlog at 100 Mbit/s first, and then reduce the bandwidth." }
+    - { task: wide, after: { minutes: 4 }, cost: 2, text: "All three VMs share the WAN link. Clear the backlog at 100 Mbit/s first, and then reduce the bandwidth." }
   interval:
-    - { after: { minutes: 3 }, cost: 2, text: "Two cycles of 5 min take 10 min. Two cycles of 15 min take 30 min." }
+    - { task: promise, after: { minutes: 3 }, cost: 2, text: "Two cycles of 5 min take 10 min. Two cycles of 15 min take 30 min." }
 
 healthExceptions:
   - { fact: replication-settings, of: FILE01 }

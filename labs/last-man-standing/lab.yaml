@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: last-man-standing
-revision: 8
+revision: 9
 title: "Dynamic quorum and multiple node failures"
 about: "Test how dynamic quorum handles sequential and simultaneous node failures, with and without a witness."
 language: en
@@ -278,23 +278,24 @@ guards:
 
 hints:
   first:
-    - { after: { minutes: 4 }, cost: 2, text: "Dynamic quorum keeps the total number of votes odd. If an even number of nodes remains, one of them has no vote." }
+    - { task: needed-first, after: { minutes: 4 }, cost: 2, text: "Dynamic quorum keeps the total number of votes odd. If an even number of nodes remains, one of them has no vote." }
   second:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss {{fall.second}}`. Then select Skip wait until the node is Down." }
   last:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Get-ClusterNode -Cluster CLU1 | Format-Table Name, State, DynamicWeight`. Leave the node powered off until it is Down." }
+    - { task: may-fail, after: { minutes: 4 }, cost: 2, text: "Run `Get-ClusterNode -Cluster CLU1 | Format-Table Name, State, DynamicWeight`." }
+    - { task: one-left, after: { minutes: 4 }, cost: 2, text: "Leave the node powered off until it is Down." }
   full:
-    - { after: { tries: 1 }, cost: 2, text: "Three nodes have a vote, and one does not. If both failed nodes had a vote, the other two lose quorum." }
+    - { task: pairs, after: { tries: 1 }, cost: 2, text: "Three nodes have a vote, and one does not. If both failed nodes had a vote, the other two lose quorum." }
   two:
-    - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -PowerLoss {{pair.a}},{{pair.b}}` cuts power to both hosts at once. Check the DynamicWeight of both nodes first." }
+    - { task: both-lost, after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -PowerLoss {{pair.a}},{{pair.b}}` cuts power to both hosts at once. Check the DynamicWeight of both nodes first." }
   five-votes:
     - { after: { minutes: 5 }, cost: 2, text: "Use `Repair-Fault` for both hosts and wait until all nodes are Up. Then use `Set-ClusterQuorum -FileShareWitness` with a share." }
   two-again:
-    - { after: { minutes: 4 }, cost: 2, text: "Cut power to both hosts with one command. Then wait until both nodes are Down." }
+    - { task: both-again, after: { minutes: 4 }, cost: 2, text: "Cut power to both hosts with one command. Then wait until both nodes are Down." }
   fixed:
-    - { after: { minutes: 4 }, cost: 2, text: "Use `(Get-Cluster -Name CLU1).DynamicQuorum = 0`. Then cut power to one of the two remaining hosts." }
+    - { task: stopped, after: { minutes: 4 }, cost: 2, text: "Use `(Get-Cluster -Name CLU1).DynamicQuorum = 0`. Then cut power to one of the two remaining hosts." }
   order:
-    - { after: { minutes: 5 }, cost: 2, text: "Use `Repair-Fault` for the three hosts. When the cluster is up, use `(Get-Cluster -Name CLU1).DynamicQuorum = 1`." }
+    - { task: in-order, after: { minutes: 5 }, cost: 2, text: "Use `Repair-Fault` for the three hosts. When the cluster is up, use `(Get-Cluster -Name CLU1).DynamicQuorum = 1`." }
 
 equallyValid:
   - { step: fixed, choice: Invoke-Fault -PowerLoss, why: "The cluster loses quorum with either of the two remaining hosts." }

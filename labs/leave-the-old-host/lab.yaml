@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: leave-the-old-host
-revision: 9
+revision: 10
 title: Shared-nothing live migration into a cluster
 about: "Use shared-nothing live migration to move running VMs and their storage from a standalone host to a failover cluster, and decommission the host."
 language: en
@@ -311,19 +311,20 @@ guards:
 
 hints:
   look:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `mstsc /v:OLD1`, and then `Compare-VM` with `-IncludeStorage` for each VM." }
+    - { task: as-they-are, after: { minutes: 4 }, cost: 2, text: "Run `mstsc /v:OLD1`, and then `Compare-VM` with `-IncludeStorage` for each VM." }
   first:
-    - { after: { minutes: 4 }, cost: 2, text: "1 GB is 1,024 MB. The slowest component determines the copy time. The memory copy adds a few seconds." }
+    - { task: seconds, after: { minutes: 4 }, cost: 2, text: "1 GB is 1,024 MB. The slowest component determines the copy time. The memory copy adds a few seconds." }
   role:
-    - { after: { minutes: 4 }, cost: 2, text: "`Get-VM {{job.vm}} -ComputerName {{near.to}} | Format-Table Name, ComputerName, IsClustered` shows whether it is a clustered role." }
+    - { task: is-role, after: { minutes: 4 }, cost: 2, text: "`Get-VM {{job.vm}} -ComputerName {{near.to}} | Format-Table Name, ComputerName, IsClustered` shows whether it is a clustered role." }
   broken:
-    - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -NetworkPort OLD1` disconnects the cable, and `Repair-Fault -NetworkPort OLD1` reconnects it." }
+    - { task: broke, after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -NetworkPort OLD1` disconnects the cable." }
+    - { task: again, after: { minutes: 4 }, cost: 2, text: "`Repair-Fault -NetworkPort OLD1` reconnects the cable." }
   rest:
-    - { after: { minutes: 5 }, cost: 2, text: "`Set-VMDvdDrive` ejects the ISO file. `New-VMSwitch` creates the Office virtual switch on HV01 and HV02." }
+    - { task: held, after: { minutes: 5 }, cost: 2, text: "`Set-VMDvdDrive` ejects the ISO file. `New-VMSwitch` creates the Office virtual switch on HV01 and HV02." }
   leave:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Add-ClusterVirtualMachineRole` for each VM that you moved. Then shut down OLD1, and drain {{near.to}}." }
+    - { task: nobody-left, after: { minutes: 4 }, cost: 2, text: "Run `Add-ClusterVirtualMachineRole` for each VM that you moved." }
   report:
-    - { after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Cluster CLU1 -Name {{near.to}}` resumes the node." }
+    - { task: in-order, after: { minutes: 5 }, cost: 2, text: "`Resume-ClusterNode -Cluster CLU1 -Name {{near.to}}` resumes the node." }
 
 equallyValid:
   - { step: broken, choice: Move-VM HOST, why: "Either cluster node can host these VMs." }

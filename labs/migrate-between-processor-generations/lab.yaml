@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: migrate-between-processor-generations
-revision: 2
+revision: 3
 title: Live migrate between processor generations
 about: "Find out why a VM cannot move to a host with an older processor, and enable processor compatibility mode. Then use Compare-VM to test other VMs before you move them."
 language: en
@@ -52,6 +52,7 @@ checks:
   - id: to-older-guess
     step: try
     points: 0
+    needs: [to-older-tried]
     answer:
       kind: choice
       ask: "WEB01 was started on HV03. What happens when you live migrate it to HV01?"
@@ -73,6 +74,7 @@ checks:
     step: try
     points: 5
     happened: { event: CommandRefused, where: "'ProcessorNotCompatible' in refusals" }
+    lapsesIf: "vms['WEB01'].compatibility != 'Off'"
     pass: "The live migration of {{seen.subject}} failed with event 21502."
     fail: "WEB01 is {{vms['WEB01'].state}} on {{vms['WEB01'].owner}}. Try to live migrate it to HV01."
     why: "A running VM can move only to a host that has all the processor features that it uses."
@@ -82,6 +84,7 @@ checks:
   - id: cause
     step: diagnose
     points: 10
+    needs: [to-older-tried]
     answer:
       kind: choice
       ask: "According to event 21502, why did the live migration of WEB01 fail?"
@@ -115,9 +118,9 @@ checks:
     step: mode
     points: 15
     needs: [mode-on]
-    happened: { event: LiveMigrationCompleted, where: "vm == 'WEB01' && from == 'HV03' && to == 'HV01'" }
+    happened: { event: LiveMigrationCompleted, where: "vm == 'WEB01' && to == 'HV01'" }
     pass: "WEB01 moved to HV01. The blackout lasted {{seen.blackoutMillis}} ms."
-    fail: "WEB01 has not live migrated from HV03 to HV01. It is on {{vms['WEB01'].owner}}."
+    fail: "WEB01 has not live migrated to HV01. It is on {{vms['WEB01'].owner}}."
     why: "A live migration proves that the setting works before a drain depends on it."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/move-clustervirtualmachinerole
     ledger: [cpu.features]
@@ -168,15 +171,16 @@ guards:
 
 hints:
   try:
-    - { after: { minutes: 3 }, cost: 2, text: "Run `Move-ClusterVirtualMachineRole` with the VM as `-Name` and the destination as `-Node`. A failed attempt also completes its task." }
+    - { task: to-newer, after: { minutes: 3 }, cost: 2, text: "Run `Move-ClusterVirtualMachineRole` with the VM as `-Name` and the destination as `-Node`." }
+    - { task: to-older-tried, after: { minutes: 3 }, cost: 2, text: "Use the same cmdlet as for APP01. A failed attempt also completes this task." }
   diagnose:
     - { after: { minutes: 3 }, cost: 2, text: "Run `Get-WinEvent -ComputerName HV03 -LogName System -MaxEvents 5 | Format-List Id, Message`." }
   mode:
-    - { after: { minutes: 3 }, cost: 3, text: "Shut down WEB01, run `Set-VMProcessor` with `-CompatibilityForMigrationEnabled $true`, and start WEB01 on HV03 again." }
+    - { task: mode-on, after: { minutes: 3 }, cost: 3, text: "Shut down WEB01, run `Set-VMProcessor` with `-CompatibilityForMigrationEnabled $true`, and start WEB01 on HV03 again." }
   compare:
     - { after: { minutes: 3 }, cost: 3, text: "Run `(Compare-VM -Name CRM01 -ComputerName HV03 -DestinationHost HV01).Incompatibilities`, and the same for FILE01." }
   switch:
-    - { after: { minutes: 3 }, cost: 3, text: "`Connect-VMNetworkAdapter` with `-SwitchName` connects a running VM to another virtual switch." }
+    - { task: reconnected, after: { minutes: 3 }, cost: 3, text: "`Connect-VMNetworkAdapter` with `-SwitchName` connects a running VM to another virtual switch." }
 
 equallyValid:
   - { step: switch, choice: undo Move-ClusterVirtualMachineRole, why: "The migration is only a test, and the VM may return to HV03." }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: move-a-running-vm-to-new-storage
-revision: 2
+revision: 3
 title: Move a running VM to new storage
 about: "Find the files of a VM and move them with storage migration. Then use the event log to repair two moves to a file share that fail."
 language: en
@@ -102,6 +102,7 @@ checks:
     step: full
     points: 5
     happened: { event: CommandRefused, where: "subject == 'FILE01' && 'NotEnoughSpace' in refusals" }
+    lapsesIf: "vms['FILE01'].volume == 'VMStore'"
     pass: "The storage migration of {{seen.subject}} failed with error 0x80070070."
     fail: "The files of FILE01 are on {{vms['FILE01'].volume}}. Try to move them to the share."
     why: "A storage migration that cannot start leaves the VM running on its source."
@@ -110,6 +111,7 @@ checks:
   - id: unused-file
     step: full
     points: 10
+    needs: [full-tried]
     answer:
       kind: choice
       ask: "Which file on the share belongs to no VM?"
@@ -139,6 +141,7 @@ checks:
     step: denied
     points: 5
     happened: { event: CommandRefused, where: "subject == 'WEB01' && 'AccessDenied' in refusals" }
+    lapsesIf: "vms['WEB01'].volume == 'VMStore'"
     pass: "The storage migration of {{seen.subject}} failed with error 0x80070005."
     fail: "The files of WEB01 are on {{vms['WEB01'].volume}}. Try to move them to the share."
     why: "Hyper-V checks its access to the destination before it copies anything."
@@ -147,6 +150,7 @@ checks:
   - id: missing-account
     step: denied
     points: 10
+    needs: [denied-tried]
     answer:
       kind: choice
       ask: "Which account needs a permission on the share for this move?"
@@ -181,12 +185,15 @@ guards:
 
 hints:
   move:
-    - { after: { minutes: 3 }, cost: 2, text: "Run `Move-VMStorage` with the VM's host as `-ComputerName` and a folder on CSV2 as `-DestinationStoragePath`." }
+    - { task: sql-moved, after: { minutes: 3 }, cost: 2, text: "Run `Move-VMStorage` with the VM's host as `-ComputerName` and a folder on CSV2 as `-DestinationStoragePath`." }
   files:
-    - { after: { minutes: 3 }, cost: 3, text: "`Get-VM -ComputerName HV01 | Get-VMHardDiskDrive` lists the disks. Move the VM that has one on drive D." }
+    - { task: local-disk, after: { minutes: 3 }, cost: 3, text: "`Get-VM -ComputerName HV01 | Get-VMHardDiskDrive` lists the disks." }
+    - { task: local-moved, after: { minutes: 3 }, cost: 3, text: "Run `Move-VMStorage` for the VM that has a disk on drive D." }
   full:
-    - { after: { minutes: 4 }, cost: 3, text: "Compare the output of `Get-ChildItem` for the share with that of `Get-VMHardDiskDrive`. Delete the unused file with `Remove-Item`." }
+    - { task: unused-file, after: { minutes: 4 }, cost: 3, text: "Compare the output of `Get-ChildItem` for the share with that of `Get-VMHardDiskDrive`." }
+    - { task: file-moved, after: { minutes: 4 }, cost: 3, text: "Delete the unused file with `Remove-Item`, and repeat the move." }
   denied:
-    - { after: { minutes: 4 }, cost: 3, text: "`Get-SmbShareAccess VMStore -CimSession FS2` lists the accounts. Add the missing host with `Grant-SmbShareAccess`." }
+    - { task: missing-account, after: { minutes: 4 }, cost: 3, text: "`Get-SmbShareAccess VMStore -CimSession FS2` lists the accounts." }
+    - { task: web-moved, after: { minutes: 4 }, cost: 3, text: "Add the missing host with `Grant-SmbShareAccess`, and repeat the move." }
 
 scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

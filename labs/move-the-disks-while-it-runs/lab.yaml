@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: move-the-disks-while-it-runs
-revision: 11
+revision: 12
 title: "Move VM disks with storage migration"
 about: "Use storage migration to move the virtual hard disks of running VMs between Cluster Shared Volumes. Estimate the duration, the space required and the impact on other VMs."
 language: en
@@ -371,21 +371,22 @@ guards:
 
 hints:
   copy:
-    - { after: { minutes: 4 }, cost: 2, text: "1 GB is 1,024 MB. The throughput of the volumes limits the copy." }
+    - { task: seconds, after: { minutes: 4 }, cost: 2, text: "1 GB is 1,024 MB. The throughput of the volumes limits the copy." }
   busy:
-    - { after: { minutes: 4 }, cost: 2, text: "Consider where the new writes of the guest go during the copy." }
+    - { task: writes, after: { minutes: 4 }, cost: 2, text: "Consider where the new writes of the guest go during the copy." }
   two:
-    - { after: { minutes: 4 }, cost: 2, text: "Consider which volumes each migration uses. Start the second migration before the first one is complete." }
+    - { task: both-seconds, after: { minutes: 4 }, cost: 2, text: "Consider which volumes each migration uses." }
+    - { task: both, after: { minutes: 4 }, cost: 2, text: "Start the second migration before the first one is complete." }
   neighbour:
-    - { after: { minutes: 4 }, cost: 2, text: "Start the quick migration during the storage migration of ARC01. If you are too late, move its disks back to CSV1 and try again." }
+    - { task: paid, after: { minutes: 4 }, cost: 2, text: "Start the quick migration during the storage migration of ARC01. If you are too late, move its disks back to CSV1 and try again." }
   wire:
-    - { after: { minutes: 4 }, cost: 2, text: "A 1 Gbit/s network transfers about 119 MB/s." }
+    - { task: over-the-wire, after: { minutes: 4 }, cost: 2, text: "A 1 Gbit/s network transfers about 119 MB/s." }
   full:
-    - { after: { minutes: 4 }, cost: 2, text: "`Repair-Fault -FullVolume CSV3` frees the space. `Resume-VM` resumes a paused VM, and needs its host as `-ComputerName`." }
+    - { task: goes-on, after: { minutes: 4 }, cost: 2, text: "`Repair-Fault -FullVolume CSV3` frees the space. `Resume-VM` resumes a paused VM, and needs its host as `-ComputerName`." }
   space:
-    - { after: { minutes: 4 }, cost: 2, text: "LOG01 uses 60 GB. CSV2 has enough free space for it." }
+    - { task: arrived, after: { minutes: 4 }, cost: 2, text: "LOG01 uses 60 GB. CSV2 has enough free space for it." }
   noon:
-    - { after: { minutes: 5 }, cost: 2, text: "Run `Move-VMStorage` for APP01 and for APP02, and wait until both are complete." }
+    - { task: in-order, after: { minutes: 5 }, cost: 2, text: "Run `Move-VMStorage` for APP01 and for APP02, and wait until both are complete." }
 
 equallyValid:
   - { step: neighbour, choice: Move-VMStorage -VMName, why: "The storage migration only provides load, and a second try needs another one." }

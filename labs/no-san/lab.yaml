@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: no-san
-revision: 8
+revision: 9
 title: "Deploy Storage Spaces Direct"
 about: "Pool the local drives of four servers with Storage Spaces Direct, run a highly available VM without a SAN, and find and replace a failed drive."
 language: en
@@ -212,16 +212,19 @@ guards:
 
 hints:
   create:
-    - { after: { minutes: 3 }, cost: 2, text: "Run `New-Cluster` with `-Name`, `-Node` and `-NoStorage`. Then run `Set-ClusterQuorum -FileShareWitness` with the path of a file share." }
+    - { task: created, after: { minutes: 3 }, cost: 2, text: "Run `New-Cluster` with `-Name`, `-Node` and `-NoStorage`." }
+    - { task: witness, after: { minutes: 3 }, cost: 2, text: "Run `Set-ClusterQuorum -FileShareWitness` with the path of a file share." }
   volume:
-    - { after: { minutes: 3 }, cost: 2, text: "Run `Enable-ClusterStorageSpacesDirect -CimSession CLU1`." }
-    - { after: { minutes: 6 }, cost: 2, text: "Run `New-Volume` with `-StoragePoolFriendlyName`, `-FriendlyName`, `-FileSystem CSVFS_ReFS` and `-Size`." }
+    - { task: enabled, after: { minutes: 3 }, cost: 2, text: "Run `Enable-ClusterStorageSpacesDirect -CimSession CLU1`." }
+    - { task: made, after: { minutes: 6 }, cost: 2, text: "Run `New-Volume` with `-StoragePoolFriendlyName`, `-FriendlyName`, `-FileSystem CSVFS_ReFS` and `-Size`." }
   role:
-    - { after: { minutes: 4 }, cost: 2, text: "`Move-VMStorage -VMName APP01 -ComputerName {{home}} -DestinationStoragePath` takes the path of the volume, under `C:\\ClusterStorage`." }
+    - { task: moved, after: { minutes: 4 }, cost: 2, text: "`Move-VMStorage -VMName APP01 -ComputerName {{home}} -DestinationStoragePath` takes the path of the volume, under `C:\\ClusterStorage`." }
   prove:
-    - { after: { minutes: 6 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the server name. After the failover, run `Repair-Fault -PowerLoss` to restore power." }
+    - { task: failed-over, after: { minutes: 6 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the server name." }
+    - { task: whole, after: { minutes: 6 }, cost: 2, text: "Run `Repair-Fault -PowerLoss` with the server name." }
   drive:
-    - { after: { minutes: 3 }, cost: 2, text: "`Get-HealthFault -CimSession CLU1` gives the serial number of the drive. Run `Repair-Fault -Drive` with it." }
+    - { task: which-drive, after: { minutes: 3 }, cost: 2, text: "`Get-HealthFault -CimSession CLU1` gives the location of the drive." }
+    - { task: replaced, after: { minutes: 3 }, cost: 2, text: "Run `Repair-Fault -Drive` with the serial number that `Get-HealthFault -CimSession CLU1` gives." }
 
 equallyValid:
   - { step: volume, choice: New-Volume -Size, why: "The task sets a minimum size." }

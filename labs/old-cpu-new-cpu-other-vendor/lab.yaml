@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: old-cpu-new-cpu-other-vendor
-revision: 10
+revision: 11
 title: Live migration and processor compatibility mode
 about: "Move VMs between hosts with different processor generations and manufacturers. Learn when processor compatibility mode is required and what its limits are."
 language: en
@@ -413,23 +413,25 @@ guards:
 
 hints:
   newer:
-    - { after: { minutes: 4 }, cost: 2, text: "`Compare-VM -Name {{who.app}} -ComputerName (Get-ClusterGroup {{who.app}} -Cluster CLU1).OwnerNode -DestinationHost HV03` shows whether the VM can move." }
+    - { task: went, after: { minutes: 4 }, cost: 2, text: "`Compare-VM -Name {{who.app}} -ComputerName (Get-ClusterGroup {{who.app}} -Cluster CLU1).OwnerNode -DestinationHost HV03` shows whether the VM can move." }
   try-older:
-    - { after: { minutes: 4 }, cost: 2, text: "Start the live migration, and then read the console and the newest events." }
+    - { task: tried, after: { minutes: 4 }, cost: 2, text: "Start the live migration, and then read the console and the newest events." }
   older:
-    - { after: { minutes: 4 }, cost: 2, text: "Compare the processor on which each VM was started with that of HV01, and check its compatibility setting." }
+    - { task: missing, after: { minutes: 4 }, cost: 2, text: "Compare the processor on which each VM was started with that of HV01, and check its compatibility setting." }
   mode:
-    - { after: { minutes: 4 }, cost: 2, text: "Shut down SQL01, run `Set-VMProcessor`, and start it again." }
+    - { task: common, after: { minutes: 4 }, cost: 2, text: "Shut down SQL01, run `Set-VMProcessor`, and start it again." }
   version:
-    - { after: { minutes: 4 }, cost: 2, text: "`Update-VMVersion` works only while the VM is off." }
+    - { task: raised, after: { minutes: 4 }, cost: 2, text: "`Update-VMVersion` works only while the VM is off." }
   maker:
-    - { after: { minutes: 4 }, cost: 2, text: "Recall the ways in which you tried to move {{who.web}}, and what each of them required of the processor." }
+    - { task: crossed, after: { minutes: 4 }, cost: 2, text: "Recall the ways in which you tried to move {{who.web}}, and what each of them required of the processor." }
   crash:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss HV02`, and watch CRM01 for at least five minutes. Then run `Repair-Fault -PowerLoss HV02`." }
+    - { task: landed, after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss HV02`, and watch CRM01 for at least five minutes." }
+    - { task: mended, after: { minutes: 4 }, cost: 2, text: "Run `Repair-Fault -PowerLoss HV02`." }
   joins:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Add-ClusterNode -Name HV05 -Cluster CLU1`. Recall when a guest detects its processor features." }
+    - { task: keeps, after: { minutes: 4 }, cost: 2, text: "Recall when a guest detects its processor features." }
+    - { task: oldest, after: { minutes: 4 }, cost: 2, text: "Run `Add-ClusterNode -Name HV05 -Cluster CLU1`." }
   drain:
-    - { after: { minutes: 4 }, cost: 2, text: "Shut down the VMs that cannot live migrate. Drain the node, and then start them again." }
+    - { task: emptied, after: { minutes: 4 }, cost: 2, text: "Shut down the VMs that cannot live migrate, and then drain the node." }
 
 healthExceptions:
   - { fact: vm-online, of: '{{who.web}}', until: cold }

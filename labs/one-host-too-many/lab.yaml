@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: one-host-too-many
-revision: 9
+revision: 10
 title: "Plan N+1 memory capacity for failover"
 about: "Calculate whether a cluster has enough memory to fail over every VM (N+1). Then use VM priorities to recover from a host failure when it does not."
 language: en
@@ -207,13 +207,13 @@ hints:
   count:
     - { after: { tries: 2 }, cost: 2, text: "Add up MemoryAssigned for the VMs on {{plan.lost}}. Each of the other two hosts has 64 GB, of which 48 GB is in use." }
   accident:
-    - { after: { minutes: 3 }, cost: 0, text: "The lab scenario triggers the power loss automatically. Select Skip wait to get there sooner." }
+    - { task: given-up, after: { minutes: 3 }, cost: 0, text: "The lab scenario triggers the power loss automatically. Select Skip wait to get there sooner." }
   room:
-    - { after: { minutes: 3 }, cost: 2, text: "Compare the free memory on each host with the memory assigned to its Low priority VMs." }
-    - { after: { minutes: 6 }, cost: 3, text: "TEST01 and BUILD01 run on {{plan.webs}}. Shut them down with `Stop-VM`. The cluster then starts SQL01 automatically." }
+    - { task: sql-answers, after: { minutes: 3 }, cost: 2, text: "Compare the free memory on each host with the memory assigned to its Low priority VMs." }
+    - { task: sql-answers, after: { minutes: 6 }, cost: 3, text: "TEST01 and BUILD01 run on {{plan.webs}}. Shut them down with `Stop-VM`. The cluster then starts SQL01 automatically." }
   order:
-    - { after: { minutes: 3 }, cost: 2, text: "`Move-ClusterVirtualMachineRole` also moves a VM that is off. `Start-VM` starts it." }
-    - { after: { minutes: 6 }, cost: 2, text: "`Get-VM -ComputerName (Get-ClusterNode -Cluster CLU1).Name | Where-Object State -eq Off` lists the VMs that are still off." }
+    - { task: home, after: { minutes: 3 }, cost: 2, text: "`Move-ClusterVirtualMachineRole` also moves a VM that is off." }
+    - { task: all-run, after: { minutes: 6 }, cost: 2, text: "`Get-VM -ComputerName (Get-ClusterNode -Cluster CLU1).Name | Where-Object State -eq Off` lists the VMs that are still off." }
 
 equallyValid:
   - { step: order, choice: Move-ClusterVirtualMachineRole -MigrationType, why: "Only SQL01 must move without an interruption." }

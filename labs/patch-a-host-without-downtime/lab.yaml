@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-a-host-without-downtime
-revision: 9
+revision: 10
 title: "Patch a host using live migration and drain"
 about: "Drain a cluster node with live migration, patch it and fail its roles back. Then use the event log to find out why another drain fails."
 language: en
@@ -50,7 +50,7 @@ steps:
   - { id: patch, text: text/20-patch.md }
   - { id: home, text: text/30-home.md }
   - { id: blocked, text: text/40-blocked.md }
-  - { id: repair, text: text/50-repair.md, needs: [blocked] }
+  - { id: repair, text: text/50-repair.md, needs: [blocked], countsFrom: blocked }
 
 checks:
   - id: stand-still
@@ -179,6 +179,7 @@ checks:
     step: blocked
     points: 2
     happened: { event: NodeDrainFailed, where: "node == plan.third" }
+    lapsesIf: "happened('LiveMigrationCompleted', stuck.vm)"
     pass: "The drain of {{seen.node}} failed at {{seen.at}}."
     fail: "{{plan.third}} is {{nodes[plan.third].state}}, and its DrainStatus is {{nodes[plan.third].drain}}."
     why: "A node is paused even if its drain fails. Check its DrainStatus before you restart it."
@@ -187,6 +188,7 @@ checks:
   - id: cause
     step: blocked
     points: 6
+    needs: [drain-failed]
     answer:
       kind: choice
       ask: "What does event 21502 on {{plan.third}} report?"
@@ -240,17 +242,17 @@ guards:
 
 hints:
   move:
-    - { after: { minutes: 3 }, cost: 2, text: "Run `Move-ClusterVirtualMachineRole` with the VM as `-Name` and the destination node as `-Node`." }
+    - { task: moved-live, after: { minutes: 3 }, cost: 2, text: "Run `Move-ClusterVirtualMachineRole` with the VM as `-Name` and the destination node as `-Node`." }
   patch:
-    - { after: { minutes: 3 }, cost: 2, text: "`Suspend-ClusterNode -Drain` pauses a node and moves its roles to other nodes." }
-    - { after: { minutes: 6 }, cost: 2, text: "`Get-ClusterNode {{plan.patched}} -Cluster CLU1 | Format-List *` shows the DrainStatus. Run `Install-HostUpdate` when it is Completed." }
+    - { task: emptied, after: { minutes: 3 }, cost: 2, text: "`Suspend-ClusterNode -Drain` pauses a node and moves its roles to other nodes." }
+    - { task: paused-first, after: { minutes: 6 }, cost: 2, text: "`Get-ClusterNode {{plan.patched}} -Cluster CLU1 | Format-List *` shows the DrainStatus. Run `Install-HostUpdate` when it is Completed." }
   home:
-    - { after: { minutes: 3 }, cost: 2, text: "If `Get-ClusterNode {{plan.patched}} -Cluster CLU1` shows Paused, resume the node. If it shows Up, live migrate the VMs that have not returned." }
-    - { after: { tries: 2 }, cost: 3, text: "`Resume-ClusterNode … -Failback Immediate` fails back the drained roles. Move SQL01 manually." }
+    - { task: in-service, after: { minutes: 3 }, cost: 2, text: "If `Get-ClusterNode {{plan.patched}} -Cluster CLU1` shows Paused, resume the node. If it shows Up, live migrate the VMs that have not returned." }
+    - { task: in-service, after: { tries: 2 }, cost: 3, text: "`Resume-ClusterNode … -Failback Immediate` fails back the drained roles." }
   blocked:
-    - { after: { minutes: 3 }, cost: 2, text: "After the drain has failed, run `Get-WinEvent -ComputerName {{plan.third}} -LogName System -MaxEvents 10 | Format-List Id, Message`." }
+    - { task: cause, after: { minutes: 3 }, cost: 2, text: "After the drain has failed, run `Get-WinEvent -ComputerName {{plan.third}} -LogName System -MaxEvents 10 | Format-List Id, Message`." }
   repair:
-    - { after: { minutes: 3 }, cost: 2, text: "`Get-VMDvdDrive` shows the file in a VM's DVD drive, and `Set-VMDvdDrive … -Path $null` ejects it. Then drain the node again." }
+    - { task: unblocked, after: { minutes: 3 }, cost: 2, text: "`Get-VMDvdDrive` shows the file in a VM's DVD drive, and `Set-VMDvdDrive … -Path $null` ejects it. Then drain the node again." }
 
 healthExceptions:
   - { fact: host-online, of: '{{plan.patched}}', until: in-service }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-the-whole-cluster
-revision: 8
+revision: 9
 title: "Patch a cluster with Cluster-Aware Updating"
 about: "Update all nodes with Cluster-Aware Updating (CAU). See how VM priority affects a drain, and how an updating run handles a failed update."
 language: en
@@ -263,16 +263,18 @@ guards:
 
 hints:
   run:
-    - { after: { minutes: 3 }, cost: 2, text: "`Get-ClusterGroup -Cluster CLU1 | Sort-Object OwnerNode` shows how many roles each node owns." }
-    - { after: { minutes: 5 }, cost: 2, text: "`Invoke-CauRun` starts an updating run, and `Get-CauRun` shows its progress. **Skip wait** advances the clock." }
+    - { task: first-node, after: { minutes: 3 }, cost: 2, text: "`Get-ClusterGroup -Cluster CLU1 | Sort-Object OwnerNode` shows how many roles each node owns." }
+    - { task: through, after: { minutes: 5 }, cost: 2, text: "`Invoke-CauRun` starts an updating run, and `Get-CauRun` shows its progress. **Skip wait** advances the clock." }
   low:
-    - { after: { minutes: 3 }, cost: 2, text: "`(Get-ClusterGroup MON01 -Cluster CLU1).Priority = 2000` sets Medium priority. Then drain the node, and resume it with `-Failback Immediate`." }
+    - { task: raised, after: { minutes: 3 }, cost: 2, text: "`(Get-ClusterGroup MON01 -Cluster CLU1).Priority = 2000` sets Medium priority." }
+    - { task: back-in-service, after: { minutes: 3 }, cost: 2, text: "Resume the node with `-Failback Immediate`." }
   strict:
-    - { after: { minutes: 3 }, cost: 2, text: "The initial attempt is not a retry. MaxFailedNodes is the number of nodes that can fail without stopping the run." }
+    - { task: attempts, after: { minutes: 3 }, cost: 2, text: "The initial attempt is not a retry." }
+    - { task: how-far, after: { minutes: 3 }, cost: 2, text: "MaxFailedNodes is the number of nodes that can fail without stopping the run." }
   lenient:
-    - { after: { minutes: 3 }, cost: 2, text: "Use the same command with `-MaxFailedNodes 1`." }
+    - { task: went-past, after: { minutes: 3 }, cost: 2, text: "Use the same command with `-MaxFailedNodes 1`." }
   order:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Repair-Fault -UpdateFails {{plan.two}}`, then start another run." }
+    - { task: all-alike, after: { minutes: 4 }, cost: 2, text: "Run `Repair-Fault -UpdateFails {{plan.two}}`, then start another run." }
 
 equallyValid:
   - { choice: Invoke-CauRun -MaxRetriesPerNode, why: "No task prescribes the number of retries." }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-with-s2d
-revision: 9
+revision: 10
 title: "Patch a Storage Spaces Direct cluster"
 about: "Patch Storage Spaces Direct nodes with storage maintenance mode and Cluster-Aware Updating. See what happens to a volume if you do not wait for resynchronization."
 language: en
@@ -224,14 +224,16 @@ guards:
 
 hints:
   patch:
-    - { after: { minutes: 4 }, cost: 2, text: "First run `Suspend-ClusterNode -Name {{plan.one}} -Drain -Cluster CLU1`. Then pipe the server's storage fault domain to `Enable-StorageMaintenanceMode`." }
-    - { after: { minutes: 6 }, cost: 2, text: "`Install-HostUpdate {{plan.one}}` installs the update and restarts the server." }
+    - { task: drained, after: { minutes: 4 }, cost: 2, text: "Run `Suspend-ClusterNode -Name {{plan.one}} -Drain -Cluster CLU1`." }
+    - { task: drives-idle, after: { minutes: 4 }, cost: 2, text: "Pipe the server's storage fault domain to `Enable-StorageMaintenanceMode`." }
+    - { task: paused, after: { minutes: 6 }, cost: 2, text: "`Install-HostUpdate {{plan.one}}` installs the update and restarts the server." }
   return:
-    - { after: { minutes: 5 }, cost: 2, text: "Run `Disable-StorageMaintenanceMode`, then `Resume-ClusterNode`. `Get-StorageJob -CimSession CLU1` shows the resynchronization progress." }
+    - { task: in-service, after: { minutes: 5 }, cost: 2, text: "Run `Disable-StorageMaintenanceMode`, then `Resume-ClusterNode`." }
+    - { task: synchronised, after: { minutes: 5 }, cost: 2, text: "`Get-StorageJob -CimSession CLU1` shows the resynchronization progress." }
   haste:
-    - { after: { minutes: 8 }, cost: 2, text: "Update {{plan.two}}. As soon as it is Up again, try `Enable-StorageMaintenanceMode` for {{plan.three}}, then update {{plan.three}}." }
+    - { task: lost, after: { minutes: 8 }, cost: 2, text: "Update {{plan.two}}. As soon as it is Up again, try `Enable-StorageMaintenanceMode` for {{plan.three}}, then update {{plan.three}}." }
   rest:
-    - { after: { minutes: 6 }, cost: 2, text: "`Invoke-CauRun -ClusterName CLU1 -Force` updates all nodes, one at a time." }
+    - { task: run, after: { minutes: 6 }, cost: 2, text: "`Invoke-CauRun -ClusterName CLU1 -Force` updates all nodes, one at a time." }
 
 equallyValid:
   - { step: return, choice: Resume-ClusterNode -Failback, why: "The task does not ask for failback." }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: pull-the-plug
-revision: 10
+revision: 11
 title: "Measure and shorten an unplanned failover"
 about: "Measure VM downtime after a host loses power, then tune the cluster's resiliency period to meet an RTO of 2 minutes."
 language: en
@@ -313,16 +313,17 @@ guards:
 
 hints:
   plug:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss {{victim.host}}`. Leave the host powered off until {{victim.vm}} is online on another node. **Skip wait** advances the clock." }
+    - { task: pulled, after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss {{victim.host}}`." }
+    - { task: noticed, after: { minutes: 4 }, cost: 2, text: "Leave the host powered off. **Skip wait** advances the clock." }
   parts:
     - { after: { tries: 2 }, cost: 2, text: "Each event has a TimeCreated. The three phases end when {{victim.host}} is Isolated, when it is Down, and when {{victim.vm}} is online." }
   change:
-    - { after: { minutes: 3 }, cost: 2, text: "`Get-Cluster -Name CLU1 | Format-List *` shows the cluster properties. Find the one whose value matches the longest phase." }
-    - { after: { minutes: 5 }, cost: 3, text: "Set a cluster property like this: `(Get-Cluster -Name CLU1).ResiliencyDefaultPeriod = 30`." }
+    - { task: changed, after: { minutes: 3 }, cost: 2, text: "`Get-Cluster -Name CLU1 | Format-List *` shows the cluster properties. Find the one whose value matches the longest phase." }
+    - { task: changed, after: { minutes: 5 }, cost: 3, text: "Set a cluster property like this: `(Get-Cluster -Name CLU1).ResiliencyDefaultPeriod = 30`." }
   again:
-    - { after: { minutes: 3 }, cost: 2, text: "Add up the heartbeat detection time, the new resiliency period and the VM startup time." }
+    - { task: second-guess, after: { minutes: 3 }, cost: 2, text: "Add up the heartbeat detection time, the new resiliency period and the VM startup time." }
   price:
-    - { after: { minutes: 4 }, cost: 2, text: "Compare the duration of the network failure with the time until the cluster declares the node Down." }
+    - { task: short-fault, after: { minutes: 4 }, cost: 2, text: "Compare the duration of the network failure with the time until the cluster declares the node Down." }
 
 equallyValid:
   - { step: price, choice: Move-ClusterVirtualMachineRole -MigrationType, why: "The last task does not prescribe live migration." }

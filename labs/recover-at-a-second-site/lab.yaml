@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: recover-at-a-second-site
-revision: 2
+revision: 3
 title: Recover a VM at a second site
 about: "Replicate a VM to another site, test the replica, and fail over after a site failure. Compare the data loss and the downtime with an RPO and an RTO."
 language: en
@@ -116,6 +116,7 @@ checks:
   - id: error-code
     step: health
     points: 4
+    needs: [cycle-failed]
     answer:
       kind: choice
       ask: "Which error code does event 32022 on HV01 report for the failed cycle?"
@@ -219,15 +220,20 @@ guards:
 
 hints:
   server:
-    - { after: { minutes: 3 }, cost: 2, text: "Right-click HV11 and use both items under **Replication**. Or run `Set-VMReplicationServer`, `New-VMReplicationAuthorizationEntry` and `Enable-NetFirewallRule` for HV11." }
+    - { task: authorized, after: { minutes: 3 }, cost: 2, text: "Run `Set-VMReplicationServer` and `New-VMReplicationAuthorizationEntry` for HV11." }
+    - { task: firewall, after: { minutes: 3 }, cost: 2, text: "Run `Enable-NetFirewallRule` for HV11, or right-click it and select **Replication** > **Firewall Rules**." }
   replicate:
-    - { after: { minutes: 3 }, cost: 2, text: "Choose a frequency that is shorter than the RPO. Run `Enable-VMReplication` and `Start-VMInitialReplication` on HV01, and `Connect-VMNetworkAdapter` on HV11." }
+    - { task: replicating, after: { minutes: 3 }, cost: 2, text: "Choose a frequency that is shorter than the RPO. Run `Enable-VMReplication` and `Start-VMInitialReplication` on HV01." }
+    - { task: connected, after: { minutes: 3 }, cost: 2, text: "Run `Connect-VMNetworkAdapter` on HV11." }
   test:
-    - { after: { minutes: 3 }, cost: 2, text: "On HV11, run `Start-VMFailover -AsTest`, and start the VM `ERP01 - Test`. When it is online, run `Stop-VMFailover` for ERP01." }
+    - { task: test-online, after: { minutes: 3 }, cost: 2, text: "On HV11, run `Start-VMFailover -AsTest`, and start the VM `ERP01 - Test`." }
+    - { task: test-removed, after: { minutes: 3 }, cost: 2, text: "On HV11, run `Stop-VMFailover` for ERP01." }
   health:
-    - { after: { minutes: 3 }, cost: 2, text: "Leave the link down until the next cycle is due: run `Start-Sleep -Seconds {{rpo.frequency}}`, and select **Skip wait**. After the repair, `Resume-VMReplication` on HV01 retries at once." }
+    - { task: cycle-failed, after: { minutes: 3 }, cost: 2, text: "Leave the link down until the next cycle is due. **Skip wait** advances the clock." }
+    - { task: caught-up, after: { minutes: 3 }, cost: 2, text: "After the repair, `Resume-VMReplication` on HV01 retries at once." }
   site:
-    - { after: { minutes: 3 }, cost: 2, text: "Run `Start-VMFailover` and then `Start-VM`, both with `-ComputerName HV11`. The console shows the time of each command." }
+    - { task: recovered, after: { minutes: 3 }, cost: 2, text: "Run `Start-VMFailover` and then `Start-VM`, both with `-ComputerName HV11`." }
+    - { task: data-loss, after: { minutes: 3 }, cost: 2, text: "The console shows the time of each command." }
 
 equallyValid:
   - { step: server, choice: New-VMReplicationAuthorizationEntry -TrustGroup, why: "The trust group can have any name." }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: redirected
-revision: 9
+revision: 10
 title: "CSV redirected access and storage failures"
 about: "See what happens to the VMs on a Cluster Shared Volume (CSV) when one node loses its storage path, and when the whole volume fails."
 language: en
@@ -102,6 +102,7 @@ checks:
   - id: through
     step: path
     points: 7
+    needs: [lost-path]
     answer:
       kind: choice
       ask: "Which node now writes the data from {{cut.vm}} to the SAN?"
@@ -390,23 +391,24 @@ guards:
 
 hints:
   direct:
-    - { after: { tries: 1 }, cost: 2, text: "`Get-ClusterSharedVolume -Cluster CLU1` shows the coordinator node. Count the VMs on the other nodes, excluding ARC01 and ARC02." }
+    - { task: many, after: { tries: 1 }, cost: 2, text: "`Get-ClusterSharedVolume -Cluster CLU1` shows the coordinator node. Count the VMs on the other nodes, excluding ARC01 and ARC02." }
   path:
-    - { after: { minutes: 4 }, cost: 2, text: "`Get-ClusterSharedVolume -Cluster CLU1` shows the coordinator node of CSV1." }
+    - { task: through, after: { minutes: 4 }, cost: 2, text: "`Get-ClusterSharedVolume -Cluster CLU1` shows the coordinator node of CSV1." }
   slow:
-    - { after: { minutes: 4 }, cost: 2, text: "Heartbeats, redirected I/O and live migration share a single 1 Gbit/s network." }
+    - { task: compare, after: { minutes: 4 }, cost: 2, text: "Heartbeats, redirected I/O and live migration share a single 1 Gbit/s network." }
   coordinator:
-    - { after: { minutes: 4 }, cost: 2, text: "Repair the path of {{cut.node}} with `Repair-Fault -StoragePath {{cut.node}}`. Then run `Invoke-Fault -StoragePath {{lead.node}}`." }
+    - { task: handed, after: { minutes: 4 }, cost: 2, text: "Repair the path of {{cut.node}} with `Repair-Fault -StoragePath {{cut.node}}`. Then run `Invoke-Fault -StoragePath {{lead.node}}`." }
   lost:
-    - { after: { minutes: 5 }, cost: 2, text: "Run `Invoke-Fault -Volume CSV1`. After a few minutes run `Repair-Fault -Volume CSV1`." }
+    - { task: frozen, after: { minutes: 5 }, cost: 2, text: "Run `Invoke-Fault -Volume CSV1`." }
+    - { task: goes-on, after: { minutes: 5 }, cost: 2, text: "Run `Repair-Fault -Volume CSV1` within a few minutes." }
   too-long:
-    - { after: { minutes: 4 }, cost: 2, text: "`Get-ClusterGroup {{cut.vm}} -Cluster CLU1 | Get-VM | Format-List *Critical*` shows the timeout." }
+    - { task: minutes, after: { minutes: 4 }, cost: 2, text: "`Get-ClusterGroup {{cut.vm}} -Cluster CLU1 | Get-VM | Format-List *Critical*` shows the timeout." }
   without:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Move-ClusterGroup -Name ARC01 -Node {{cut.node}} -Cluster CLU1`, and wait until the move has completed." }
+    - { task: together, after: { minutes: 4 }, cost: 2, text: "Run `Move-ClusterGroup -Name ARC01 -Node {{cut.node}} -Cluster CLU1`, and wait until the move has completed." }
   race:
-    - { after: { minutes: 4 }, cost: 2, text: "Compare the two volumes. How many nodes can access each of them at the same time?" }
+    - { task: first, after: { minutes: 4 }, cost: 2, text: "Compare the two volumes. How many nodes can access each of them at the same time?" }
   order:
-    - { after: { minutes: 5 }, cost: 2, text: "Run `Repair-Fault` to restore power to {{cut.node}} and to restore the storage path of {{lead.node}}." }
+    - { task: in-order, after: { minutes: 5 }, cost: 2, text: "Run `Repair-Fault` to restore power to {{cut.node}} and to restore the storage path of {{lead.node}}." }
 
 healthExceptions:
   - { fact: host-online, of: '{{cut.node}}', until: in-order }

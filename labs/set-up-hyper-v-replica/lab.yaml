@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: set-up-hyper-v-replica
-revision: 6
+revision: 7
 title: Set up Hyper-V Replica
 about: "Prepare a failover cluster as a Replica server with a Replica Broker and firewall rules. Then replicate a VM to meet an RPO, and run a test failover."
 language: en
@@ -177,7 +177,8 @@ hints:
   server:
     - { after: { minutes: 4 }, cost: 2, text: "Use **Replication Settings** on the broker role, and **Replication** > **Firewall Rules** on each node. Or run `Set-VMReplicationServer` and `New-VMReplicationAuthorizationEntry` on one node, and `Enable-NetFirewallRule` on both. `Get-NetFirewallRule -CimSession HV11, HV12` lists the rules." }
   replicate:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Enable-VMReplication` on HV01 with the name of the broker, `-ReplicationFrequencySec` and `-RecoveryHistory`. Then run `Start-VMInitialReplication`." }
+    - { task: meets-rpo, after: { minutes: 4 }, cost: 2, text: "Run `Enable-VMReplication` on HV01 with the name of the broker, `-ReplicationFrequencySec` and `-RecoveryHistory`." }
+    - { task: replicating, after: { minutes: 4 }, cost: 2, text: "Run `Start-VMInitialReplication` on HV01." }
   test:
     - { after: { minutes: 3 }, cost: 2, text: "Run `Start-VMFailover -AsTest` on the node that hosts the replica. Then start the VM `ERP01 - Test`." }
   clean-up:

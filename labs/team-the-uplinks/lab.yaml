@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: team-the-uplinks
-revision: 6
+revision: 7
 title: "Protect VMs against a network adapter failure"
 about: "Fail the only uplink of a virtual switch, see what a protected network does, and repeat the failure with a Switch Embedded Teaming (SET) team."
 language: en
@@ -212,11 +212,11 @@ guards:
 
 hints:
   inspect:
-    - { after: { tries: 1 }, cost: 2, text: "`Get-VMSwitch` shows the NetAdapterInterfaceDescription of the uplink. Find the same InterfaceDescription in `Get-NetAdapter`." }
+    - { task: which-uplink, after: { tries: 1 }, cost: 2, text: "`Get-VMSwitch` shows the NetAdapterInterfaceDescription of the uplink. Find the same InterfaceDescription in `Get-NetAdapter`." }
   protect:
-    - { after: { minutes: 3 }, cost: 2, text: "Run `Set-VMNetworkAdapter` with `-NotMonitoredInCluster $false`, and let about a minute pass." }
+    - { task: protected, after: { minutes: 3 }, cost: 2, text: "Run `Set-VMNetworkAdapter` with `-NotMonitoredInCluster $false`, and let about a minute pass." }
   team:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Remove-VMSwitch`, and then `New-VMSwitch` with both adapters in `-NetAdapterName`." }
+    - { task: teamed, after: { minutes: 4 }, cost: 2, text: "Run `Remove-VMSwitch`, and then `New-VMSwitch` with both adapters in `-NetAdapterName`." }
 
 equallyValid:
   - { step: team, choice: Get-VM -ComputerName, why: "HV01 has no VMs left to move if the earlier steps are complete." }

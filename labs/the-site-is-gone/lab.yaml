@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-site-is-gone
-revision: 8
+revision: 9
 title: Unplanned failover with Hyper-V Replica
 about: "Enable Hyper-V Replica, run an unplanned failover after a site failure, and fail back with a planned failover. Relate the data loss and downtime to RPO and RTO."
 language: en
@@ -176,11 +176,11 @@ hints:
   copy:
     - { after: { minutes: 4 }, cost: 2, text: "`Enable-VMReplication` does not send any data. Run `Start-VMInitialReplication` to start initial replication." }
   decide:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Start-VMFailover` on the Replica server by adding `-ComputerName HV11`. The cmdlet does not start the VM." }
+    - { task: answers, after: { minutes: 4 }, cost: 2, text: "Run `Start-VMFailover` on the Replica server by adding `-ComputerName HV11`. The cmdlet does not start the VM." }
   return:
-    - { after: { minutes: 5 }, cost: 2, text: "Restore power first. `Set-VMReplication -AsReplica` marks the VM on HV01 as the replica, and works only while that VM is off. Then run `Set-VMReplication -Reverse` and `Start-VMInitialReplication` on HV11." }
+    - { task: reversed, after: { minutes: 5 }, cost: 2, text: "Restore power first. `Set-VMReplication -AsReplica` marks the VM on HV01 as the replica, and works only while that VM is off. Then run `Set-VMReplication -Reverse` and `Start-VMInitialReplication` on HV11." }
   home:
-    - { after: { minutes: 5 }, cost: 2, text: "Shut down the VM on HV11, and run `Start-VMFailover -Prepare` there. Perform the remaining steps on HV01." }
+    - { task: lossless, after: { minutes: 5 }, cost: 2, text: "Shut down the VM on HV11, and run `Start-VMFailover -Prepare` there. Perform the remaining steps on HV01." }
 
 healthExceptions:
   - { fact: vm-online, of: '{{plan.vm}}', until: back }

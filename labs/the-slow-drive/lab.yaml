@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-slow-drive
-revision: 10
+revision: 11
 title: "Retire a slow drive in Storage Spaces Direct"
 about: "A database is slow, although nothing has failed. Find the Storage Spaces Direct drive with abnormal latency, retire it and remove it from the pool."
 language: en
@@ -150,6 +150,7 @@ checks:
   - id: votes
     step: out
     points: 6
+    needs: [removed]
     answer: { kind: number, unit: drives, ask: "How many drives does the pool have now?", tries: 2 }
     truth: "double(pool.drives.size())"
     tolerance: 0.5
@@ -198,14 +199,14 @@ guards:
 
 hints:
   find:
-    - { after: { minutes: 4 }, cost: 2, text: "`Get-HealthFault -CimSession CLU1` gives the location of each drive that needs attention." }
+    - { task: server, after: { minutes: 4 }, cost: 2, text: "`Get-HealthFault -CimSession CLU1` gives the location of each drive that needs attention." }
   retire:
-    - { after: { minutes: 4 }, cost: 2, text: "`FootprintOnPool` in `Get-VirtualDisk -CimSession CLU1` is the total space that a volume uses across all drives." }
-    - { after: { minutes: 6 }, cost: 2, text: "`Get-PhysicalDisk -CimSession CLU1 | Where-Object OperationalStatus -eq 'Abnormal Latency' | Set-PhysicalDisk -Usage Retired` retires the drive. `Get-StorageJob -CimSession CLU1` shows the progress." }
+    - { task: amount, after: { minutes: 4 }, cost: 2, text: "`FootprintOnPool` in `Get-VirtualDisk -CimSession CLU1` is the total space that a volume uses across all drives." }
+    - { task: retired, after: { minutes: 6 }, cost: 2, text: "`Get-PhysicalDisk -CimSession CLU1 | Where-Object OperationalStatus -eq 'Abnormal Latency' | Set-PhysicalDisk -Usage Retired` retires the drive. `Get-StorageJob -CimSession CLU1` shows the progress." }
   out:
-    - { after: { minutes: 4 }, cost: 2, text: "`Remove-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk -Usage Retired -CimSession CLU1) -StoragePoolFriendlyName 'S2D on CLU1' -CimSession CLU1` removes the drive from the pool." }
+    - { task: removed, after: { minutes: 4 }, cost: 2, text: "`Remove-PhysicalDisk -PhysicalDisks (Get-PhysicalDisk -Usage Retired -CimSession CLU1) -StoragePoolFriendlyName 'S2D on CLU1' -CimSession CLU1` removes the drive from the pool." }
   haste:
-    - { after: { minutes: 5 }, cost: 2, text: "`Invoke-Fault -Drive {{slow.next}} -Condition Pulled` simulates pulling the drive. Then select **Skip wait** until all volumes are OK again." }
+    - { task: pulled, after: { minutes: 5 }, cost: 2, text: "`Invoke-Fault -Drive {{slow.next}} -Condition Pulled` simulates pulling the drive." }
 
 healthExceptions:
   - { fact: drive, of: ['{{slow.drive}}', '{{slow.next}}'] }

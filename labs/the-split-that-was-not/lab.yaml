@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-split-that-was-not
-revision: 9
+revision: 10
 title: Quorum and split-brain in a stretch cluster
 about: "Test WAN link and site failures in a two-site stretch cluster. Set a preferred site, place the quorum witness, and recover with forced quorum."
 language: en
@@ -391,20 +391,24 @@ guards:
 
 hints:
   line:
-    - { after: { minutes: 4 }, cost: 2, text: "Add up DynamicWeight for each site, and compare each sum with the total." }
-    - { after: { minutes: 6 }, cost: 2, text: "`Invoke-Fault -SiteLink Turin` disconnects the WAN link. Wait 30 seconds, and then run `Get-ClusterNode -Cluster CLU1`." }
+    - { task: goes-on, after: { minutes: 4 }, cost: 2, text: "Add up DynamicWeight for each site, and compare each sum with the total." }
+    - { task: parted, after: { minutes: 6 }, cost: 2, text: "`Invoke-Fault -SiteLink Turin` disconnects the WAN link. Wait 30 seconds, and then run `Get-ClusterNode -Cluster CLU1`." }
   prefer:
-    - { after: { minutes: 6 }, cost: 2, text: "Use `Repair-Fault -Partition CLU1`, then `(Get-Cluster -Name CLU1).PreferredSite = '{{town.main}}'`. Then disconnect the WAN link again." }
+    - { task: preferred, after: { minutes: 6 }, cost: 2, text: "Use `Repair-Fault -Partition CLU1`, then `(Get-Cluster -Name CLU1).PreferredSite = '{{town.main}}'`." }
   third-place:
-    - { after: { minutes: 6 }, cost: 2, text: "Repair the WAN link and configure the share in {{third.place}} with `Set-ClusterQuorum -FileShareWitness`. Then use `Invoke-Fault -Site {{town.main}}`." }
+    - { task: witness-out, after: { minutes: 6 }, cost: 2, text: "Repair the WAN link and configure the share in {{third.place}} with `Set-ClusterQuorum -FileShareWitness`." }
+    - { task: taken-over, after: { minutes: 6 }, cost: 2, text: "Use `Invoke-Fault -Site {{town.main}}`." }
   flood:
-    - { after: { minutes: 6 }, cost: 2, text: "Wait until all four nodes are Up. Then move the witness to `\\\\FS1\\Witness`. Inject all three faults with one command. If you used several commands, repair everything and start again." }
+    - { task: witness-home, after: { minutes: 6 }, cost: 2, text: "Wait until all four nodes are Up. Then move the witness to `\\\\FS1\\Witness`." }
+    - { task: all-down, after: { minutes: 6 }, cost: 2, text: "Inject all three faults with one command. If you used several commands, repair everything and start again." }
   force:
-    - { after: { minutes: 4 }, cost: 2, text: "Use `Start-ClusterNode {{town.c}} -ForceQuorum -Cluster {{town.c}}`. Then use `(Get-ClusterNode {{town.a}} -Cluster CLU1).NodeWeight = 0`, and the same for {{town.b}}. Then move the witness to {{third.place}}." }
-    - { after: { minutes: 8 }, cost: 2, text: "If the cluster started without -ForceQuorum, you repaired part of {{town.main}} too early. Simulate the site failure again." }
+    - { task: forced, after: { minutes: 4 }, cost: 2, text: "Use `Start-ClusterNode {{town.c}} -ForceQuorum -Cluster {{town.c}}`." }
+    - { task: stands-alone, after: { minutes: 4 }, cost: 2, text: "Use `(Get-ClusterNode {{town.a}} -Cluster CLU1).NodeWeight = 0`, and the same for {{town.b}}. Then move the witness to {{third.place}}." }
+    - { task: forced, after: { minutes: 8 }, cost: 2, text: "If the cluster started without -ForceQuorum, you repaired part of {{town.main}} too early. Simulate the site failure again." }
   back:
-    - { after: { minutes: 6 }, cost: 2, text: "Use `Repair-Fault -Name {{town.a}},{{town.b}}` and wait until both are Joining. Then use `Start-ClusterNode` with `-PreventQuorum` for each. Repair the WAN link after that, and set NodeWeight to 1 on both nodes." }
-    - { after: { minutes: 10 }, cost: 2, text: "If a node has already joined, stop it with `Stop-ClusterNode`. When it is Down, start it with `-PreventQuorum`." }
+    - { task: prevented, after: { minutes: 6 }, cost: 2, text: "Use `Repair-Fault -Name {{town.a}},{{town.b}}` and wait until both are Joining. Then use `Start-ClusterNode` with `-PreventQuorum` for each." }
+    - { task: whole, after: { minutes: 6 }, cost: 2, text: "Set NodeWeight to 1 on both nodes." }
+    - { task: prevented, after: { minutes: 10 }, cost: 2, text: "If a node has already joined, stop it with `Stop-ClusterNode`. When it is Down, start it with `-PreventQuorum`." }
 
 equallyValid:
   - { choice: Invoke-Fault -SiteLink, why: "Both sites name the same WAN link." }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-vm-that-would-not-settle
-revision: 8
+revision: 9
 title: Tune live migration for a busy VM
 about: "Live migrate a VM that modifies memory faster than the network can copy it. Compare compression, SMB with RDMA, network order and quick migration."
 language: en
@@ -309,21 +309,21 @@ guards:
 
 hints:
   calm:
-    - { after: { minutes: 4 }, cost: 2, text: "1 Gbit/s is about 119 MB/s, and 1 GB is 1,024 MB." }
+    - { task: seconds, after: { minutes: 4 }, cost: 2, text: "1 Gbit/s is about 119 MB/s, and 1 GB is 1,024 MB." }
   busy:
-    - { after: { minutes: 4 }, cost: 2, text: "Each pass copies the pages that the guest modified during the previous pass. Compare the two rates." }
+    - { task: ends, after: { minutes: 4 }, cost: 2, text: "Each pass copies the pages that the guest modified during the previous pass. Compare the two rates." }
   turn:
-    - { after: { minutes: 4 }, cost: 2, text: "Compare the memory change rate with the network throughput. 1 Gbit/s is about 119 MB/s." }
+    - { task: where, after: { minutes: 4 }, cost: 2, text: "Compare the memory change rate with the network throughput. 1 Gbit/s is about 119 MB/s." }
   quiet:
     - { after: { minutes: 4 }, cost: 2, text: "Run `Set-VMLoad -Name SQL01 -DirtyRate {{job.calm}}MB`, and then start the live migration." }
   fewer:
-    - { after: { minutes: 4 }, cost: 2, text: "SQL01 is on HV02, so HV02 is the source host. Set its performance option." }
+    - { task: squeezed, after: { minutes: 4 }, cost: 2, text: "SQL01 is on HV02, so HV02 is the source host. Set its performance option." }
   wide:
-    - { after: { minutes: 4 }, cost: 2, text: "SQL01 is on HV01, so HV01 is the source host. Set its performance option to SMB." }
+    - { task: settled, after: { minutes: 4 }, cost: 2, text: "SQL01 is on HV01, so HV01 is the source host. Set its performance option to SMB." }
   other:
-    - { after: { minutes: 4 }, cost: 2, text: "`Set-ClusterParameter` sets MigrationNetworkOrder. Its value is the ID of the network." }
+    - { task: order, after: { minutes: 4 }, cost: 2, text: "`Set-ClusterParameter` sets MigrationNetworkOrder. Its value is the ID of the network." }
   empty:
-    - { after: { minutes: 4 }, cost: 2, text: "Stop the report again with `Set-VMLoad`, and then start the drain." }
+    - { task: emptied, after: { minutes: 4 }, cost: 2, text: "Stop the report again with `Set-VMLoad`, and then start the drain." }
 
 equallyValid:
   - { choice: Set-VMLoad -DirtyRate, why: "Any load that keeps the blackout short is correct." }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: three-failures-three-answers
-revision: 8
+revision: 9
 title: Compare live migration, failover and Hyper-V Replica
 about: "Take one VM through host maintenance, a host failure and a site failure. Compare the downtime and data loss with live migration, failover clustering and Hyper-V Replica."
 language: en
@@ -229,11 +229,12 @@ guards:
 
 hints:
   patch:
-    - { after: { minutes: 5 }, cost: 2, text: "Run `Suspend-ClusterNode -Drain`, `Install-HostUpdate` and `Resume-ClusterNode`, each with the host name. Then wait for the storage job to complete." }
+    - { task: updated, after: { minutes: 5 }, cost: 2, text: "Run `Suspend-ClusterNode -Drain`, `Install-HostUpdate` and `Resume-ClusterNode`, each with the host name. Then wait for the storage job to complete." }
   ready:
-    - { after: { minutes: 4 }, cost: 2, text: "`Repair-Fault -PowerLoss` restores power to the host. `Resume-VMReplication -Resynchronize` resynchronizes the replica." }
+    - { task: covered, after: { minutes: 4 }, cost: 2, text: "`Resume-VMReplication -Resynchronize` resynchronizes the replica." }
+    - { task: whole, after: { minutes: 4 }, cost: 2, text: "`Repair-Fault -PowerLoss` restores power to the host." }
   burns:
-    - { after: { minutes: 4 }, cost: 2, text: "`Start-VMFailover` and `Start-VM` need `-ComputerName HV11`. Fail over DC01 first." }
+    - { task: order, after: { minutes: 4 }, cost: 2, text: "`Start-VMFailover` and `Start-VM` need `-ComputerName HV11`. Fail over DC01 first." }
 
 healthExceptions:
   - { fact: vm-online, of: FILE01 }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-node-branch
-revision: 9
+revision: 10
 title: Nested resiliency on a two-node cluster
 about: "Add a quorum witness to a two-node Storage Spaces Direct cluster, create a volume with nested resiliency, and test a drive failure in each server."
 language: en
@@ -179,15 +179,15 @@ hints:
   witness:
     - { after: { minutes: 3 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\ROUTER\\Witness' -Credential (Get-Credential witness) -Cluster BRANCH` configures a file share witness." }
   volume:
-    - { after: { minutes: 5 }, cost: 2, text: "Run `New-StorageTier` with four data copies, and then run `New-Volume` with `-StorageTierFriendlyNames` and `-StorageTierSizes`." }
+    - { task: made, after: { minutes: 5 }, cost: 2, text: "Run `New-StorageTier` with four data copies, and then run `New-Volume` with `-StorageTierFriendlyNames` and `-StorageTierSizes`." }
   move:
     - { after: { minutes: 4 }, cost: 2, text: "Use `Move-VMStorage` to move the storage of TILL01 to the new volume. Wait for the storage migration to complete." }
   drives:
-    - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -Drive {{plan.one}}` simulates a drive failure." }
+    - { task: failed, after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -Drive {{plan.one}}` simulates a drive failure." }
   replace:
     - { after: { minutes: 5 }, cost: 2, text: "`Repair-Fault -Drive {{plan.one}},{{plan.two}}` replaces the drives. `Repair-Fault -Volume Files` restores the volume from backup." }
   server:
-    - { after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -PowerLoss {{plan.home}}` simulates a power loss on the server." }
+    - { task: alone, after: { minutes: 4 }, cost: 2, text: "`Invoke-Fault -PowerLoss {{plan.home}}` simulates a power loss on the server." }
 
 equallyValid:
   - { step: volume, choice: New-Volume -StorageTierSizes, why: "The task sets a minimum size." }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-nodes-one-missing-vote
-revision: 12
+revision: 13
 title: "Configure a quorum witness for two nodes"
 about: "See how a two-node cluster without a witness can lose quorum when one node fails. Then add a disk, file share or cloud witness and test it."
 language: en
@@ -85,6 +85,7 @@ checks:
     step: toss
     points: 8
     happened: { event: QuorumLost, where: "votes == 0" }
+    while: "hosts.exists(name, hosts[name].power == 'Running')"
     pass: "At {{seen.at}} the cluster lost quorum (votes available: {{seen.votes}}, required: {{seen.needed}}). VMs stopped on the other host: {{seen.stopped}}."
     fail: "The cluster has not lost quorum. It has {{cluster.votes.held}} of {{cluster.votes.total}} votes. The power state of HV01 is {{hosts['HV01'].power}}, and the power state of HV02 is {{hosts['HV02'].power}}.{{hosts.exists(name, hosts[name].power == 'NoPower' && nodes[name].vote == 0) ? ' The failed node had no vote. Restore its power with Repair-Fault, wait until it is Up, and check DynamicWeight again.' : ''}}"
     why: "The failed node had the only vote, so the remaining node cannot form a quorum."
@@ -106,6 +107,7 @@ checks:
   - id: event
     step: toss
     points: 5
+    needs: [hit]
     answer:
       kind: choice
       ask: "Which event explains why the healthy host could not run any VM?"
@@ -246,14 +248,14 @@ guards:
 
 hints:
   votes:
-    - { after: { tries: 2 }, cost: 1, text: "`NodeWeight` is 1 for both nodes. The `DynamicWeight` column shows which votes count toward quorum." }
+    - { task: total, after: { tries: 2 }, cost: 1, text: "`NodeWeight` is 1 for both nodes. The `DynamicWeight` column shows which votes count toward quorum." }
   toss:
-    - { after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the name of the node whose DynamicWeight is 1. Wait 20 seconds." }
-    - { after: { minutes: 8 }, cost: 2, text: "`Repair-Fault` restores power to a host. The host takes 4 minutes to start. The cluster then forms again and starts the VMs." }
+    - { task: hit, after: { minutes: 4 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the name of the node whose DynamicWeight is 1. Wait 20 seconds." }
+    - { task: returned, after: { minutes: 8 }, cost: 2, text: "`Repair-Fault` restores power to a host. The host takes 4 minutes to start. The cluster then forms again and starts the VMs." }
   third-vote:
-    - { after: { minutes: 5 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\{{third.server}}\\Witness' -Cluster CLU1` sets a file share witness. `-DiskWitness` and `-CloudWitness` set the other types." }
+    - { task: witness-set, after: { minutes: 5 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\{{third.server}}\\Witness' -Cluster CLU1` sets a file share witness. `-DiskWitness` and `-CloudWitness` set the other types." }
   either:
-    - { after: { minutes: 5 }, cost: 2, text: "Cut power to one host and wait until its VMs are online on the other. Restore power and wait until the node is Up. Then repeat with the other host." }
+    - { task: each-lost, after: { minutes: 5 }, cost: 2, text: "Cut power to one host and wait until its VMs are online on the other. Restore power and wait until the node is Up. Then repeat with the other host." }
 
 equallyValid:
   - { step: either, choice: Invoke-Fault -PowerLoss, why: "The nodes can fail in either order." }

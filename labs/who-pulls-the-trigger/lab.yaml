@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: who-pulls-the-trigger
-revision: 8
+revision: 9
 title: Automated failover risks with Hyper-V Replica
 about: "Script a Hyper-V Replica failover and test it against a WAN link failure. Recover from the result, and decide when an unplanned failover is justified."
 language: en
@@ -153,9 +153,9 @@ guards:
 
 hints:
   script:
-    - { after: { minutes: 4 }, cost: 2, text: "The script needs two commands: `Start-VMFailover` and `Start-VM`, both with `-ComputerName HV11`. `-OnEvent 32022` runs it when replication fails." }
+    - { task: twice, after: { minutes: 4 }, cost: 2, text: "The script needs two commands: `Start-VMFailover` and `Start-VM`, both with `-ComputerName HV11`. `-OnEvent 32022` runs it when replication fails." }
   one:
-    - { after: { minutes: 4 }, cost: 2, text: "`Stop-VMFailover` on HV11 cancels the failover. It turns off the second instance and makes it a replica again." }
+    - { task: single, after: { minutes: 4 }, cost: 2, text: "`Stop-VMFailover` on HV11 cancels the failover. It turns off the second instance and makes it a replica again." }
   fire:
     - { after: { minutes: 3 }, cost: 2, text: "`Start-VMFailover` and `Start-VM` need `-ComputerName HV11`." }
 

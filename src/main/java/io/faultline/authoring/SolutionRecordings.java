@@ -7,7 +7,6 @@ import io.faultline.kernel.SimTime;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.AttemptTry;
 import io.faultline.workbench.model.SandboxHistory;
 import io.faultline.workbench.model.Task;
 import java.util.List;
@@ -61,17 +60,15 @@ public class SolutionRecordings {
     }
 
     private Optional<SolutionRecording> findInherited(PersonId owner, AttemptId sandbox) {
-        List<AttemptTry> tries = workbench.tries(sandbox);
-        AttemptTry current = tries.getLast();
-        // A reset branches at time zero, but without the commands of that instant.
-        if (!current.id().equals(sandbox) || !current.branchedAt().isAfter(SimTime.ZERO)) {
-            return Optional.empty();
-        }
-        return tries.stream()
-                .filter(source -> source.number() == current.source())
-                .flatMap(source -> table.findUnfinished(owner, source.id()).stream())
-                .filter(recording -> !recording.start().time().isAfter(current.branchedAt()))
-                .findFirst();
+        return workbench.storedTries(sandbox).later().reversed().stream()
+                .findFirst()
+                // A reset branches at time zero, but without the commands of that instant.
+                .filter(current -> current.id().equals(sandbox)
+                        && (current.isUndo() || current.branchedAt().isAfter(SimTime.ZERO)))
+                .flatMap(current -> table.findUnfinished(owner, current.source())
+                        .filter(recording -> !recording.start().time().isAfter(current.branchedAt())
+                                && recording.start().line()
+                                        <= current.undoneToLine().orElse(Long.MAX_VALUE)));
     }
 
     /// Returns the caller's recordings that have no lab yet, the newest first.

@@ -2,11 +2,11 @@ package io.faultline.cli;
 
 import io.faultline.blueprint.Script;
 import io.faultline.kernel.SimTime;
-import io.faultline.rehearsal.ProgressReporter;
 import io.faultline.rehearsal.Rehearsal;
-import io.faultline.rehearsal.RunProgress;
 import io.faultline.rehearsal.json.Outcomes;
 import io.faultline.rehearsal.json.RunJson;
+import io.faultline.rehearsal.progress.ProgressReporter;
+import io.faultline.rehearsal.progress.RunProgress;
 import io.faultline.source.Quantity;
 import java.nio.file.Path;
 import java.time.Duration;

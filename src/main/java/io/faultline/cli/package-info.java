@@ -12,6 +12,7 @@
             "rehearsal",
             "rehearsal :: incident",
             "rehearsal :: json",
+            "rehearsal :: progress",
             "grading",
             "lab",
             "lab :: *",

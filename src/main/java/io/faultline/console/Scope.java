@@ -197,4 +197,16 @@ final class Scope implements ValueHolder {
         other.types.forEach(this::type);
         other.functions.forEach(this::define);
     }
+
+    /// Returns a scope with the same names and values.
+    Scope copy() {
+        var copy = new Scope(around, remote, values);
+        copy.types.putAll(types);
+        copy.attributes.putAll(attributes);
+        copy.functions.putAll(functions);
+        copy.readOnly.addAll(readOnly);
+        copy.withoutOutput.addAll(withoutOutput);
+        copy.strict = strict;
+        return copy;
+    }
 }

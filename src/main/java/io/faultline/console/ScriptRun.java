@@ -1,6 +1,7 @@
 package io.faultline.console;
 
 import io.faultline.console.budget.Budget;
+import io.faultline.console.budget.Coroutine;
 import io.faultline.console.budget.SizeEstimator;
 import io.faultline.console.interpreter.Checker;
 import io.faultline.console.interpreter.Evaluator;

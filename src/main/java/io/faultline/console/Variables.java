@@ -29,10 +29,10 @@ public final class Variables {
 
     private Scope scope = new Scope(null, false, Map.of());
 
-    private final Jobs jobs = new Jobs();
-    private final ScriptEnvironment environment = new ScriptEnvironment();
-    private final CimSessions cimSessions = new CimSessions();
-    private final Map<Object, @Nullable Object> defaults = new LinkedHashMap<>();
+    private Jobs jobs = new Jobs();
+    private ScriptEnvironment environment = new ScriptEnvironment();
+    private CimSessions cimSessions = new CimSessions();
+    private Map<Object, @Nullable Object> defaults = new LinkedHashMap<>();
     private final Failures failures = new Failures();
     private final ScriptHost host;
     private final ScriptLimits limits;
@@ -74,6 +74,35 @@ public final class Variables {
         this.host = host;
         this.limits = limits;
         this.memory = new ConsoleMemory(this::visitValues, host, limits.memoryBytes());
+    }
+
+    /// What outlasts a line.
+    record Session(
+            Scope scope,
+            Jobs jobs,
+            ScriptEnvironment environment,
+            CimSessions cimSessions,
+            Map<Object, @Nullable Object> defaults,
+            boolean mayHoldActions)
+            implements ValueHolder {
+        @Override
+        public void visitValues(Consumer<@Nullable Object> visitor) {
+            List.of(scope, jobs, environment, defaults).forEach(visitor);
+        }
+    }
+
+    /// Returns the session with a copy of its names and jobs. Their values are shared.
+    Session copySession() {
+        return new Session(scope.copy(), jobs.copy(), environment, cimSessions, defaults, mayHoldActions);
+    }
+
+    void adopt(Session session) {
+        scope = session.scope().copy();
+        jobs = session.jobs().copy();
+        environment = session.environment();
+        cimSessions = session.cimSessions();
+        defaults = session.defaults();
+        mayHoldActions = session.mayHoldActions();
     }
 
     /// Returns the memory of this console to its host. No script may use it afterwards.

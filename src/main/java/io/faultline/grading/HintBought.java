@@ -7,6 +7,18 @@ import io.faultline.kernel.SimTime;
 /// @param number 1, 2, 3… within its step
 /// @param cost   points
 public record HintBought(String step, int number, int cost, SimTime at) {
+    /// Takes the place of the step ID where Undo was used in an incident.
+    private static final String UNDO = "Undo";
+
+    /// Returns the free entry that makes an incident count as solved with help.
+    public static HintBought undo(SimTime at) {
+        return new HintBought(UNDO, 1, 0, at);
+    }
+
+    public boolean isUndo() {
+        return step.equals(UNDO);
+    }
+
     /// Returns whether it is a wrong guess with `Repair-Fault`, and not a hint of the lab.
     public boolean isWrongRepair() {
         return step.equals(WrongRepairs.STEP);

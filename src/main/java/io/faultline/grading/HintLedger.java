@@ -25,10 +25,12 @@ final class HintLedger {
     boolean add(String step, int number, SimTime now) {
         Optional<Integer> cost = lab.allow().windowsOnly() && step.equals(WrongRepairs.STEP)
                 ? Optional.of(WrongRepairs.cost(lab.points()))
-                : lab.hintsOf(step).stream()
-                        .filter(one -> one.number() == number)
-                        .findFirst()
-                        .map(hint -> mode.costOf(hint.cost()));
+                : lab.isIncident() && step.equals(HintBought.undo(now).step())
+                        ? Optional.of(0)
+                        : lab.hintsOf(step).stream()
+                                .filter(one -> one.number() == number)
+                                .findFirst()
+                                .map(hint -> mode.costOf(hint.cost()));
         boolean known = bought.stream().anyMatch(one -> one.step().equals(step) && one.number() == number);
         if (cost.isEmpty() || known) {
             return false;

@@ -33,6 +33,8 @@ final class StepSequence {
     /// Lines that caused an event which a watched step was waiting for. Nothing that they cause is work done ahead.
     private final Set<Integer> claimedLines = new TreeSet<>();
 
+    private final List<Check> lapsing;
+
     private List<StepWatch> watched = List.of();
     private List<StepWatch> next = List.of();
     private int lastLine;
@@ -44,6 +46,9 @@ final class StepSequence {
         for (Step step : lab.steps()) {
             steps.put(step.id(), new StepWatch(step, asked.checksOf(step), variant.of(step), rules, mode));
         }
+        this.lapsing = lab.checks().stream()
+                .filter(check -> check.evidence().lapsesIf().isPresent())
+                .toList();
         startWhatCan(state, start);
         if (rules.creditsEarlyWork()) {
             advance(state, start);
@@ -134,6 +139,7 @@ final class StepSequence {
             }
         }
         watched.forEach(step -> step.see(entry, before, after, moment));
+        lapsing.forEach(action -> TaskDependencies.lapseIfAvoided(action, steps.values(), moment));
         if (reached) {
             startWhatCan(after, moment);
         }

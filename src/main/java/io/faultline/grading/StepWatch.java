@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// One step: its monitors, and what has happened since it began to be watched.
@@ -77,6 +78,15 @@ final class StepWatch {
         monitors.replaceAll(monitor -> kept.ruling(monitor.check().id())
                 .<Monitor>map(was -> new KeptMonitor(monitor.check(), was))
                 .orElse(monitor));
+        timed.retainAll(monitors);
+    }
+
+    /// Awards the points of those of the given checks that are still open.
+    void lapse(Predicate<Check> concerned, SimTime at) {
+        monitors.replaceAll(
+                monitor -> concerned.test(monitor.check()) && monitor.ruling().isOpen()
+                        ? AbsentMonitor.lapsed(monitor.check(), at)
+                        : monitor);
         timed.retainAll(monitors);
     }
 

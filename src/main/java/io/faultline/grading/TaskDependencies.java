@@ -6,6 +6,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Past;
 import io.faultline.lab.Tense;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -156,5 +157,24 @@ final class TaskDependencies {
                         : "“" + lab.taskText(task).replaceFirst("\\.$", "") + "”")
                 .distinct()
                 .collect(Collectors.joining(" and "));
+    }
+
+    /// Applies `lapsesIf` after an event. An action that provokes an error lapses once the learner has avoided that
+    /// error, and so do the open questions that need it.
+    static void lapseIfAvoided(Check action, Collection<StepWatch> steps, Moment moment) {
+        if (steps.stream().anyMatch(step -> step.hasBegun() && isAvoided(action, step, moment))) {
+            steps.forEach(step -> step.lapse(
+                    check -> check.id().equals(action.id())
+                            || (check.question().isPresent() && check.needs().contains(action.id())),
+                    moment.at()));
+        }
+    }
+
+    private static boolean isAvoided(Check action, StepWatch step, Moment moment) {
+        return step.monitors().stream()
+                        .anyMatch(monitor -> monitor.check().id().equals(action.id())
+                                && monitor.ruling().isOpen())
+                && step.actionsFinished().isEmpty()
+                && action.evidence().lapsesIf().orElseThrow().isConfirmed(moment.here(step.latestPast()));
     }
 }

@@ -56,7 +56,9 @@ public record Verdict(
         /// The lab or the simulator cannot say: nobody loses by it.
         NOT_GRADABLE("NotGradable"),
         /// It is about something that is not simulated: nobody loses by it.
-        NOT_MODELLED("NotModelled");
+        NOT_MODELLED("NotModelled"),
+        /// It is about an error that the learner has avoided: nobody loses by it.
+        LAPSED("Lapsed");
 
         private final String label;
 
@@ -66,7 +68,7 @@ public record Verdict(
 
         /// Nobody can say, and nobody loses by it.
         public boolean costsNothing() {
-            return this == NOT_GRADABLE || this == NOT_MODELLED;
+            return this == NOT_GRADABLE || this == NOT_MODELLED || this == LAPSED;
         }
 
         @Override

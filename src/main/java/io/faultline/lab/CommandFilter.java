@@ -52,7 +52,8 @@ final class CommandFilter {
         }
         boolean allHidden = !commands.isEmpty() && shown.size() == before;
         int leadIn = before - 1;
-        while (leadIn >= 0 && shown.get(leadIn) instanceof TextBlock.Panel) {
+        while (leadIn >= 0
+                && (shown.get(leadIn) instanceof TextBlock.Panel || shown.get(leadIn) instanceof TextBlock.Outcome)) {
             leadIn--;
         }
         if (allHidden && leadIn >= 0 && shown.get(leadIn) instanceof TextBlock.Html(String html)) {

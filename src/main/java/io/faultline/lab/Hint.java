@@ -2,6 +2,7 @@ package io.faultline.lab;
 
 import io.faultline.lab.incident.CauseHint;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// Help in a step, offered to whoever has failed at it so many times, or has been at it for so long: whichever comes
@@ -13,10 +14,23 @@ import java.util.Optional;
 /// @param cost points that reading it costs
 /// @param html safe to show
 /// @param about present if the hint comes from the evidence of a cause in an incident
+/// @param task a check of the task that it is for; empty if it is for its whole step
 public record Hint(
-        String step, int number, int afterTries, Duration afterTime, int cost, String html, Optional<CauseHint> about) {
+        String step,
+        int number,
+        int afterTries,
+        Duration afterTime,
+        int cost,
+        String html,
+        Optional<CauseHint> about,
+        Optional<String> task) {
     private static final int USUAL_TRIES = 2;
     private static final Duration USUAL_TIME = Duration.ofMinutes(4);
+
+    /// Returns whether it helps with the task that has these checks.
+    public boolean isFor(List<String> checks) {
+        return task.map(checks::contains).orElse(true);
+    }
 
     /// There from the start.
     public boolean isFree() {
@@ -36,11 +50,11 @@ public record Hint(
     /// Returns a copy without the text and the command, if they would reveal the cause of an incident.
     public Hint withoutCause() {
         return about.map(one -> new CauseHint(one.cause(), one.title(), Optional.empty()))
-                .map(blank -> new Hint(step, number, afterTries, afterTime, cost, "", Optional.of(blank)))
+                .map(blank -> new Hint(step, number, afterTries, afterTime, cost, "", Optional.of(blank), task))
                 .orElse(this);
     }
 
     Hint filled(Variant variant) {
-        return new Hint(step, number, afterTries, afterTime, cost, variant.html(html), about);
+        return new Hint(step, number, afterTries, afterTime, cost, variant.html(html), about, task);
     }
 }

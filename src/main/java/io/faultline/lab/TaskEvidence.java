@@ -9,9 +9,15 @@ import java.util.Optional;
 /// @param lasting      must still be true at submission
 /// @param keptOnRetry  whether a pass carries over to the next try
 /// @param needs        the IDs of the actions without which it cannot be done, from scoring rules 6
+/// @param lapsesIf     once this is true, the error that the action provokes can no longer occur
 public record TaskEvidence(
-        Optional<Expression> precondition, Optional<LastingState> lasting, boolean keptOnRetry, List<String> needs) {
-    public static final TaskEvidence NONE = new TaskEvidence(Optional.empty(), Optional.empty(), false, List.of());
+        Optional<Expression> precondition,
+        Optional<LastingState> lasting,
+        boolean keptOnRetry,
+        List<String> needs,
+        Optional<Expression> lapsesIf) {
+    public static final TaskEvidence NONE =
+            new TaskEvidence(Optional.empty(), Optional.empty(), false, List.of(), Optional.empty());
 
     /// A state that is checked again after its task has passed.
     ///

@@ -13,7 +13,7 @@ public sealed interface TextBlock {
             case Task task -> new Task(task.number(), variant.html(task.html()), task.checks());
             case Run run -> new Run(variant.text(run.line()), run.modes());
             case Note note -> new Note(variant.text(note.title()), note.ledger(), variant.html(note.html()));
-            case Panel panel -> panel;
+            case Panel _, Outcome _, Wait _ -> this;
         };
     }
 
@@ -44,4 +44,12 @@ public sealed interface TextBlock {
 
     /// The place at which a panel of the lab page opens. It has no text.
     record Panel(Step.Panel panel) implements TextBlock {}
+
+    /// The beginning or end of an explanation below the last changing command or wait of a task, which describes the
+    /// outcome of
+    /// that task. It has no text.
+    record Outcome(boolean begins) implements TextBlock {}
+
+    /// The place at which the learner waits until the commands above it have taken effect. It has no text.
+    record Wait() implements TextBlock {}
 }

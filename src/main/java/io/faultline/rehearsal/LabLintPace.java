@@ -89,7 +89,7 @@ final class LabLintPace {
                 case TextBlock.Html html -> count(html.html());
                 case TextBlock.Task task -> count(task.html());
                 case TextBlock.Note note -> count(note.html());
-                case TextBlock.Run _, TextBlock.Panel _ -> 0;
+                case TextBlock.Run _, TextBlock.Panel _, TextBlock.Outcome _, TextBlock.Wait _ -> 0;
             };
         }
         return words;

@@ -181,7 +181,9 @@ final class LabLintRuns {
     private boolean isAsGood(LabRun reference, LabSolution solution) {
         try {
             LabRun run = LabRun.of(reference.play(), solution, stage -> {});
-            return run.isPerfect() && !(lab.scoring().rules().creditsEarlyWork() && run.completesAStepAfter(reference));
+            return run.isPerfect()
+                    && run.verdicts().stream().noneMatch(verdict -> verdict.state() == Verdict.State.LAPSED)
+                    && !(lab.scoring().rules().creditsEarlyWork() && run.completesAStepAfter(reference));
         } catch (ProblemException pointless) {
             return false; // what a later line names is not there without the one left out
         }

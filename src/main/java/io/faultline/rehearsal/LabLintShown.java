@@ -69,7 +69,7 @@ final class LabLintShown {
                 case TextBlock.Html html -> html(step.file(), 0, html.html());
                 case TextBlock.Task task -> html(step.file(), 0, task.html());
                 case TextBlock.Run run -> expressions(step.file(), 0, run.line());
-                case TextBlock.Panel _ -> {}
+                case TextBlock.Panel _, TextBlock.Outcome _, TextBlock.Wait _ -> {}
                 case TextBlock.Note note -> {
                     plain(step.file(), 0, note.title());
                     html(step.file(), 0, note.html());

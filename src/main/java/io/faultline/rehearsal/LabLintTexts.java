@@ -81,7 +81,7 @@ final class LabLintTexts {
                     case TextBlock.Html text -> codeIn(text.html());
                     case TextBlock.Task task -> codeIn(task.html());
                     case TextBlock.Note note -> codeIn(note.html());
-                    case TextBlock.Panel _ -> List.of();
+                    case TextBlock.Panel _, TextBlock.Outcome _, TextBlock.Wait _ -> List.of();
                 };
                 commands.forEach(line -> properties(step.file(), lineOf(step, line), line, shapes.apply(line)));
                 commands.stream()
@@ -204,7 +204,7 @@ final class LabLintTexts {
                     }
                 }
                 case TextBlock.Html _ -> {}
-                case TextBlock.Task _, TextBlock.Panel _ -> {}
+                case TextBlock.Task _, TextBlock.Panel _, TextBlock.Outcome _, TextBlock.Wait _ -> {}
             }
         }
     }

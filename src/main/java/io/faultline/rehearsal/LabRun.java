@@ -65,6 +65,11 @@ final class LabRun {
         return this;
     }
 
+    /// Answers the questions of [#answering] that have become due.
+    void answerImplied() {
+        answerImplied.run();
+    }
+
     /// Returns the verdicts of all checks except the questions that the run answers by itself.
     List<Verdict> verdicts() {
         return sheet().verdicts().stream()

@@ -18,6 +18,7 @@ import io.faultline.fabric.storage.StorageJob;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
+import io.faultline.rehearsal.progress.RunProgress;
 import io.faultline.simulation.FabricSimulation;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;

@@ -57,6 +57,7 @@ public final class Stage {
     private long seen;
     private boolean types;
     private boolean announces;
+    private long commandDigest;
     private final SimTime start;
     private final TreeMap<Integer, Variables> variables = new TreeMap<>();
 
@@ -148,6 +149,9 @@ public final class Stage {
         try {
             FabricState before = state();
             int number = simulation.submitOrRollBack(command);
+            if (play.isPresent()) {
+                commandDigest = 31 * commandDigest + command.toString().hashCode();
+            }
             if (announces) {
                 witness.given(number, Shell.print(before, now(), command));
             }
@@ -156,6 +160,11 @@ public final class Stage {
             simulation.history().retainFromNow();
             throw fault;
         }
+    }
+
+    /// Returns a number that is the same for two runs of a lab that were given the same commands, at any times.
+    long commandDigest() {
+        return commandDigest;
     }
 
     /// The learner says something now.

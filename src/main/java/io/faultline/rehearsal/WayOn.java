@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Looks whether somebody can still go on in a lab from where they stand: the right solutions are played on from there.
 public final class WayOn {
@@ -47,6 +49,45 @@ public final class WayOn {
                 : open.stream()
                         .filter(check -> ends.stream().allMatch(end -> isOpen(end, check)))
                         .toList();
+    }
+
+    /// Returns whether the commands so far are the beginning of a right solution whose rest reaches a goal from here.
+    static boolean followsASolution(LabFolder folder, Play play, Supplier<Stage> here, Predicate<Stage> goal) {
+        long given = here.get().commandDigest();
+        return folder.list(LabSolution.FOLDER).stream()
+                .filter(name -> !name.startsWith("wrong-"))
+                .flatMap(name -> read(folder, name, play).stream())
+                .anyMatch(solution -> {
+                    List<Long> digests = new ArrayList<>();
+                    try {
+                        LabRun.of(play, solution, stage -> digests.add(stage.commandDigest()));
+                    } catch (ProblemException ofAnother) {
+                        return false;
+                    }
+                    return IntStream.range(0, solution.moves().size())
+                            .filter(next -> digests.get(next) == given)
+                            .anyMatch(next -> reaches(LabRun.on(play, here.get()), solution, next, goal));
+                });
+    }
+
+    private static boolean reaches(LabRun run, LabSolution solution, int next, Predicate<Stage> goal) {
+        run.answering(solution.implied());
+        for (Move move : solution.moves().subList(next, solution.moves().size())) {
+            make(run, move);
+            if (goal.test(run.stage())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Returns nothing if the file is missing, or is no solution of this revision.
+    static Optional<LabSolution> read(LabFolder folder, String name, Play play) {
+        try {
+            return Optional.of(LabSolution.read(folder, name, play.lab()));
+        } catch (ProblemException ofAnother) {
+            return Optional.empty();
+        }
     }
 
     private static boolean isOpen(Sheet sheet, String check) {

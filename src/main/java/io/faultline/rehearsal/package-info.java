@@ -7,6 +7,7 @@
         allowedDependencies = {
             "simulation",
             "grading",
+            "grading :: task",
             "lab",
             "lab :: *",
             "advisor",

@@ -96,7 +96,7 @@ public final class AnswerRedaction {
 
     private static String feedback(Check check, Verdict verdict) {
         return switch (verdict.state()) {
-            case PASSED, WAITING, NOT_GRADABLE, NOT_MODELLED -> verdict.seen();
+            case PASSED, WAITING, NOT_GRADABLE, NOT_MODELLED, LAPSED -> verdict.seen();
             // The author wrote this feedback as help for the next try.
             case OPEN -> check.isPrediction() || !check.failRevealsAnswer() ? verdict.seen() : "Incorrect.";
             case PARTLY -> "Partial credit. " + HIDDEN;

@@ -5,7 +5,6 @@ import io.faultline.console.ConsoleOptions;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.AcceptanceReport;
 import io.faultline.grading.HealthResult;
-import io.faultline.grading.Sheet;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.lab.Allow;
@@ -15,6 +14,7 @@ import io.faultline.lab.Variant;
 import io.faultline.rehearsal.Play;
 import io.faultline.rehearsal.incident.EvidenceOutput;
 import io.faultline.workbench.live.LiveAttempt;
+import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
@@ -32,6 +32,8 @@ import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
+import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.view.LearnerView;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.List;
@@ -153,24 +155,14 @@ public final class Attempt {
         return beginning.flatMap(Beginning::play);
     }
 
-    /// Returns whether the map, the timeline and the cards may be shown as of the latest view.
-    public boolean showsMap() {
-        return disclosed.map(DisclosedAttempt::showsMap).orElse(true);
+    /// Returns what the caller may see of the tasks and results, as of the latest view of [#subscribe] or [#look].
+    public LearnerView view() {
+        return disclosed.map(DisclosedAttempt::view).orElse(LearnerView.SANDBOX);
     }
 
-    /// Returns whether forecasts, countdowns, simulation notes and definitions may be shown as of the latest view.
-    public boolean showsAids() {
-        return disclosed.map(DisclosedAttempt::showsAids).orElse(true);
-    }
-
-    /// Returns whether the causes of events may be shown: not while an exam has an open diagnosis question.
-    public boolean explains(Sheet sheet) {
-        return disclosed.map(of -> of.explains(sheet)).orElse(true);
-    }
-
-    /// Returns whether the causes of events may be shown in a view of the past.
-    public boolean explainsHistory() {
-        return disclosed.map(DisclosedAttempt::explainsHistory).orElse(true);
+    /// Returns whether the caller sees the result, or the debrief, once the attempt is submitted.
+    public boolean showsResultWhenSubmitted() {
+        return disclosure(true).resultsVisible();
     }
 
     /// The lab as it is read in this attempt; none in a sandbox, and none of a closed attempt. It reveals its
@@ -280,8 +272,12 @@ public final class Attempt {
     ///
     /// @return fails with an [IllegalStateException] in an exam, and for a hint that is not offered yet
     public CompletableFuture<Void> hint(String step, int number) {
-        return ifAccepted(live -> look().thenCompose(view -> {
-            if (view.sheet().filter(sheet -> offersHint(step, number, sheet)).isEmpty()) {
+        return ifAccepted(live -> look().thenCompose(_ -> {
+            LearnerView view = view();
+            if (lab().stream()
+                    .flatMap(lab -> lab.hintsOf(step).stream())
+                    .noneMatch(hint ->
+                            hint.number() == number && (view.hasRead(hint) || view.offers(hint, timeAt(step))))) {
                 throw new IllegalStateException("Hint " + number + " of step '" + step + "' is not available.");
             }
             return live.hint(step, number);
@@ -296,14 +292,6 @@ public final class Attempt {
                 .thenCompose(next -> next.map(
                                 hint -> hint(hint.step(), hint.number()).thenApply(_ -> true))
                         .orElseGet(() -> CompletableFuture.completedFuture(false)));
-    }
-
-    private boolean offersHint(String step, int number, Sheet sheet) {
-        return sheet.hasHint(step, number)
-                || lab().stream()
-                        .flatMap(lab -> lab.hintsOf(step).stream())
-                        .filter(hint -> hint.number() == number)
-                        .anyMatch(hint -> Disclosure.offersHint(mode(), hint, sheet, timeAt(step)));
     }
 
     /// How long the learner has been at a step of the lab by their own clock: since it opened, or since the attempt
@@ -374,7 +362,38 @@ public final class Attempt {
 
     /// Stops the clock and moves to the next event.
     public CompletableFuture<Void> step() {
-        return ifAccepted(LiveAttempt::step);
+        return step(false, Optional.empty());
+    }
+
+    /// Takes one [#step] of a wait.
+    ///
+    /// @param continuesWait whether Undo takes it back together with the step before it
+    /// @param limit a time that it does not pass
+    public CompletableFuture<Void> step(boolean continuesWait, Optional<SimTime> limit) {
+        return ifAccepted(live -> live.step(continuesWait, limit));
+    }
+
+    /// Returns the moment to undo to if the instructions no longer lead to the goal of a task. It replays the attempt
+    /// several times, on the calling thread.
+    ///
+    /// @param check an action or a condition of the task
+    /// @param remaining the commands of its step that the page does not show as run
+    /// @param checkpoint is called between replays, and throws if the work must stop
+    /// @return empty if they do, if that is undecided, and outside guided labs
+    public Optional<UndoPoint> findWayBack(String check, List<String> remaining, Runnable checkpoint) {
+        if (beginning.filter(Beginning::isGuidedLab).isEmpty()
+                || view().check(check).hidden()) {
+            return Optional.empty();
+        }
+        Surroundings around = attempts.around();
+        return mine().wayBack()
+                .join()
+                .flatMap(search -> search.find(check, remaining, around.replay(), around.tasks(), checkpoint));
+    }
+
+    /// Returns whether a command or a wait has changed something that Undo could take back.
+    public boolean canUndo() {
+        return attempts.inMemory(opening.id()).filter(LiveAttempt::canUndo).isPresent();
     }
 
     /// Views from now on, the first one in full and at once. They come one after the other on a thread of the

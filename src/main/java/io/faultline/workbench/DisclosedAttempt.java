@@ -7,6 +7,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Variant;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.HiddenSetup;
+import io.faultline.workbench.view.LearnerView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class DisclosedAttempt {
     private Optional<Sheet> latest = Optional.empty();
     private final Set<String> waived = new TreeSet<>();
     private @Nullable Copy copy;
+    private @Nullable LearnerView view;
 
     private record Copy(Disclosure disclosure, ReadingLimit limit, List<HintBought> hintsRead, Lab lab) {}
 
@@ -54,8 +56,17 @@ final class DisclosedAttempt {
         return copy.lab();
     }
 
+    /// Returns the same instance until the results change.
+    synchronized LearnerView view() {
+        if (view == null) {
+            view = ViewPolicy.view(disclosure(), lab, lab(), latest);
+        }
+        return view;
+    }
+
     synchronized void readPast(String prediction) {
         waived.add(prediction);
+        view = null;
     }
 
     /// The drawn values often are the answers.
@@ -68,40 +79,20 @@ final class DisclosedAttempt {
                 : new Variant(variant.seed(), new LinkedHashMap<>(), variant.situations());
     }
 
-    synchronized boolean showsMap() {
-        return disclosure().showsMap(lab, latest);
-    }
-
-    synchronized boolean showsAids() {
-        return disclosure().showsAids(lab, latest);
-    }
-
-    boolean explains(Sheet sheet) {
-        return disclosure().explains(lab, sheet);
-    }
-
-    /// The history has no sheet, so it explains nothing until an exam or a lab with a setup is submitted.
-    synchronized boolean explainsHistory() {
-        Disclosure disclosure = disclosure();
-        if (!showsMap()) {
-            return false;
-        }
-        return submitted
-                || disclosure.staff()
-                || (disclosure.showsPoints() && lab.setup().script().isEmpty());
-    }
-
     /// Notes the progress in a view of the present, and returns the view as it may be shown.
     synchronized BenchView present(BenchView view) {
         view.hiddenSetup().ifPresent(setup -> setupEnd = setup.end());
-        latest = view.sheet();
+        if (!view.sheet().equals(latest)) {
+            latest = view.sheet();
+            this.view = null;
+        }
         submitted |= latest.filter(Sheet::handedIn).isPresent();
         return past(view);
     }
 
-    BenchView past(BenchView view) {
+    synchronized BenchView past(BenchView view) {
         Disclosure disclosure = disclosure();
-        Optional<Sheet> sheet = view.sheet().map(this::disclose);
+        Optional<Sheet> sheet = view.sheet().map(results -> disclosure.apply(lab, results));
         if (sheet.equals(view.sheet())
                 && disclosure.showsAnswers()
                 && disclosure.showsMap()
@@ -109,7 +100,7 @@ final class DisclosedAttempt {
             return view;
         }
         Optional<HiddenSetup> setup = view.hiddenSetup().filter(_ -> !disclosure.staff());
-        boolean showsCountdowns = disclosure.showsMap() && showsAids();
+        boolean showsCountdowns = disclosure.showsMap() && disclosure.showsAids(lab, latest);
         long lastEvent = setup.map(HiddenSetup::lastEvent).orElse(0L);
         int lastCommand = setup.map(HiddenSetup::lastCommand).orElse(0);
         return new BenchView(
@@ -133,14 +124,6 @@ final class DisclosedAttempt {
                         .toList(),
                 view.newConsole(),
                 setup);
-    }
-
-    private synchronized Sheet disclose(Sheet sheet) {
-        Disclosure disclosure = disclosure();
-        Sheet shown = disclosure.apply(lab, sheet);
-        return disclosure.showsPoints() && !disclosure.resultsVisible()
-                ? PendingRedaction.sheet(lab, lab(), shown)
-                : shown;
     }
 
     synchronized SimTime setupEnd() {

@@ -5,12 +5,10 @@ import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Allow;
 import io.faultline.lab.Check;
-import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Question;
 import io.faultline.lab.Step;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,17 +117,6 @@ public record Disclosure(Mode mode, boolean resultsVisible, boolean staff, boole
     /// Returns whether the feedback of each check is shown.
     public boolean showsFeedback() {
         return resultsVisible || mode.tellsWhatWasSeen();
-    }
-
-    /// Returns whether a hint may be read now. A guided lab offers its hints at once, because they are free.
-    ///
-    /// @param spent the learner's own time in the hint's step
-    public static boolean offersHint(Mode mode, Hint hint, Sheet sheet, Duration spent) {
-        boolean due = mode == Mode.GUIDED || spent.compareTo(hint.time()) >= 0;
-        return mode.givesHints()
-                && !sheet.handedIn()
-                && (sheet.hinting().contains(hint.step() + "#" + hint.number())
-                        || (due && sheet.open().contains(hint.step())));
     }
 
     /// Returns whether the causes of events may be shown: not while an exam, or a lab with a setup, asks for

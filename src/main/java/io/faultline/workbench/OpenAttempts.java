@@ -116,6 +116,10 @@ final class OpenAttempts {
         }
     }
 
+    Surroundings around() {
+        return around;
+    }
+
     AccessMonitor monitor() {
         return monitor;
     }

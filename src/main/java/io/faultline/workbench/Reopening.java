@@ -7,6 +7,7 @@ import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.live.Turns;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Beginning;
+import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.Mark;
 import io.faultline.workbench.model.ModelVersion;
 import io.faultline.workbench.model.Opening;
@@ -16,6 +17,7 @@ import io.faultline.workbench.replay.Replay;
 import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.replay.Upgrade;
 import io.faultline.workbench.store.AttemptLease;
+import io.faultline.workbench.tries.UndoStack;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -95,7 +97,8 @@ public final class Reopening {
         if (opening.model() != ModelVersion.CURRENT) {
             around.attempts().replayedBy(opening.id(), ModelVersion.CURRENT);
         }
-        return new LiveAttempt.Held(
-                lease, new Turns.Loaded(run, written, around.lines().typed(opening.id(), ConsoleLog.KEPT)));
+        List<ConsoleEntry> typed = around.lines().typed(opening.id(), ConsoleLog.KEPT);
+        var undo = UndoStack.of(around.attempts().retries().undoPoints(opening.id()), written);
+        return new LiveAttempt.Held(lease, new Turns.Loaded(run, written, typed, undo, Optional.empty()));
     }
 }

@@ -1,34 +1,40 @@
 package io.faultline.workbench;
 
+import io.faultline.grading.HintBought;
 import io.faultline.kernel.SimTime;
-import io.faultline.lab.Mode;
 import io.faultline.workbench.live.ConsoleLog;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Surroundings;
+import io.faultline.workbench.live.TryMemory;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.AttemptTry;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Opening;
+import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.RetryRefusedException;
-import io.faultline.workbench.model.Task;
+import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.model.Written;
 import io.faultline.workbench.replay.Branch;
 import io.faultline.workbench.store.AttemptLease;
+import io.faultline.workbench.tries.TryChain;
+import io.faultline.workbench.tries.TryOrigin;
+import io.faultline.workbench.tries.UndoStack;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// Starts new tries. The caller has checked whose attempt it is.
+/// Starts new tries, for Retry and Undo. The caller has checked whose attempt it is.
 final class Retries {
-    static final int MOST_TRIES = 100;
-
     private final OpenAttempts attempts;
     private final Surroundings around;
     private final Givens givens;
+    private final RetryRules rules;
     private final Executor executor;
 
     /// @param executor replays and stores the new try, which must not hold up the thread that commits journals
@@ -36,54 +42,101 @@ final class Retries {
         this.attempts = attempts;
         this.around = around;
         this.givens = givens;
+        this.rules = new RetryRules(attempts, around, givens);
         this.executor = executor;
     }
 
-    /// Returns why none of the tries can be retried, if so.
-    Optional<String> refusal(List<AttemptTry> tries) {
-        Opening current = around.attempts().find(tries.getLast().id()).orElseThrow();
-        if (current.task() instanceof Task.OfLab && current.mode() != Mode.GUIDED && current.mode() != Mode.ASSISTED) {
-            return Optional.of("Retries are available in guided and assisted labs and in the sandbox.");
-        }
-        if (current.closure().isPresent()) {
-            return Optional.of("This attempt is closed.");
-        }
-        Optional<String> restricted =
-                attempts.monitor().policy().accessTo(current).refusal();
-        if (restricted.isPresent()) {
-            return restricted;
-        }
-        if (current.handedIn().isPresent() && isAssigned(current.id())) {
-            return Optional.of("This assignment attempt has been submitted.");
-        }
-        return tries.size() >= MOST_TRIES
-                ? Optional.of("An attempt can have at most " + MOST_TRIES + " tries. Start a new one.")
-                : Optional.empty();
-    }
-
-    private boolean isAssigned(AttemptId id) {
-        return !givens.of(List.of(id)).isEmpty();
+    RetryRules rules() {
+        return rules;
     }
 
     /// Replaces the current try by one that branches off from `source`.
     ///
     /// @return completed once the new try is stored, or with a [RetryRefusedException]
     CompletableFuture<AttemptId> start(Opening source, RetryPoint point) {
-        List<AttemptTry> tries = around.attempts().retries().triesOf(source.id());
-        Optional<String> refusal = refusal(tries);
-        Optional<LiveAttempt> current = attempts.find(tries.getLast().id());
+        return replace(source, rules::retryRefusal, (tries, current, memory) -> {
+            Written journal = around.lines().written(source.id());
+            Branch branch = Branch.of(around.replay(), current.beginning(), journal, point, memory.knowledge());
+            List<ConsoleEntry> typed = branch.lines().isEmpty()
+                    ? List.of()
+                    : consoleOf(branch, around.lines().typed(source.id(), ConsoleLog.KEPT));
+            var undo = UndoStack.of(around.attempts().retries().undoPoints(source.id()), journal)
+                    .filter(earlier ->
+                            earlier.isBefore(branch.copiedLines(), branch.run().now()));
+            var retry = new SeededAttempt(
+                    current.beginning(),
+                    branch.run(),
+                    branch.lines(),
+                    branch.stretches(),
+                    typed,
+                    undo,
+                    Optional.empty(),
+                    Pace.START.paused());
+            return store(retry, tries, source, current, OptionalLong.empty());
+        });
+    }
+
+    /// Replaces the current try by a copy that ends at one of its undo points, and hides it.
+    ///
+    /// @param target empty for the latest point
+    /// @return completed like the result of [#start]
+    CompletableFuture<AttemptId> undo(Opening source, Optional<UndoPoint> target) {
+        Function<TryChain, Optional<String>> refusal = tries -> tries.current().equals(source.id())
+                ? rules.undoRefusal(tries)
+                : Optional.of("A later try has replaced this one.");
+        return replace(source, refusal, (tries, current, memory) -> {
+            List<UndoPoint> points = memory.undo().points();
+            UndoPoint point = target.or(() -> points.reversed().stream().findFirst())
+                    .filter(points::contains)
+                    .orElseThrow(() -> new RetryRefusedException("There is nothing to undo."));
+            Beginning beginning = current.beginning();
+            boolean incident =
+                    beginning.play().filter(play -> play.lab().isIncident()).isPresent();
+            Branch branch = Branch.of(
+                    around.replay(),
+                    beginning,
+                    around.lines().written(source.id()),
+                    point.toRetryPoint(),
+                    incident ? memory.knowledge().with(HintBought.undo(point.at())) : memory.knowledge());
+            var retry = new SeededAttempt(
+                    beginning,
+                    branch.run(),
+                    branch.lines(),
+                    branch.stretches(),
+                    memory.console().stream().filter(point::includes).toList(),
+                    memory.undo().before(point),
+                    memory.undo().variablesAt(point),
+                    memory.wasRunning() && !beginning.isGuidedLab() ? Pace.START : Pace.START.paused());
+            return store(retry, tries, source, current, OptionalLong.of(point.lines()));
+        });
+    }
+
+    private interface Successor {
+        AttemptId open(TryChain tries, LiveAttempt current, TryMemory memory);
+    }
+
+    private CompletableFuture<AttemptId> replace(
+            Opening source, Function<TryChain, Optional<String>> refusal, Successor successor) {
+        TryChain tries = around.attempts().retries().chainOf(source.id());
+        Optional<String> refused = refusal.apply(tries);
+        Optional<LiveAttempt> current = attempts.find(tries.current());
         // Loading the source brings its journal up to the current simulator.
-        if (refusal.isPresent()
+        if (refused.isPresent()
                 || current.isEmpty()
                 || attempts.find(source.id()).isEmpty()) {
-            return CompletableFuture.failedFuture(new RetryRefusedException(refusal.orElse("This attempt is closed.")));
+            return CompletableFuture.failedFuture(new RetryRefusedException(refused.orElse("This attempt is closed.")));
         }
         LiveAttempt live = current.get();
         return live.replace()
                 .thenApplyAsync(
-                        knowledge -> {
+                        replaced -> {
                             try {
-                                AttemptId retry = branch(tries, source, live, point, knowledge);
+                                // It may have been submitted since the first check. Now that it is read-only, that
+                                // cannot change.
+                                refusal.apply(tries).ifPresent(reason -> {
+                                    throw new RetryRefusedException(reason);
+                                });
+                                AttemptId retry = successor.open(tries, live, replaced);
                                 live.confirmReplaced();
                                 return retry;
                             } catch (RuntimeException | Error failure) {
@@ -94,31 +147,19 @@ final class Retries {
                         executor);
     }
 
-    private AttemptId branch(
-            List<AttemptTry> tries, Opening source, LiveAttempt current, RetryPoint point, Branch.Knowledge knowledge) {
-        Beginning beginning = current.beginning();
-        // It may have been submitted since the first check. Now that it is read-only, that cannot change.
-        refusal(tries).ifPresent(reason -> {
-            throw new RetryRefusedException(reason);
+    private AttemptId store(
+            SeededAttempt retry, TryChain tries, Opening source, LiveAttempt current, OptionalLong undoneToLine) {
+        return retry.open(source.owner(), source.openedAt(), attempts, around, id -> {
+            // A server that takes the current try over later must find it replaced.
+            Optional<AttemptLease> lease = current.lease();
+            if (lease.isEmpty() || !around.leases().fence(List.of(lease.get())).isEmpty()) {
+                throw new RetryRefusedException("The attempt has just been opened in another window. Try again.");
+            }
+            around.attempts()
+                    .retries()
+                    .add(tries, new TryOrigin(id, source.id(), retry.run().now(), undoneToLine));
+            givens.replace(tries.current(), id);
         });
-        Branch branch = Branch.of(around.replay(), beginning, around.lines().written(source.id()), point, knowledge);
-        List<ConsoleEntry> typed = branch.lines().isEmpty()
-                ? List.of()
-                : consoleOf(branch, around.lines().typed(source.id(), ConsoleLog.KEPT));
-        return new SeededAttempt(beginning, branch.run(), branch.lines(), branch.stretches(), typed)
-                .open(source.owner(), source.openedAt(), attempts, around, retry -> {
-                    // A server that takes the current try over later must find it replaced.
-                    Optional<AttemptLease> lease = current.lease();
-                    if (lease.isEmpty()
-                            || !around.leases().fence(List.of(lease.get())).isEmpty()) {
-                        throw new RetryRefusedException(
-                                "The attempt has just been opened in another window. Try again.");
-                    }
-                    around.attempts()
-                            .retries()
-                            .add(tries, source.id(), retry, branch.run().now());
-                    givens.replace(tries.getLast().id(), retry);
-                });
     }
 
     /// Of the entries at the time of the branch, keeps those up to the last one that issued a copied command.

@@ -1,6 +1,7 @@
 package io.faultline.workbench;
 
 import io.faultline.account.person.PersonId;
+import io.faultline.console.SavedVariables;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.live.Turns;
@@ -16,17 +17,32 @@ import io.faultline.workbench.model.Written;
 import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.store.AttemptLease;
 import io.faultline.workbench.store.AttemptLeases.Claim;
+import io.faultline.workbench.tries.UndoStack;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A new attempt that starts with a history, and with its clock paused.
+/// A new attempt that starts with a history.
 ///
 /// @param run the result of the lines, which the attempt continues without another replay
+/// @param variables those of its console
 record SeededAttempt(
-        Beginning beginning, Run run, List<JournalLine> lines, List<Stretch> stretches, List<ConsoleEntry> typed) {
+        Beginning beginning,
+        Run run,
+        List<JournalLine> lines,
+        List<Stretch> stretches,
+        List<ConsoleEntry> typed,
+        UndoStack undo,
+        Optional<SavedVariables> variables,
+        Pace pace) {
+
+    /// Creates an attempt with a paused clock and nothing to undo.
+    SeededAttempt(
+            Beginning beginning, Run run, List<JournalLine> lines, List<Stretch> stretches, List<ConsoleEntry> typed) {
+        this(beginning, run, lines, stretches, typed, UndoStack.EMPTY, Optional.empty(), Pace.START.paused());
+    }
 
     /// Stores the attempt in one transaction, and then puts it into memory.
     ///
@@ -38,7 +54,7 @@ record SeededAttempt(
             Surroundings around,
             Consumer<AttemptId> alsoStore) {
         Instant now = around.wall().instant();
-        Mark mark = run.mark(1, lines.size(), Pace.START.paused(), Mark.Why.PACE, now);
+        Mark mark = run.mark(1, lines.size(), pace, Mark.Why.PACE, now);
         AttemptLease lease = around.journal().inTransaction(() -> {
             AttemptId added = around.attempts().add(owner, beginning, Optional.empty(), openedAt);
             around.attempts().seen(added, now);
@@ -48,7 +64,7 @@ record SeededAttempt(
         });
         AttemptId id = lease.attempt();
         run.keepSnapshot();
-        var loaded = new Turns.Loaded(run, new Written(lines, List.of(mark), stretches), typed);
+        var loaded = new Turns.Loaded(run, new Written(lines, List.of(mark), stretches), typed, undo, variables);
         attempts.adopt(new LiveAttempt(
                 around.attempts().find(id).orElseThrow(),
                 beginning,
@@ -60,7 +76,10 @@ record SeededAttempt(
     private List<Write> writes(AttemptId id, Mark mark, Instant now) {
         List<Write> writes = new ArrayList<>();
         lines.forEach(line -> writes.add(new Write.AddLine(id, line)));
-        typed.forEach(entry -> writes.add(new Write.AddTyped(id, entry)));
+        typed.stream()
+                .filter(entry -> !entry.typed().isEmpty())
+                .forEach(entry -> writes.add(new Write.AddTyped(id, entry)));
+        undo.points().forEach(point -> writes.add(new Write.AddUndoPoint(id, point)));
         stretches.forEach(stretch -> writes.add(new Write.BeginStretch(id, stretch, List.of())));
         writes.add(new Write.AddMark(id, mark));
         beginning

@@ -31,6 +31,8 @@ import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
 import io.faultline.workbench.model.TrySummary;
+import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.tries.TryChain;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -205,10 +207,32 @@ public class Workbench {
         return () -> sandboxes.history(opening);
     }
 
-    /// Returns all tries of an attempt in order. The last one counts.
+    /// Returns the visible tries of an attempt in order. The last one counts.
     @ForSignedIn
     public List<AttemptTry> tries(AttemptId id) {
-        return around.attempts().retries().triesOf(mayBeSeen(id).id());
+        return storedTries(id).visible();
+    }
+
+    /// Returns all tries of an attempt, including those that Undo has hidden.
+    @ForSignedIn
+    public TryChain storedTries(AttemptId id) {
+        return around.attempts().retries().chainOf(mayBeSeen(id).id());
+    }
+
+    /// Returns whether the caller has Undo in this try.
+    @ForSignedIn
+    public boolean hasUndo(AttemptId id) {
+        Opening opening = mayBeSeen(id);
+        return opening.owner().equals(current.require().id()) && retries.rules().hasUndo(opening);
+    }
+
+    /// Returns the caller's current try to an undo point. A new try takes its place; answers and hints carry over.
+    ///
+    /// @param target empty for the moment before the last command or wait that changed something
+    /// @return completed like the result of [#retry]
+    @ForSignedIn
+    public CompletableFuture<AttemptId> undo(AttemptId id, Optional<UndoPoint> target) {
+        return retries.undo(requireRetryable(id), target);
     }
 
     /// Returns whether the caller may start a new try from this one.
@@ -217,7 +241,9 @@ public class Workbench {
         Opening opening = mayBeSeen(id);
         return opening.owner().equals(current.require().id())
                 && practiceRefusal(opening).isEmpty()
-                && retries.refusal(around.attempts().retries().triesOf(id)).isEmpty();
+                && retries.rules()
+                        .retryRefusal(around.attempts().retries().chainOf(id))
+                        .isEmpty();
     }
 
     /// Starts a new try from a point of any try of the caller's. It replaces the current try, whose answers and
@@ -226,12 +252,16 @@ public class Workbench {
     /// @return completed once it is stored, or with a [io.faultline.workbench.model.RetryRefusedException]
     @ForSignedIn
     public CompletableFuture<AttemptId> retry(AttemptId id, RetryPoint point) {
+        return retries.start(requireRetryable(id), point);
+    }
+
+    private Opening requireRetryable(AttemptId id) {
         Opening source = mayBeSeen(id);
         if (!source.owner().equals(current.require().id())) {
             throw notYours();
         }
         RestrictedException.throwIf(practiceRefusal(source));
-        return retries.start(source, point);
+        return source;
     }
 
     /// Measures downtime, data loss and moves in a try of an attempt that has several.
@@ -336,7 +366,7 @@ public class Workbench {
 
     private AttemptId currentTry(Opening opening) {
         return opening.replaced()
-                ? around.attempts().retries().triesOf(opening.id()).getLast().id()
+                ? around.attempts().retries().chainOf(opening.id()).current()
                 : opening.id();
     }
 

@@ -158,7 +158,8 @@ class RosterMergesTest {
 
         room.atTheDesk();
         AttemptId retry = room.judged(room.assign(room.plan()), kept.person(), 1, List.of());
-        sql().sql("insert into attempt_retry values (?, ?, ?, 2, 0)")
+        sql().sql(
+                        "insert into attempt_retry (attempt_id, first_id, source_id, try_no, branched_micros) values (?, ?, ?, 2, 0)")
                 .params(retry.value(), open.value(), open.value())
                 .update();
         AttemptId own = attempt(lab, kept.person(), 2, 10);

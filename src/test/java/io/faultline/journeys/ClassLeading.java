@@ -244,7 +244,7 @@ final class ClassLeading {
     }
 
     private static void answer(Page learner, String option) {
-        JoinIT.button(learner, "Next task").click();
+        learner.getByText("Skip this task").click();
         learner.getByLabel(option).check();
         JoinIT.button(learner, "Submit answer").click();
     }

@@ -237,7 +237,7 @@ final class Hands {
             } else if (step.count() == 0 && fold.isVisible()) {
                 change(fold);
             } else {
-                change(page.locator(".go-on:visible, .read-ahead:visible"));
+                change(page.locator(".go-on:visible"));
             }
         }
         throw new IllegalStateException("The text does not lead to " + check.id());
@@ -269,8 +269,8 @@ final class Hands {
         if (byKeys) {
             press(".");
         } else {
-            act(page.locator("time-controls")
-                    .getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Step to the next event")));
+            LabPage.step(page);
+            acts++;
         }
         page.waitForFunction("before => (" + DUE + ")() !== before", before);
     }
@@ -293,7 +293,10 @@ final class Hands {
     }
 
     private void runAt(int speed) {
-        if (byKeys) {
+        if (byKeys && !LabPage.speed(page).isVisible()) {
+            act(LabPage.menu(page));
+            act(LabPage.menuItem(page, "Run at speed ×" + speed));
+        } else if (byKeys) {
             tabTo(LabPage.speed(page));
             press(speed == 60 ? "End" : "Home");
             if (speed == 10) {

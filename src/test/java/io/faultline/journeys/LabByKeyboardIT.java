@@ -31,13 +31,15 @@ class LabByKeyboardIT extends Journey {
         predict();
         press("Shift+W");
         moveByTheList();
-        tabTo(LabPage.speed(page));
-        press("End");
+        tabTo(page.locator(".skip-wait"));
+        press("Enter");
         assertThat(page.locator(".task[data-state=passed]").last())
                 .isVisible(new IsVisibleOptions().setTimeout(40_000));
 
-        assertThat(LabPage.speed(page)).isFocused();
-        press("ArrowUp");
+        tabTo(LabPage.menu(page));
+        press("Enter");
+        tabTo(LabPage.menuItem(page, "Run at speed ×10"));
+        press("Enter");
         assertThat(LabPage.speed(page)).hasValue("10");
 
         tabTo(JoinIT.button(page, "Run Get-ClusterGroup SQL01 -Cluster CLU1"));

@@ -135,7 +135,7 @@ class RecordedExerciseIT extends Journey {
         button(page, "Replace files").click();
         assertThat(page.locator(".task-position")).isVisible(SLOW);
         assertThat(page.locator(".task-position")).hasText("Task 1 of 2");
-        button(page, "Next task").click();
+        page.getByText("Skip this task").click();
         assertThat(radio(page, "It was paused")).isVisible();
     }
 

@@ -8,6 +8,7 @@ import com.microsoft.playwright.options.AriaRole;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,28 @@ class RetryIT extends Journey {
         picture("tries");
         org.assertj.core.api.Assertions.assertThat(Axe.serious(page, "two tries"))
                 .isEmpty();
+    }
+
+    @Test
+    void undoRepeatsByKeyboardAndSurvivesAReload() {
+        JoinIT.joinAndOpen(page, "Uma Undo", "free");
+        Locator map = page.locator("fabric-map");
+        Locator console = page.locator("command-line");
+        for (String host : List.of("HV01", "HV02")) {
+            page.getByLabel("Command line").fill("Invoke-Fault -PowerLoss " + host);
+            page.keyboard().press("Enter");
+            assertThat(map.locator("[data-key='host:" + host + "']")).containsText("No power");
+        }
+
+        JoinIT.button(page, "Undo").press("Enter");
+        assertThat(console).not().containsText("-PowerLoss HV02");
+        assertThat(JoinIT.button(page, "Undo")).isFocused();
+        page.reload();
+        assertThat(console).containsText("-PowerLoss HV01");
+        JoinIT.button(page, "Undo").press("Enter");
+
+        assertThat(map).not().containsText("No power");
+        assertThat(JoinIT.button(page, "Undo")).hasAttribute("aria-disabled", "true");
     }
 
     private Locator link(String name) {

@@ -96,7 +96,8 @@ public final class Screens {
         button(page, "Play").waitFor();
         run(page, "Get-ClusterNode -Cluster CLU1");
         run(page, "Move-ClusterVirtualMachineRole -Name APP01 -Node HV03 -MigrationType Live -Cluster CLU1");
-        button(page, "Step to the next event").click();
+        button(page, "Pause").click();
+        LabPage.step(page);
         assertThat(page.locator("fabric-map")).containsText("pages left");
         Locator closeReport = button(page, "Close report");
         closeReport.click();

@@ -128,7 +128,7 @@ class LabCommandsTest {
             case TextBlock.Html text -> text.html();
             case TextBlock.Task task -> task.html();
             case TextBlock.Note note -> note.html();
-            case TextBlock.Run _, TextBlock.Panel _ -> "";
+            case TextBlock.Run _, TextBlock.Panel _, TextBlock.Outcome _, TextBlock.Wait _ -> "";
         };
     }
 }

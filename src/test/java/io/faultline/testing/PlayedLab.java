@@ -11,8 +11,12 @@ import io.faultline.lab.Variant;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.rehearsal.Play;
 import io.faultline.rehearsal.Rehearsal;
+import io.faultline.workbench.Disclosure;
+import io.faultline.workbench.ViewPolicy;
+import io.faultline.workbench.view.LearnerView;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /// The lab with every tense and every kind of question, played on the simulator.
 public final class PlayedLab {
@@ -95,6 +99,19 @@ public final class PlayedLab {
 
     public Sheet sheet() {
         return run.stage().grader().orElseThrow().sheet();
+    }
+
+    /// Returns what its learner sees of the results. No task is withheld.
+    public LearnerView view() {
+        return view(play.mode());
+    }
+
+    public LearnerView view(Mode mode) {
+        return view(new Disclosure(mode, sheet().handedIn()));
+    }
+
+    public LearnerView view(Disclosure disclosure) {
+        return ViewPolicy.view(disclosure, lab(), lab(), Optional.of(sheet()));
     }
 
     /// As it is read in this attempt.

@@ -17,6 +17,7 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.ReleasedFolders;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.view.Aid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,8 +33,8 @@ class DisclosureTest {
         try (ModeSeat seat = olderExam(DIAGNOSIS, directory)) {
             Attempt learner = seat.learner(Purpose.PRACTICE);
             assertThat(hidden(learner)).containsExactly(false, true, true);
-            assertThat(learner.explains(sheet(learner))).isFalse();
-            assertThat(seat.instructor().explains(sheet(seat.instructor()))).isTrue();
+            assertThat(explains(learner)).isFalse();
+            assertThat(explains(seat.instructor())).isTrue();
             Lab complete = seat.instructor().lab().orElseThrow();
             assertThat(learner.lab().orElseThrow().toString())
                     .contains(complete.steps().getFirst().title())
@@ -49,7 +50,7 @@ class DisclosureTest {
 
             answerFirstStep(learner);
 
-            assertThat(learner.explains(sheet(learner))).isTrue();
+            assertThat(explains(learner)).isTrue();
             assertThat(hidden(learner)).containsExactly(false, false, false);
             assertThat(learner.lab().orElseThrow().toString())
                     .contains("Resize the replica disk")
@@ -62,9 +63,10 @@ class DisclosureTest {
         try (ModeSeat seat = olderExam("pull-the-plug", directory)) {
             Attempt learner = seat.learner(Purpose.PRACTICE);
             var _ = learner.answer("first-guess", "300");
-            assertThat(learner.explains(sheet(learner))).isTrue();
+            assertThat(explains(learner)).isTrue();
             assertThat(hidden(learner)).containsExactly(false, true, true, true, true);
-            assertThat(learner.showsMap() && learner.showsAids()).isTrue();
+            assertThat(learner.view().allows(Aid.MAP) && learner.view().allows(Aid.SIMULATOR_HELP))
+                    .isTrue();
             assertThat(learner.lab().orElseThrow().steps().getFirst())
                     .isEqualTo(seat.instructor().lab().orElseThrow().steps().getFirst());
         }
@@ -161,5 +163,10 @@ class DisclosureTest {
                 .type("Set-ClusterQuorum -NoWitness");
         assertThat(played.sheet().verdicts()).anyMatch(Verdict::wasUndone);
         assertThat(ExamRedaction.sheet(played.lab(), played.sheet()).verdicts()).noneMatch(Verdict::wasUndone);
+    }
+
+    private static boolean explains(Attempt attempt) {
+        attempt.look().join();
+        return attempt.view().allows(Aid.CAUSES);
     }
 }

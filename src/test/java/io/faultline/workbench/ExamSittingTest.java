@@ -13,6 +13,7 @@ import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.view.Aid;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -84,7 +85,7 @@ class ExamSittingTest {
             }
             Lab last = shown(learner);
             assertThat(tasks(last)).isEqualTo(tasks(complete));
-            assertThat(learner.showsAids()).isTrue();
+            assertThat(learner.view().allows(Aid.SIMULATOR_HELP)).isTrue();
             assertThat(last.steps().stream().flatMap(step -> step.text().stream()))
                     .noneMatch(ExamSittingTest::givesHelp);
         }
@@ -104,7 +105,9 @@ class ExamSittingTest {
             return;
         }
         assertThat(open).containsExactly(tasks.getLast());
-        assertThat(learner.showsMap() || learner.showsAids() || learner.explains(sheet))
+        assertThat(learner.view().allows(Aid.MAP)
+                        || learner.view().allows(Aid.SIMULATOR_HELP)
+                        || learner.view().allows(Aid.CAUSES))
                 .isFalse();
         assertThat(learner.look().join().pending()).isEmpty();
         tasks(complete).stream()
@@ -123,7 +126,7 @@ class ExamSittingTest {
             case TextBlock.Run run -> CommandTraits.simulatorCmdlet(run.line()).isEmpty();
             case TextBlock.Html text ->
                 !CommandTraits.windowsCmdlets(text.html()).isEmpty();
-            case TextBlock.Task _, TextBlock.Panel _ -> false;
+            case TextBlock.Task _, TextBlock.Panel _, TextBlock.Outcome _, TextBlock.Wait _ -> false;
         };
     }
 

@@ -5,13 +5,16 @@ import io.faultline.grading.Sheet;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.LabFolder;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.workbench.library.LabFinder;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
+import io.faultline.workbench.model.UndoPoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -20,14 +23,26 @@ import java.util.stream.Collectors;
 /// An attempt at a shipped lab in a chosen mode, as its learner and an instructor see it.
 public final class ModeSeat implements AutoCloseable {
     final TestBench bench = TestBench.inMemory();
-    private final AttemptId id;
+    private AttemptId id;
 
     public ModeSeat(String lab, Mode mode) {
         this(LabLibrary.shipped().lab(lab), mode, 1);
     }
 
     public ModeSeat(Lab lab, Mode mode, long seed) {
-        bench.labs(_ -> lab);
+        bench.labs(new LabFinder() {
+            @Override
+            public Lab current(String name) {
+                return lab;
+            }
+
+            @Override
+            public Optional<LabFolder> folder(String name) {
+                return Optional.of(LabLibrary.shipped())
+                        .filter(shipped -> shipped.ids().contains(name))
+                        .map(shipped -> shipped.folder(name));
+            }
+        });
         id = bench.around
                 .attempts()
                 .add(
@@ -39,6 +54,18 @@ public final class ModeSeat implements AutoCloseable {
 
     public Attempt learner(Purpose purpose) {
         return enter(Optional.empty(), purpose);
+    }
+
+    public void commit() {
+        bench.commit();
+    }
+
+    /// Goes on in the try that Undo starts.
+    public void undo(Optional<UndoPoint> target) {
+        var started = new Retries(bench.attempts, bench.around, Givens.NONE, Runnable::run)
+                .undo(bench.around.attempts().find(id).orElseThrow(), target);
+        bench.commit();
+        id = started.join();
     }
 
     public void pass(Duration time) {

@@ -19,6 +19,8 @@ import io.faultline.rehearsal.SolutionPlayback;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Pace;
+import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.LearnerView;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Follows the solution files of the shipped labs. Pages get only the lab and the sheet that are compared here.
+/// Follows the solution files of the shipped labs. Pages get only the view that is checked here.
 @NullMarked
 @Tag("long")
 class OpenQuestionDisclosureTest {
@@ -56,8 +58,9 @@ class OpenQuestionDisclosureTest {
             var learner = new DisclosedAttempt(lab, false, _ -> new Disclosure(mode, false));
             var instructor = new DisclosedAttempt(lab, false, _ -> new Disclosure(mode, true, true, false));
             for (Sheet sheet : sheets) {
-                Sheet shown = learner.present(view(state, sheet)).sheet().orElseThrow();
-                checkTasks(lab, sheet, learner.lab(), shown);
+                learner.present(view(state, sheet));
+                LearnerView shown = learner.view();
+                checkTasks(lab, sheet, shown.lab(), shown);
                 checkQuestions(lab, sheet, shown);
                 assertThat(instructor.present(view(state, sheet)).sheet()).contains(sheet);
                 assertThat(instructor.lab().steps()).noneMatch(step -> step.hidden() || step.partial());
@@ -66,7 +69,7 @@ class OpenQuestionDisclosureTest {
         softly.assertAll();
     }
 
-    private void checkTasks(Lab lab, Sheet sheet, Lab disclosed, Sheet shown) {
+    private void checkTasks(Lab lab, Sheet sheet, Lab disclosed, LearnerView shown) {
         List<TextBlock.Task> tasks = tasks(lab);
         int answered = (int) tasks.stream()
                 .takeWhile(task -> task.checks().stream()
@@ -81,19 +84,21 @@ class OpenQuestionDisclosureTest {
         softly.assertThat(tasks.stream()
                         .skip(readable)
                         .flatMap(task -> task.checks().stream())
-                        .map(id -> shown.verdict(id).orElseThrow())
-                        .filter(verdict -> !(verdict.seen() + verdict.why() + verdict.undoneReason()).isEmpty())
-                        .map(Verdict::checkId))
+                        .map(shown::check)
+                        .filter(check -> !(check.feedback() + check.why() + check.undoneReason()).isEmpty())
+                        .map(check -> check.check().id()))
                 .as("feedback of later tasks")
                 .isEmpty();
     }
 
-    private void checkQuestions(Lab lab, Sheet sheet, Sheet shown) {
+    private void checkQuestions(Lab lab, Sheet sheet, LearnerView shown) {
         lab.checks().stream().filter(check -> isOpenQuestion(check, sheet)).forEach(check -> {
-            Verdict verdict = shown.verdict(check.id()).orElseThrow();
-            softly.assertThat(verdict.why()).as("explanation of %s", check.id()).isEmpty();
+            CheckView question = shown.check(check.id());
+            softly.assertThat(question.why())
+                    .as("explanation of %s", check.id())
+                    .isEmpty();
             if (check.failRevealsAnswer() && !check.isPrediction()) {
-                softly.assertThat(verdict.seen())
+                softly.assertThat(question.feedback())
                         .as("feedback of %s", check.id())
                         .isIn("", "Incorrect.");
             }

@@ -87,7 +87,7 @@ class PartRepairTest {
                     live.beginning(),
                     seat.bench.around.lines().written(live.opening().id()),
                     new RetryPoint.Start(),
-                    knowledge.join());
+                    knowledge.join().knowledge());
             assertThat(retry.lines()).extracting(JournalLine::kind).containsExactly(JournalLine.Kind.HINT);
             assertThat(retry.run().sheet().orElseThrow().score().penalty()).isEqualTo(20);
         }

@@ -83,10 +83,10 @@ class RetriesTest {
     void aRetryKeepsTheConsoleUpToTheCommandThatItKeeps() {
         String kept = "Invoke-Fault -PowerLoss HV01";
         LabSession first = open(LAB, Mode.GUIDED).fastForward(1);
+        SimTime typedAt = first.view().now();
         first.run("Get-ClusterNode", kept, "Invoke-Fault -PowerLoss HV02", "Get-Date");
 
-        LabSession second =
-                retry(first, new RetryPoint.AfterLines(1, first.view().now()));
+        LabSession second = retry(first, new RetryPoint.AfterLines(1, typedAt));
 
         assertThat(BENCH.around.lines().typed(second.id, 10))
                 .extracting(entry -> entry.typed())

@@ -85,6 +85,9 @@ class RetryLandingTest {
             softly.assertThat(passedActions(lab, earlier, retried))
                     .as("earlier actions after a retry of %s", step.id())
                     .isEqualTo(passedActions(lab, earlier, end));
+            softly.assertThat(points(passedActions(lab, earlier, end), retried))
+                    .as("their points")
+                    .isEqualTo(points(passedActions(lab, earlier, end), end));
             softly.assertThat(passedActions(lab, List.of(step), retried))
                     .as("own actions after a retry of %s", step.id())
                     .isSubsetOf(passedActions(lab, List.of(step), before));
@@ -99,5 +102,12 @@ class RetryLandingTest {
                 .map(Check::id)
                 .filter(check -> sheet.verdict(check).orElseThrow().state() == Verdict.State.PASSED)
                 .toList();
+    }
+
+    private static int points(List<String> checks, Sheet sheet) {
+        return checks.stream()
+                .flatMap(check -> sheet.verdict(check).stream())
+                .mapToInt(Verdict::points)
+                .sum();
     }
 }

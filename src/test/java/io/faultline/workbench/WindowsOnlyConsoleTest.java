@@ -10,6 +10,7 @@ import io.faultline.lab.Variant;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Outcome;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.view.Aid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,7 +91,7 @@ class WindowsOnlyConsoleTest {
             assertWithheld(unreleased);
             assertThat(ModeSeat.sheet(learner).handedIn()).isTrue();
             assertThat(learner.variant().toString()).contains("setup.iso");
-            assertThat(learner.showsMap()).isTrue();
+            assertThat(learner.view().allows(Aid.MAP)).isTrue();
         }
     }
 
@@ -113,6 +114,7 @@ class WindowsOnlyConsoleTest {
         assertThat(attempt.variant()).isEqualTo(Variant.NONE);
         assertThat(attempt.lab().orElseThrow().toString()).doesNotContain("setup.iso", "incident.trigger");
         assertThat(attempt.snapshot()).isCompletedExceptionally();
-        assertThat(attempt.showsMap() || attempt.explainsHistory()).isFalse();
+        assertThat(attempt.view().allows(Aid.MAP) || attempt.view().allows(Aid.PAST_CAUSES))
+                .isFalse();
     }
 }

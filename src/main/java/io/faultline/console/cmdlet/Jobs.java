@@ -64,6 +64,14 @@ public final class Jobs implements ValueHolder {
         return row;
     }
 
+    /// Returns a list of the same jobs, to which later ones are not added.
+    public Jobs copy() {
+        var copy = new Jobs();
+        copy.all.addAll(all);
+        copy.count = count;
+        return copy;
+    }
+
     /// The fabric has gone on.
     public void look(Moment moment, ConsoleOptions options) {
         for (Job job : all) {

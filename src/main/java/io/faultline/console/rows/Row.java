@@ -65,6 +65,11 @@ public final class Row implements ValueHolder {
         return Budget.hold(new Row(kind, new LinkedHashMap<>(), ""));
     }
 
+    /// Returns the map in which it stores its properties, without computing any.
+    public Map<String, @Nullable Object> storedValues() {
+        return values;
+    }
+
     /// Returns its script methods by their names in lower case.
     public Map<String, ScriptMethod> methods() {
         return methods;

@@ -51,6 +51,9 @@ public enum WorkKind {
                     .withLongestWait(Duration.ofSeconds(10))),
 
     TRY_COMPARISON("comparison", WorkLimits.of(2, 100, 6)),
+    /// Looks whether the instructions of a guided lab still work. Nobody waits for it, and a refusal only means
+    /// silence.
+    DEAD_END_SEARCH("check", WorkLimits.of(1, 200, 2).withBudget(ofMinutes(1))),
     EXERCISE("analysis", WorkLimits.of(1, 10, 3).withBudget(ofMinutes(3))),
 
     /// Empties the queue of checks in the database, so one waiting request is enough. Its process limits time and

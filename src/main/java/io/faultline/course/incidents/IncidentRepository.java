@@ -32,7 +32,7 @@ final class IncidentRepository {
             from attempt p left join assigned_attempt t on t.attempt_id = p.id
             left join assignment a on a.id = t.assignment_id and a.taken_back_at is null
             left join regrade_result r on r.job_id = t.judged_by and r.attempt_id = p.id
-            where p.lab_id like 'incidents-%' and\s""";
+            where p.lab_id like 'incidents-%' and (not p.replaced or p.handed_in_at is not null) and\s""";
 
     private final JdbcClient sql;
     private final Labs labs;

@@ -66,7 +66,7 @@ final class AnswerTally {
             case FAILED -> Correctness.INCORRECT;
             // Any other question stays open only after a wrong answer with tries left.
             case OPEN -> prediction ? Correctness.UNGRADED : Correctness.INCORRECT;
-            case WAITING, NOT_GRADABLE, NOT_MODELLED -> Correctness.UNGRADED;
+            case WAITING, NOT_GRADABLE, NOT_MODELLED, LAPSED -> Correctness.UNGRADED;
             case PARTLY -> {
                 if (prediction && result.isWrongOrLatePrediction(seen.rules())) {
                     yield Correctness.INCORRECT;

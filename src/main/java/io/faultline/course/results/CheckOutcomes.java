@@ -49,7 +49,7 @@ final class CheckOutcomes {
 
     private TaskOutcome automatic(Check check, CheckResult result) {
         return switch (result.state()) {
-            case PASSED, NOT_GRADABLE, NOT_MODELLED -> TaskOutcome.CORRECT;
+            case PASSED, NOT_GRADABLE, NOT_MODELLED, LAPSED -> TaskOutcome.CORRECT;
             case FAILED ->
                 lab.scoring().rules().allowsSkipping() && !check.isAcceptance() && activity.failedBeforeWorkBegan(check)
                         ? TaskOutcome.NOT_REACHED

@@ -21,12 +21,13 @@ public record CheckProgress(
         Optional<Answered> answer,
         boolean stepDone) {
 
-    static CheckProgress of(Lab lab, Check check, Sheet sheet) {
+    public static CheckProgress of(Lab lab, Check check, Sheet sheet) {
         CheckProgress graded = asGraded(check, sheet);
         boolean premature = graded.state == Verdict.State.PASSED
                 && check.tense() instanceof Tense.Now
                 && !graded.skipped
                 && !graded.stepDone
+                && !sheet.handedIn()
                 && neededEarlier(lab, check).stream()
                         .anyMatch(needed -> !asGraded(needed, sheet).isOver());
         return premature ? new CheckProgress(check, Verdict.State.OPEN, false, false, Optional.empty(), false) : graded;

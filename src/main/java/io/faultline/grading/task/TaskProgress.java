@@ -99,6 +99,15 @@ public record TaskProgress(List<CheckProgress> checks, boolean graded, boolean s
                 && (saved || (!work.isEmpty() && work.stream().allMatch(one -> one.state() == Verdict.State.PASSED)));
     }
 
+    /// Returns whether its actions have passed, and none of its conditions is violated.
+    public boolean isAchieved() {
+        return checks.stream()
+                .filter(one -> !one.isQuestion())
+                .noneMatch(one -> one.state() == Verdict.State.FAILED
+                        || one.state() == Verdict.State.LAPSED
+                        || (one.isWork() && one.state() == Verdict.State.OPEN));
+    }
+
     /// Acceptance tests are decided only at submission.
     boolean isCounted() {
         return checks.stream().anyMatch(one -> !one.check().isAcceptance());

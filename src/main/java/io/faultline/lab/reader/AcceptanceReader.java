@@ -23,7 +23,7 @@ import java.util.TreeSet;
 record AcceptanceReader(YamlNode test, Wording wording, Vocabulary outer, Vocabulary inner) {
 
     static Tense read(YamlNode check, Wording wording) {
-        for (String key : List.of("pass", "fail", "requires", "lasts", "while", "keepOnRetry", "timing")) {
+        for (String key : List.of("pass", "fail", "requires", "lasts", "while", "keepOnRetry", "lapsesIf", "timing")) {
             check.optional(key)
                     .ifPresent(node -> node.report(
                             "'" + key + "' does not apply to an acceptance check.",

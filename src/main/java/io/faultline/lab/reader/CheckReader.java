@@ -47,7 +47,8 @@ final class CheckReader {
             "lasts",
             "requires",
             "while",
-            "keepOnRetry");
+            "keepOnRetry",
+            "lapsesIf");
 
     private final Function<String, Wording> wordings;
     private final Wording wording;

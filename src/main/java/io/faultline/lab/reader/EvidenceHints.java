@@ -63,7 +63,8 @@ final class EvidenceHints {
                 Duration.ZERO,
                 cost,
                 html,
-                Optional.of(new CauseHint(cause, title, command))));
+                Optional.of(new CauseHint(cause, title, command)),
+                Optional.empty()));
     }
 
     private static String escape(String text) {

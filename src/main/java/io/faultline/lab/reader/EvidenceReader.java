@@ -11,11 +11,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads `needs`, `lasts`, `while` and `keepOnRetry` of a check, and `equallyValid` of a lab.
+/// Reads `needs`, `lasts`, `while`, `keepOnRetry` and `lapsesIf` of a check, and `equallyValid` of a lab.
 record EvidenceReader(MarkingRules rules, Collection<String> steps) {
     TaskEvidence read(YamlNode check, Tense tense, Wording wording) {
         if (!rules.allowsSkipping()) {
-            refuse(check, "requires scoring rules 6.", "Set 'scoring: { rules: 6 }'.", "needs");
+            refuse(check, "requires scoring rules 6.", "Set 'scoring: { rules: 6 }'.", "needs", "lapsesIf");
             if (CheckReader.isPrediction(tense)
                     && check.required("points").text().equals("0")) {
                 refuse(check, "can be 0 only with scoring rules 6.", "Set 'scoring: { rules: 6 }'.", "points");
@@ -27,8 +27,15 @@ record EvidenceReader(MarkingRules rules, Collection<String> steps) {
             return TaskEvidence.NONE;
         }
         if (!tense.isDeed()) {
-            refuse(check, "applies only to a required action.", "Remove it.", "lasts", "while", "keepOnRetry");
-            return new TaskEvidence(Optional.empty(), Optional.empty(), false, needs);
+            refuse(
+                    check,
+                    "applies only to a required action.",
+                    "Remove it.",
+                    "lasts",
+                    "while",
+                    "keepOnRetry",
+                    "lapsesIf");
+            return new TaskEvidence(Optional.empty(), Optional.empty(), false, needs, Optional.empty());
         }
         if (tense instanceof Tense.Now) {
             refuse(check, "applies only to an event.", "Use 'happened', or remove this key.", "while", "keepOnRetry");
@@ -37,7 +44,8 @@ record EvidenceReader(MarkingRules rules, Collection<String> steps) {
                 check.optional("while").flatMap(wording::condition),
                 lastingState(check, tense, wording),
                 check.optional("keepOnRetry").map(YamlNode::bool).orElse(false),
-                needs);
+                needs,
+                check.optional("lapsesIf").flatMap(wording::condition));
     }
 
     private static List<YamlNode> needs(YamlNode check) {

@@ -1,5 +1,6 @@
 package io.faultline.lab.reader;
 
+import io.faultline.lab.Check;
 import io.faultline.lab.Hint;
 import io.faultline.source.Problems;
 import io.faultline.source.YamlEntry;
@@ -18,6 +19,7 @@ final class HintReader {
     static List<Hint> read(
             YamlNode node,
             Collection<String> steps,
+            List<Check> checks,
             Function<String, Marking> markings,
             boolean fabric,
             Problems problems) {
@@ -34,7 +36,8 @@ final class HintReader {
                 hints.add(hint(
                         entry.key(),
                         ++number,
-                        hint.onlyKeys("after", "cost", "text"),
+                        hint.onlyKeys("task", "after", "cost", "text"),
+                        task(hint, entry.key(), checks),
                         markings.apply(entry.key()),
                         problems));
             }
@@ -42,7 +45,19 @@ final class HintReader {
         return hints;
     }
 
-    private static Hint hint(String step, int number, YamlNode node, Marking marking, Problems problems) {
+    private static Optional<String> task(YamlNode hint, String step, List<Check> checks) {
+        List<String> ids = checks.stream()
+                .filter(check -> check.step().equals(step))
+                .map(Check::id)
+                .toList();
+        hint.optional("task")
+                .filter(task -> !ids.contains(task.text()))
+                .ifPresent(task -> task.reportUnknown("The check", ids));
+        return hint.optional("task").map(YamlNode::text);
+    }
+
+    private static Hint hint(
+            String step, int number, YamlNode node, Optional<String> task, Marking marking, Problems problems) {
         YamlNode text = node.required("text");
         YamlNode after = node.required("after").onlyKeys("tries", "minutes");
         return new Hint(
@@ -56,6 +71,7 @@ final class HintReader {
                         .orElse(0L)),
                 node.optional("cost").map(cost -> (int) cost.number(0, 100)).orElse(0),
                 SafeHtml.oneLine(node.file(), text.line(), marking.of(node.file(), text.line(), text.text()), problems),
-                Optional.empty());
+                Optional.empty(),
+                task);
     }
 }

@@ -152,7 +152,7 @@ final class LabReader {
         List<Step> steps = stepReader.steps(checkReader.ids());
         checkReader.everyStepCanBeDone(root.required("steps"), checks);
         List<Hint> hints = root.optional("hints")
-                .map(node -> HintReader.read(node, stepReader.ids(), stepReader::marking, fabric, texts))
+                .map(node -> HintReader.read(node, stepReader.ids(), checks, stepReader::marking, fabric, texts))
                 .orElse(List.of());
         root.optional("tests").ifPresent(LabReader::tests);
         texts.inOrder().forEach(root::report);

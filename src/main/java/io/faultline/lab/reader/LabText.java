@@ -7,6 +7,7 @@ import io.faultline.source.Problem;
 import io.faultline.source.Problems;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// for an exam: without notes, and with only the commands of each explanation.
 final class LabText {
 
-    private static final Pattern DIRECTIVE =
+    static final Pattern DIRECTIVE =
             Pattern.compile("\\s*(?:(\\d{1,3})[.)]\\s+|[-*]\\s+)?::(\\w+)\\[(.*)](?:\\{([^{}]*)})?\\s*");
     private static final Pattern NOTE = Pattern.compile("\\s*:::note(?:\\[(.*)])?(?:\\{([^{}]*)})?\\s*");
     private static final Pattern EXPLANATION = Pattern.compile("\\s*:::explanation\\b(.*)");
@@ -42,6 +43,7 @@ final class LabText {
     private final StringBuilder open = new StringBuilder();
     private int openedAt = 1;
     private boolean titled;
+    private boolean inOutcome;
     /// The line on which the open explanation begins, from 1; 0 outside an explanation.
     private int explanationAt;
 
@@ -95,7 +97,11 @@ final class LabText {
 
     private List<TextBlock> blocks(List<String> lines) {
         boolean fenced = false;
+        BitSet afterLastChange = forExam ? new BitSet() : OutcomeLines.find(lines);
         for (int i = 0; i < lines.size(); i++) {
+            markOutcome(explanationAt > 0
+                    && afterLastChange.get(i)
+                    && (inOutcome || !lines.get(i).strip().matches("(:::)?")));
             String line = lines.get(i);
             fenced ^= FENCE.matcher(line).matches();
             if (!titled && !fenced && HEADING.matcher(line).matches()) {
@@ -133,8 +139,17 @@ final class LabText {
         if (explanationAt > 0) {
             problem(explanationAt, ":::explanation", "The explanation is not closed.", CLOSE_BLOCK);
         }
+        markOutcome(false);
         flush();
         return blocks;
+    }
+
+    private void markOutcome(boolean outcome) {
+        if (outcome != inOutcome) {
+            flush();
+            blocks.add(new TextBlock.Outcome(outcome));
+            inOutcome = outcome;
+        }
     }
 
     private void openExplanation(Matcher found, int line) {
@@ -206,11 +221,22 @@ final class LabText {
                 marking.check(file, line, text);
                 blocks.add(new TextBlock.Run(text, attributes.modes()));
             }
+            case "wait" -> {
+                if (found.group(4) != null) {
+                    problem(line, text, "The wait directive has no attributes.", "Write ::wait[" + text + "].");
+                }
+                blocks.add(new TextBlock.Wait());
+                blocks.add(new TextBlock.Html(html(line, text)));
+            }
             case "view" -> view(text, found.group(4) != null, line);
             case "panel" -> panel(text, found.group(4) != null, line);
             default ->
                 problems.add(Problem.unknown(
-                        file, line, "The directive", found.group(2), List.of("task", "run", "note", "view", "panel")));
+                        file,
+                        line,
+                        "The directive",
+                        found.group(2),
+                        List.of("task", "run", "wait", "note", "view", "panel")));
         }
     }
 

@@ -13,7 +13,6 @@ import io.faultline.source.ProblemException;
 import io.faultline.workbench.Prepared;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.AttemptTry;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -93,7 +92,7 @@ public class RunbookRehearsals {
     }
 
     private AttemptId firstTry(AttemptId sandbox) {
-        return workbench.tries(sandbox).stream().findFirst().map(AttemptTry::id).orElse(sandbox);
+        return workbench.storedTries(sandbox).first();
     }
 
     /// Returns the passed steps and the result of a sandbox or of any of its tries; empty if it is no rehearsal.

@@ -3,7 +3,6 @@ package io.faultline.planning.workshop;
 import io.faultline.account.access.ForSignedIn;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.AttemptTry;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
@@ -25,10 +24,7 @@ public class WorkshopSandboxes {
     /// @throws org.springframework.security.access.AccessDeniedException if the caller may not see the sandbox
     @ForSignedIn
     public Optional<WorkshopId> findWorkshop(AttemptId sandbox) {
-        AttemptId firstTry = workbench.tries(sandbox).stream()
-                .findFirst()
-                .map(AttemptTry::id)
-                .orElse(sandbox);
+        AttemptId firstTry = workbench.storedTries(sandbox).first();
         return sql.sql("select workshop_id from workshop_sandbox where attempt_id = ?")
                 .param(firstTry.value())
                 .query(Long.class)

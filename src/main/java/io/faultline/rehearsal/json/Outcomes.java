@@ -7,7 +7,7 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.rehearsal.Run;
-import io.faultline.rehearsal.RunProgress;
+import io.faultline.rehearsal.progress.RunProgress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

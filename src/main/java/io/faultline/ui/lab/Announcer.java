@@ -20,6 +20,7 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.TaskWords;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.Aid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,8 +68,9 @@ final class Announcer extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         List<String> said = news(glance);
-        Optional<String> pace =
-                attempt.lab().filter(lab -> !lab.hasFabric()).isEmpty() ? clock.news(glance.view()) : Optional.empty();
+        Optional<String> pace = attempt.lab().filter(lab -> !lab.hasFabric()).isEmpty()
+                ? clock.news(glance.view()).filter(_ -> !attempt.view().isSubmitted())
+                : Optional.empty();
         if (!said.isEmpty() || pace.isPresent()) {
             getElement().executeJs(SPEAK, JsonMapper.shared().writeValueAsString(said), pace.orElse(""));
         }
@@ -78,13 +80,13 @@ final class Announcer extends Div implements Pane {
     List<String> news(Glance glance) {
         List<String> said = new ArrayList<>();
         boolean first = heard < 0;
-        boolean knows = attempt.showsMap();
+        boolean knows = attempt.view().allows(Aid.MAP);
         for (var recorded : glance.view().newEvents()) {
             if (!first && knows && recorded.seq() > heard) {
                 words(recorded.event(), glance.view().state()).ifPresent(said::add);
             }
         }
-        List<Decision> now = Decision.of(attempt, glance.view().sheet());
+        List<Decision> now = Decision.of(attempt.view());
         if (!first) {
             now.stream().filter(one -> !decided.contains(one)).map(this::words).forEach(said::add);
         }

@@ -5,15 +5,17 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.shared.Registration;
 import io.faultline.lab.Step;
 import io.faultline.ui.lab.pane.Bench;
-import io.faultline.ui.lab.pane.Foresight;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.ui.lab.tries.RetryStepButton;
+import io.faultline.ui.lab.tries.UndoButton;
 import io.faultline.ui.shell.Later;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.view.LearnerView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +32,7 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     private int preparedCommands;
     private @Nullable Typing typing;
     private Optional<RetryStepButton> retryStep = Optional.empty();
+    private Optional<UndoButton> undo = Optional.empty();
 
     BenchFace(Attempt attempt) {
         this.attempt = attempt;
@@ -71,12 +74,28 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
 
     /// Offers to retry each step. Call this before it is shown for the first time.
     void offerRetries(RetryDialogs dialogs) {
-        retryStep = attempt.lab().map(lab -> slot(new RetryStepButton(lab, dialogs)));
+        retryStep = attempt.lab().map(_ -> slot(new RetryStepButton(this, dialogs)));
     }
 
     @Override
     public Optional<Component> stepAction(Step step) {
         return retryStep.map(button -> button.forStep(step));
+    }
+
+    /// Puts Undo before the other buttons of the top bar. Call this before it is shown for the first time.
+    void offerUndo(UndoButton button) {
+        undo = Optional.of(slot(button));
+        act().getElement().insertChild(0, button.getElement());
+    }
+
+    @Override
+    public void undoTo(UndoPoint point) {
+        undo.ifPresent(button -> button.undo(Optional.of(point)));
+    }
+
+    /// Returns the controls of the clock that are in the menu.
+    List<Component> clockMenuItems() {
+        return List.of();
     }
 
     /// Attributes the first commands to the preparation of a rehearsal instead of the user.
@@ -113,18 +132,8 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     }
 
     @Override
-    public boolean showsAids() {
-        return attempt.showsAids();
-    }
-
-    @Override
-    public boolean offersForecasts() {
-        return attempt.showsMap() && last().map(new Foresight(attempt)::mayTell).orElse(false);
-    }
-
-    @Override
-    public boolean showsExplanations() {
-        return attempt.lab().filter(attempt.disclosure()::withholdsExplanations).isEmpty();
+    public LearnerView view() {
+        return attempt.view();
     }
 
     @Override
@@ -183,10 +192,7 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
         if (access.state() == AttemptAccess.State.READ_ONLY) {
             return access.refusal();
         }
-        boolean handedIn = last().flatMap(glance -> glance.view().sheet())
-                .map(sheet -> sheet.handedIn())
-                .orElseGet(() -> attempt.handedIn().isPresent());
-        return handedIn
+        return view().isSubmitted() || attempt.handedIn().isPresent()
                 ? Optional.of("This attempt has been submitted. Start a new attempt to continue practicing.")
                 : Optional.empty();
     }

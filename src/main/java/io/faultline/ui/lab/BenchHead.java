@@ -4,17 +4,15 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Sheet;
 import io.faultline.grading.task.TaskList;
-import io.faultline.lab.Lab;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.pane.TitleBar;
 import io.faultline.units.Plural;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.Notice;
+import io.faultline.workbench.view.LearnerView;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The title and progress of a lab or sandbox in the top bar, and the button that ends it.
 final class BenchHead extends TitleBar implements Pane {
@@ -24,12 +22,10 @@ final class BenchHead extends TitleBar implements Pane {
     private final Span progress = new Span();
     private final Anchor result;
 
-    private @Nullable Sheet counted;
-
     BenchHead(Attempt attempt) {
         super(attempt, attempt.title().isBlank() ? "Sandbox" : attempt.title()); // a blueprint needs no title
         this.attempt = attempt;
-        this.handIn = attempt.isReadOnly() ? Optional.empty() : attempt.lab().map(of -> new HandIn(attempt, of));
+        this.handIn = attempt.isReadOnly() ? Optional.empty() : attempt.lab().map(_ -> new HandIn(attempt));
         progress.addClassName("lab-progress");
         result = new Anchor("/result/" + attempt.id(), "View result");
         result.addClassNames("btn", "primary");
@@ -48,21 +44,19 @@ final class BenchHead extends TitleBar implements Pane {
     public void show(Glance glance) {
         var view = glance.view();
         showSaving(view);
-        view.sheet().ifPresent(sheet -> {
-            result.setVisible(sheet.handedIn());
+        LearnerView tasks = attempt.view();
+        if (tasks.hasTasks()) {
+            result.setVisible(tasks.isSubmitted());
             handIn.ifPresent(button -> {
-                button.setVisible(!sheet.handedIn() && !view.isReplaced());
-                button.show(sheet, view.notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.QUEUED));
+                button.setVisible(!tasks.isSubmitted() && !view.isReplaced());
+                button.show(view.notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.QUEUED));
             });
-            if (!sheet.equals(counted)) {
-                counted = sheet;
-                attempt.lab().ifPresent(lab -> showProgress(lab, sheet));
-            }
-        });
+            showProgress(tasks);
+        }
     }
 
-    private void showProgress(Lab lab, Sheet sheet) {
-        TaskList.Count now = new TaskList(lab, sheet, attempt.disclosure().showsPoints()).progress();
+    private void showProgress(LearnerView tasks) {
+        TaskList.Count now = tasks.progress();
         boolean measured = now.total() > 0;
         progress.setClassName("measured", measured);
         if (measured) {
@@ -70,7 +64,7 @@ final class BenchHead extends TitleBar implements Pane {
         }
         String text = measured
                 ? now.finished() + " of " + Plural.of(now.total(), now.ofSteps() ? "step" : "task")
-                : sheet.handedIn() ? "Submitted" : "Graded at submission";
+                : tasks.isSubmitted() ? "Submitted" : "Graded at submission";
         if (!text.equals(progress.getText())) {
             progress.setText(text);
         }

@@ -24,6 +24,7 @@ import io.faultline.ui.lab.storage.PoolPane;
 import io.faultline.ui.lab.time.ExpectedReturns;
 import io.faultline.ui.lab.time.LanesPane;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.Aid;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
         menu = new ObjectMenu(this);
         inspector = slot(new Inspector(this, attempt));
         panels.tab(Panel.EVENTS, "Events", _ -> true, () -> new EventTab(attempt, this::showCauses, this::explains));
-        panels.tab(Panel.TIMELINE, "Timeline", _ -> showsMap(), () -> {
+        panels.tab(Panel.TIMELINE, "Timeline", _ -> allows(Aid.MAP), () -> {
             var lanes = new LanesPane(this, attempt.startsAt(), decisions, this::showCauses);
             lanes.onMoment(this::openHistory);
             return lanes;
@@ -60,9 +61,9 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
                 slot(new ReplicaPane(this, attempt)),
                 cluster,
                 breaking));
-        map.showOnlyListUnless(this::showsMap);
+        map.showOnlyListUnless(() -> allows(Aid.MAP));
         map.setSimplified(attempt.lab().filter(Lab::simplifiedMap).isPresent());
-        if (!attempt.showsAids()) {
+        if (!attempt.view().allows(Aid.SIMULATOR_HELP)) {
             map.setWithheldNote(
                     "The map, the timeline and all forecasts are hidden until you have answered or skipped the exam's last question.");
         }
@@ -75,9 +76,8 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
         layout().panels(panels);
     }
 
-    /// Returns whether causes may be shown. Only a view of the present has a sheet.
     private boolean explains(Glance glance) {
-        return glance.view().sheet().map(attempt()::explains).orElseGet(attempt()::explainsHistory);
+        return allows(this instanceof PastBench ? Aid.PAST_CAUSES : Aid.CAUSES);
     }
 
     /// Opens Why at one event. An event from before an upgrade has a negative number, and no known causes.
@@ -111,11 +111,6 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
     @Override
     public Map<VmId, String> expectedReturns(Glance glance) {
         return ExpectedReturns.of(glance.view(), attempt().startsAt());
-    }
-
-    @Override
-    public boolean showsMap() {
-        return attempt().showsMap();
     }
 
     MapPane map() {

@@ -26,6 +26,7 @@ import io.faultline.ui.lab.sandbox.RunbookPane;
 import io.faultline.ui.lab.sandbox.SandboxTools;
 import io.faultline.ui.lab.tour.TourPage;
 import io.faultline.ui.lab.tries.RetryDialogs;
+import io.faultline.ui.lab.tries.UndoButton;
 import io.faultline.ui.manual.link.ManualLink;
 import io.faultline.ui.manual.link.ManualSections;
 import io.faultline.ui.shell.HasHead;
@@ -74,6 +75,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     private @Nullable BenchFace shown;
     private @Nullable Feed feed;
     private @Nullable ExamBanner banner;
+    private @Nullable UndoButton undo;
     private Optional<TourLink> chapter = Optional.empty();
     private String title = "Lab";
     private long visits;
@@ -129,6 +131,11 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
             if (id.isEmpty()) {
                 add(ClosedBench.unknown());
             } else {
+                AttemptId visible = workbench.storedTries(id.get()).visibleFor(id.get());
+                if (!visible.equals(id.get())) {
+                    event.forwardTo("bench/" + visible, event.getLocation().getQueryParameters());
+                    return;
+                }
                 chapter = TourLink.of(event.getLocation().getQueryParameters());
                 enter(event.getUI(), workbench.enter(id.get()), at(event));
             }
@@ -184,6 +191,11 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         Attempt attempt = bench.attempt();
         Optional<RetryDialogs> retries = RetryDialogs.of(workbench, attempt);
         retries.ifPresent(bench::offerRetries);
+        if (bench.hasClock() && workbench.hasUndo(attempt.id())) {
+            undo = new UndoButton(
+                    workbench, attempt, next -> replaceWith(ui, next).ifPresent(UndoButton::focus));
+            bench.offerUndo(undo);
+        }
         if (attempt.lab().isEmpty()) {
             addSandboxPanes(bench, retries);
         }
@@ -199,6 +211,16 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         if (isAttached()) {
             listen(ui, bench);
         }
+    }
+
+    /// Shows the try that Undo has started, in the same entry of the browser's history, and returns its button.
+    private Optional<UndoButton> replaceWith(UI ui, AttemptId next) {
+        if (open != null && isAttached()) {
+            leave();
+            enter(ui, workbench.enter(next), Optional.empty());
+            ui.getPage().getHistory().replaceState(null, "bench/" + next);
+        }
+        return Optional.ofNullable(undo);
     }
 
     private void addSandboxPanes(BenchFace bench, Optional<RetryDialogs> retries) {
@@ -279,7 +301,14 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
 
     private void listen(UI ui, BenchFace bench) {
         ExamBanner above = banner;
+        long visit = visits;
         feed = Feed.of(ui, bench.attempt(), view -> {
+            if (visit != visits) {
+                return;
+            }
+            if (view.isReplaced() && undo != null && undo.isWorking()) {
+                return; // the next try is about to appear
+            }
             bench.show(view);
             if (above != null) {
                 above.show(view);
@@ -313,6 +342,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         open = null;
         shown = null;
         banner = null;
+        undo = null;
         visits++;
         removeAll();
         head.removeAll();

@@ -3,16 +3,14 @@ package io.faultline.ui.lab;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.grading.HealthResult;
-import io.faultline.grading.Sheet;
-import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.shell.Later;
 import io.faultline.ui.verdict.HealthRule;
-import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// Hands the lab in, after having said what is still open.
 final class HandIn extends NativeButton {
@@ -20,27 +18,24 @@ final class HandIn extends NativeButton {
     private static final int PREVIEW_SECONDS = 10;
 
     private final Attempt attempt;
-    private final Lab lab;
-    private @Nullable Sheet last;
+
     private boolean commandsQueued;
     private boolean checking;
 
-    HandIn(Attempt attempt, Lab lab) {
+    HandIn(Attempt attempt) {
         this.attempt = attempt;
-        this.lab = lab;
         setText("Submit");
         addClassName("btn");
         addClickListener(click -> checkAndAsk());
     }
 
-    void show(Sheet sheet, boolean commandsQueued) {
-        last = sheet;
+    void show(boolean commandsQueued) {
         this.commandsQueued = commandsQueued;
-        setClassName("primary", sheet.done().size() == lab.steps().size());
+        setClassName("primary", attempt.view().areAllStepsDone());
     }
 
     private void checkAndAsk() {
-        if (!HealthRule.appliesTo(lab) || !Telling.of(attempt, false).ticks()) {
+        if (!HealthRule.appliesTo(attempt.view().lab()) || !attempt.view().allows(Aid.POINTS)) {
             ask(HealthResult.NONE);
         } else if (!checking) {
             var preview = attempt.previewHealth()
@@ -64,12 +59,11 @@ final class HandIn extends NativeButton {
     }
 
     private void ask(HealthResult health) {
-        Sheet sheet = last;
-        if (sheet != null && !sheet.handedIn()) {
-            var summary = new SubmitSummary(
-                    attempt.lab().orElse(lab), sheet, health, Telling.of(attempt, false), commandsQueued);
+        LearnerView view = attempt.view();
+        if (view.hasTasks() && !view.isSubmitted()) {
+            var summary = new SubmitSummary(view, health, commandsQueued);
             summary.add(new Paragraph("You cannot change the attempt after you submit it. You will get a receipt"
-                    + (Telling.of(attempt, true).ticks()
+                    + (view.allows(Aid.POINTS) || attempt.showsResultWhenSubmitted()
                             ? " and can view your result."
                             : ". Your score is hidden until your instructor releases the grades.")));
             String action = attempt.mode() == Mode.EXAM ? "Submit exam" : "Submit lab";

@@ -21,6 +21,7 @@ import io.faultline.ui.lab.text.TicketPanel;
 import io.faultline.ui.lab.time.TimeBar;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.view.Aid;
 import java.util.Map;
 import java.util.Optional;
 
@@ -67,7 +68,9 @@ final class IncidentPage extends BenchFace {
             text = section("incident-text", "Instructions", slot(new LabText(this, attempt)));
             status = slot(new StatusPanel(Optional.of(new ObjectMenu(
                             this,
-                            attempt.disclosure().windowsOnly() ? ManagerActions::withoutWizards : ManagerActions::of)
+                            attempt.view().allows(Aid.BEYOND_WINDOWS)
+                                    ? ManagerActions::of
+                                    : ManagerActions::withoutWizards)
                     .withoutStatus())));
         }
         toolbar.add(clock.component());
@@ -90,8 +93,7 @@ final class IncidentPage extends BenchFace {
     /// Returns whether an attempt opens on this page. Once its map may be shown, an incident has it in the history.
     static boolean isUsedFor(Attempt attempt, boolean history) {
         return attempt.lab()
-                .filter(lab ->
-                        (lab.isIncident() && !history) || !attempt.disclosure().showsMap())
+                .filter(lab -> (lab.isIncident() && !history) || !attempt.view().allows(Aid.MAP_PAGE))
                 .isPresent();
     }
 
@@ -127,11 +129,6 @@ final class IncidentPage extends BenchFace {
     @Override
     Component act() {
         return act;
-    }
-
-    @Override
-    public void skipWait() {
-        clock.skipWait();
     }
 
     @Override

@@ -6,21 +6,21 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.grading.Sheet;
+import io.faultline.grading.Score;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.lab.inspector.LedgerTab;
 import io.faultline.ui.verdict.PurposeLabel;
-import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// The items of the top bar's menu that concern the attempt, as it stands when the menu opens.
 final class LabMenu {
@@ -28,19 +28,19 @@ final class LabMenu {
     private final Attempt attempt;
     private final Workbench workbench;
     private final Advisors advisors;
-    private final Optional<Sheet> sheet;
+    private final LearnerView view;
 
     LabMenu(BenchFace bench, Workbench workbench, Advisors advisors) {
         this.bench = bench;
         this.attempt = bench.attempt();
         this.workbench = workbench;
         this.advisors = advisors;
-        this.sheet = bench.last().flatMap(glance -> glance.view().sheet());
+        this.view = attempt.view();
     }
 
     List<List<Component>> groups() {
         boolean paused = !attempt.isReadOnly() && attempt.access().state() == AttemptAccess.State.PAUSED;
-        return paused ? List.of(status()) : List.of(status(), tools(), references());
+        return paused ? List.of(status()) : List.of(status(), tools(), bench.clockMenuItems(), references());
     }
 
     private List<Component> status() {
@@ -55,7 +55,7 @@ final class LabMenu {
     private String mode(Lab lab) {
         boolean helped = lab.isIncident()
                 && attempt.mode() != Mode.EXAM
-                && sheet.filter(now -> !now.hints().isEmpty()).isPresent();
+                && !view.hintsRead().isEmpty();
         return helped ? "With help" : attempt.mode().shown();
     }
 
@@ -63,16 +63,15 @@ final class LabMenu {
         if (bench.last().filter(glance -> glance.view().isSavingDelayed()).isPresent()) {
             return "Not saved yet";
         }
-        return sheet.filter(Sheet::handedIn).isPresent() ? "Submitted" : "Saved";
+        return view.isSubmitted() ? "Submitted" : "Saved";
     }
 
     private List<Component> tools() {
         List<Component> items = new ArrayList<>();
-        attempt.lab()
-                .filter(lab -> !lab.isIncident())
-                .flatMap(lab -> sheet.map(now -> resultLink(lab, now)))
-                .ifPresent(items::add);
-        if (bench instanceof BenchPage page && attempt.disclosure().offersAdvice() && page.showsMap()) {
+        if (view.hasTasks() && !view.lab().isIncident()) {
+            items.add(resultLink());
+        }
+        if (bench instanceof BenchPage page && view.allows(Aid.ADVICE)) {
             items.add(new ReviewButton(page, advisors, workbench));
         }
 
@@ -82,31 +81,31 @@ final class LabMenu {
         return items;
     }
 
-    private Anchor resultLink(Lab lab, Sheet now) {
+    private Anchor resultLink() {
         // The grade of a submitted assignment can differ from these points; the result page has it.
-        boolean graded = now.handedIn() && attempt.purpose() != Purpose.PRACTICE;
-        var link = new Anchor(
-                "/result/" + attempt.id(),
-                graded ? "Result" : resultLabel(lab, now, Telling.of(attempt, now.handedIn())));
+        boolean graded = view.isSubmitted() && attempt.purpose() != Purpose.PRACTICE;
+        var link = new Anchor("/result/" + attempt.id(), graded ? "Result" : resultLabel(view));
         link.addClassName("points");
         return link;
     }
 
     /// Returns the label of the link to the result, with the points if the mode shows them.
-    static String resultLabel(Lab lab, Sheet sheet, Telling telling) {
-        String name = sheet.handedIn() ? "Result" : "Result so far";
-        if (!telling.ticks() || (!sheet.handedIn() && lab.checks().stream().allMatch(Check::isAcceptance))) {
+    static String resultLabel(LearnerView view) {
+        String name = view.isSubmitted() ? "Result" : "Result so far";
+        if (!view.allows(Aid.POINTS)
+                || (!view.isSubmitted() && view.lab().checks().stream().allMatch(Check::isAcceptance))) {
             return name;
         }
-        return sheet.score().voided()
+        Score score = view.totals().score();
+        return score.voided()
                 ? name + ": no points, because a constraint was violated"
-                : name + ": " + sheet.score().earned() + " of " + sheet.score().possible() + " points";
+                : name + ": " + score.earned() + " of " + score.possible() + " points";
     }
 
     private List<Component> references() {
         List<Component> items = new ArrayList<>();
         // The notes follow the state of the environment, so they would give away the cause of an incident.
-        if (bench instanceof BenchPage && bench.showsExplanations()) {
+        if (bench instanceof BenchPage && bench.allows(Aid.EXPLANATIONS)) {
             items.add(new NativeButton("Simulation notes", _ -> openNotes()));
         }
         if (attempt.mode() != Mode.EXAM && workbench.restrictions().references().isEmpty()) {

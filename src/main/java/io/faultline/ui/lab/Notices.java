@@ -4,15 +4,13 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Sheet;
-import io.faultline.grading.Verdict;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.verdict.Points;
-import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.Notice;
+import io.faultline.workbench.view.ConstraintViolation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,11 +41,11 @@ final class Notices extends Div implements Pane {
     }
 
     /// Who breaks a house rule is told at once, and what it costs; what was broken before the page came is in the text.
-    private void watchRules(Sheet sheet) {
-        for (Verdict rule : Telling.of(attempt, false).ticks() ? sheet.guards() : List.<Verdict>of()) {
-            if (rule.state() == Verdict.State.FAILED && broken.add(rule.checkId()) && !first) {
-                String cost = rule.points() < 0 ? "Penalty: " + Points.of(-rule.points()) + "." : "";
-                Div line = new Div(new Span("Constraint violated: " + rule.why() + " " + cost));
+    private void watchRules() {
+        for (ConstraintViolation rule : attempt.view().totals().violations()) {
+            if (broken.add(rule.guard()) && !first) {
+                String cost = rule.penalty() > 0 ? "Penalty: " + Points.of(rule.penalty()) + "." : "";
+                Div line = new Div(new Span("Constraint violated: " + rule.rule() + " " + cost));
                 line.addClassNames("told", "error");
                 line.getElement().setAttribute("role", "alert");
                 line.add(button("Close", line::removeFromParent));
@@ -59,8 +57,10 @@ final class Notices extends Div implements Pane {
 
     @Override
     public void show(Glance glance) {
-        boolean over = glance.view().sheet().filter(Sheet::handedIn).isPresent();
-        glance.view().sheet().filter(_ -> !over).ifPresent(this::watchRules);
+        boolean over = attempt.view().isSubmitted();
+        if (!over) {
+            watchRules();
+        }
         confirmation.show(attempt.isReadOnly() ? List.of() : glance.view().notices());
         List<Notice> open = glance.view().notices().stream()
                 .filter(notice -> !notice.kind().isAboutPrompt())

@@ -22,7 +22,7 @@ final class PastBench extends BenchPage {
     /// @param past what was then
     /// @param now  the attempt as it stands
     PastBench(Attempt attempt, BenchView past, BenchView now, Optional<RetryDialogs> retries) {
-        this(attempt, past, now, Decision.of(attempt, now.sheet()), retries);
+        this(attempt, past, now, Decision.of(attempt.view()), retries);
     }
 
     private PastBench(

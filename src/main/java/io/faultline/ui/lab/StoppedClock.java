@@ -1,6 +1,5 @@
 package io.faultline.ui.lab;
 
-import io.faultline.grading.Sheet;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Notice;
 import java.util.Optional;
@@ -30,7 +29,7 @@ final class StoppedClock {
                 !first && !busy && !view.pace().running() && !view.newConsole().isEmpty();
         ran = view.pace().running();
 
-        if ((!stopped && !inVain) || view.sheet().filter(Sheet::handedIn).isPresent()) {
+        if (!stopped && !inVain) {
             return Optional.empty();
         }
         return Optional.of(view.notices().stream()

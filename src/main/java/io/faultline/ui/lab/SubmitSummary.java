@@ -7,10 +7,7 @@ import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.grading.HealthResult;
-import io.faultline.grading.Sheet;
 import io.faultline.grading.TestResult;
-import io.faultline.grading.Verdict;
-import io.faultline.grading.task.TaskList;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
@@ -18,7 +15,10 @@ import io.faultline.ui.verdict.Asking;
 import io.faultline.ui.verdict.HealthRule;
 import io.faultline.ui.verdict.Points;
 import io.faultline.ui.verdict.TaskWords;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.LearnerView;
+import io.faultline.workbench.view.OpenWork;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,24 +32,21 @@ final class SubmitSummary extends Div {
     private static final int VISIBLE_ITEMS = 3;
 
     private final Lab lab;
-    private final Sheet sheet;
-    private final Telling telling;
+    private final LearnerView view;
 
-    SubmitSummary(Lab lab, Sheet sheet, HealthResult health, Telling telling, boolean commandsQueued) {
-        this.lab = lab;
-        this.sheet = sheet;
-        this.telling = telling;
+    SubmitSummary(LearnerView view, HealthResult health, boolean commandsQueued) {
+        this.lab = view.lab();
+        this.view = view;
         addClassName("hand-in");
         setClassName("has-damage", !health.deductions().isEmpty());
-        var tasks = new TaskList(lab, sheet, telling.ticks());
-        List<Check> openTasks = tasks.openActions();
-        List<String> questions = tasks.unansweredQuestions().stream()
+        OpenWork tasks = view.openWork();
+        List<Check> openTasks = tasks.actions();
+        List<String> questions = tasks.questions().stream()
                 .map(check -> Asking.where(lab, check.id())
                         + check.question().orElseThrow().ask())
                 .toList();
         List<String> undone = tasks.undone().stream()
-                .map(check -> withReason(
-                        title(check), sheet.verdict(check.id()).orElseThrow().undoneReason()))
+                .map(check -> withReason(title(check), view.check(check.id()).undoneReason()))
                 .distinct()
                 .toList();
         List<String> incomplete = incompleteTasks(openTasks, health);
@@ -61,24 +58,27 @@ final class SubmitSummary extends Div {
         addList("This task is not complete", "These tasks are not complete", incomplete);
         List<String> failed = titles(tasks.failed());
         addList("This task has lost points", "These tasks have lost points", failed);
-        List<String> skipped = titles(tasks.skippedActions());
+        List<String> skipped = titles(tasks.skipped());
         addList(
                 "You skipped this task, and can still do it",
                 "You skipped these tasks, and can still do them",
                 skipped);
         String state = openTasks.isEmpty() ? "not complete" : "also not complete";
-        addList("This step is " + state, "These steps are " + state, otherSteps(tasks));
+        addList(
+                "This step is " + state,
+                "These steps are " + state,
+                tasks.otherSteps().stream().map(Step::title).toList());
         addList("This question is not answered", "These questions are not answered", questions);
         if (lab.hasAcceptanceTests()) {
             addTests(health.tests());
-        } else if (tasks.openSteps().isEmpty() && questions.isEmpty() && undone.isEmpty() && incomplete.isEmpty()) {
+        } else if (tasks.steps().isEmpty() && questions.isEmpty() && undone.isEmpty() && incomplete.isEmpty()) {
             add(new Paragraph(
-                    sheet.skipped().isEmpty() && failed.isEmpty()
+                    !view.hasSkippedTasks() && failed.isEmpty()
                             ? "All steps are complete and all questions are answered."
                             : "No step or question is open."));
         }
         addHealthNote(health);
-        if (!(telling.ticks() ? openTasks : tasks.openSteps()).isEmpty() && lab.hasFabric()) {
+        if (!(view.allows(Aid.POINTS) ? openTasks : tasks.steps()).isEmpty() && lab.hasFabric()) {
             add(
                     new Paragraph(
                             "An operation that is still running, such as a migration or a replication, earns no points until it has finished."));
@@ -104,7 +104,7 @@ final class SubmitSummary extends Div {
     }
 
     private void addHealthNote(HealthResult health) {
-        if (!telling.ticks() && HealthRule.appliesTo(lab)) {
+        if (!view.allows(Aid.POINTS) && HealthRule.appliesTo(lab)) {
             add(new Paragraph("The health check runs when you submit. An exam does not warn about damage."));
         } else if (health.status() == HealthResult.Status.NOT_CHECKED) {
             add(new Paragraph("The health check could not finish. It runs again when you submit."));
@@ -132,12 +132,14 @@ final class SubmitSummary extends Div {
     private List<String> incompleteTasks(List<Check> openTasks, HealthResult health) {
         Map<String, Set<String>> reasons = new LinkedHashMap<>();
         for (Check check : lab.checks()) {
-            Verdict verdict = sheet.verdict(check.id()).orElseThrow();
+            CheckView shown = view.check(check.id());
 
             Optional<String> reason = openTasks.contains(check)
-                    ? Optional.of(verdict.seen())
+                    ? Optional.of(shown.feedback())
                     : health.unmet().stream()
-                            .filter(task -> !verdict.wasUndone() && task.check().equals(check.id()))
+                            .filter(task -> !shown.hidden()
+                                    && !shown.progress().undone()
+                                    && task.check().equals(check.id()))
                             .map(HealthResult.UnmetTask::reason)
                             .findFirst();
             reason.ifPresent(text -> reasons.computeIfAbsent(title(check), _ -> new LinkedHashSet<>())
@@ -150,16 +152,7 @@ final class SubmitSummary extends Div {
     }
 
     private String withReason(String task, String reason) {
-        return telling.seen() && !reason.isEmpty() ? task + " Now: " + reason : task;
-    }
-
-    /// A step whose actions are done waits only for questions, which are listed by themselves.
-    private List<String> otherSteps(TaskList tasks) {
-        List<String> listed = tasks.openActions().stream().map(Check::step).toList();
-        return tasks.openSteps().stream()
-                .filter(step -> !listed.contains(step.id()) && !tasks.hasFinishedActions(step))
-                .map(Step::title)
-                .toList();
+        return view.allows(Aid.FEEDBACK) && !reason.isEmpty() ? task + " Now: " + reason : task;
     }
 
     private List<String> titles(List<Check> checks) {

@@ -9,13 +9,12 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.grading.HintBought;
-import io.faultline.grading.Verdict;
-import io.faultline.kernel.SimTime;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Step;
 import io.faultline.lab.incident.CauseHint;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Points;
+import io.faultline.workbench.view.ConstraintViolation;
 import java.util.Optional;
 
 /// House rules and hints, with what they cost.
@@ -28,21 +27,17 @@ final class Costs extends Section {
             result.lab().guards().forEach(guard -> rules.add(rule(result, guard)));
             add(new H2("Constraints"), rules);
         }
-        if (!result.sheet().hints().isEmpty()) {
+        if (!result.view().hintsRead().isEmpty()) {
             UnorderedList hints = new UnorderedList();
-            result.sheet().hints().forEach(hint -> hints.add(hint(result, hint)));
+            result.view().hintsRead().forEach(hint -> hints.add(hint(result, hint)));
             add(new H2("Hints"), hints);
         }
     }
 
     private static ListItem rule(Result result, Guard guard) {
-        Optional<Verdict> broken = result.sheet().guards().stream()
-                .filter(verdict -> verdict.checkId().equals(guard.id()))
-                .filter(verdict -> verdict.state() == Verdict.State.FAILED
-                        && result.telling().ticks())
-                .findFirst();
+        Optional<ConstraintViolation> broken = result.view().totals().violationOf(guard);
         String price = guard.voids() ? "void" : "−" + guard.penalty();
-        return broken.map(verdict -> line(CheckState.FAILED, guard.rule(), broken(result, guard, verdict), price))
+        return broken.map(violation -> line(CheckState.FAILED, guard.rule(), broken(result, guard, violation), price))
                 .orElseGet(() -> line(
                         result.isFinal() ? CheckState.PASSED : CheckState.OPEN,
                         guard.rule(),
@@ -51,7 +46,7 @@ final class Costs extends Section {
     }
 
     private static String kept(Result result) {
-        if (result.telling().ticks()) {
+        if (result.showsPoints()) {
             return result.isOver() ? "Met." : "Met so far.";
         }
         return result.withheld()
@@ -59,12 +54,9 @@ final class Costs extends Section {
                 : "The result appears after you submit the lab.";
     }
 
-    private static Component broken(Result result, Guard guard, Verdict verdict) {
-        Paragraph told = RowWords.labeled("Violated", verdict.seen() + " ");
-        SimTime at = verdict.at();
-        if (at != null) {
-            told.add(result.at(at).link());
-        }
+    private static Component broken(Result result, Guard guard, ConstraintViolation violation) {
+        Paragraph told = RowWords.labeled("Violated", violation.observed() + " ");
+        violation.at().ifPresent(at -> told.add(result.at(at).link()));
         String cost = guard.voids() ? "voids the attempt" : "costs " + Points.of(guard.penalty());
         return new Div(told, new Paragraph("This constraint applies in every step. Violating it " + cost + "."));
     }
@@ -76,6 +68,9 @@ final class Costs extends Section {
                     "Wrong guess " + hint.number() + " with Repair-Fault",
                     new Paragraph("The technician found nothing wrong."),
                     "−" + hint.cost());
+        }
+        if (hint.isUndo()) {
+            return line(CheckState.DONE, "Undo", new Paragraph("It counts as help."), "free");
         }
         String step = result.lab().step(hint.step()).map(Step::title).orElse(hint.step());
         Paragraph told = new Paragraph("Viewed");

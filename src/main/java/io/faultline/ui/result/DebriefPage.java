@@ -14,6 +14,7 @@ import io.faultline.course.incidents.IncidentProgress;
 import io.faultline.course.incidents.IncidentStatus;
 import io.faultline.course.incidents.Incidents;
 import io.faultline.grading.AcceptanceReport;
+import io.faultline.grading.HintBought;
 import io.faultline.grading.TestResult;
 import io.faultline.grading.WrongRepairs;
 import io.faultline.kernel.SimTime;
@@ -69,7 +70,7 @@ final class DebriefPage extends Div {
     }
 
     DebriefPage(Attempt attempt, BenchView view, List<List<EvidenceOutput>> evidence, ReaderContext reader) {
-        result = Result.of(attempt, attempt.lab().orElseThrow(), view.sheet().orElseThrow(), Optional.empty());
+        result = Result.of(attempt, attempt.lab().orElseThrow(), Optional.empty());
         addClassName("debrief");
         var list = reader.next().isPresent() ? new Anchor("/", "Course") : new Anchor("/incidents", "Incidents");
         var trail = new Div(
@@ -92,7 +93,7 @@ final class DebriefPage extends Div {
         }
         var work = new Div();
         if (result.isOver()) {
-            var report = AcceptanceReport.of(result.lab(), result.sheet());
+            var report = result.view().totals().acceptance().orElseThrow();
             header.add(new H1(headline(report, reader.repeated())), new Paragraph(summary(report, reader.repeated())));
             work.add(new Section(new H2("Acceptance tests"), new AcceptanceList(report)));
             reader.grade().ifPresent(grade -> {
@@ -116,7 +117,7 @@ final class DebriefPage extends Div {
             return "Solved after its debrief.";
         }
         if (report.isSolved()) {
-            return result.sheet().hints().isEmpty() ? "Solved unaided." : "Solved with help.";
+            return result.view().hintsRead().isEmpty() ? "Solved unaided." : "Solved with help.";
         }
         if (!report.finished()) {
             return "The check could not finish.";
@@ -130,13 +131,15 @@ final class DebriefPage extends Div {
     }
 
     private String summary(AcceptanceReport report, boolean repeated) {
-        long guesses = WrongRepairs.count(result.sheet().hints());
-        long hints = result.sheet().hints().size() - guesses;
+        long guesses = WrongRepairs.count(result.view().hintsRead());
+        boolean undone = result.view().hintsRead().stream().anyMatch(HintBought::isUndo);
+        long hints = result.view().hintsRead().size() - guesses - (undone ? 1 : 0);
         return (report.finished() ? AcceptanceList.summarize(report) : "The submission is saved.")
                 + (report.isSolved() && !report.isFlawless() ? " Points were deducted for what was left behind." : "")
                 + (guesses == 0
                         ? ""
                         : " The technician found nothing to repair on " + Plural.of(guesses, "visit") + ".")
+                + (undone ? " Undo was used." : "")
                 + (hints == 0 ? "" : " " + Plural.of(hints, "hint was", "hints were") + " used.")
                 + (repeated
                         ? " It does not count toward progress, because the same incident was explained before."

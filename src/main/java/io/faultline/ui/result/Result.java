@@ -3,19 +3,18 @@ package io.faultline.ui.result;
 import io.faultline.course.grades.Deduction;
 import io.faultline.course.grades.GradeSheet;
 import io.faultline.course.grades.HealthGrade;
-import io.faultline.grading.Sheet;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.lab.Variant;
 import io.faultline.ui.lab.words.Moments;
-import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
-import io.faultline.workbench.Disclosure;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Receipt;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
@@ -31,27 +30,25 @@ record Result(
         Lab lab,
         Mode mode,
         Variant variant,
-        Sheet sheet,
+        LearnerView view,
         LocalTime startsAt,
         Optional<Receipt> receipt,
         boolean own,
         Purpose purpose,
-        Optional<AssignedResult> assigned,
-        Disclosure disclosure) {
+        Optional<AssignedResult> assigned) {
 
-    static Result of(Attempt attempt, Lab lab, Sheet sheet, Optional<AssignedResult> assigned) {
+    static Result of(Attempt attempt, Lab lab, Optional<AssignedResult> assigned) {
         return new Result(
                 attempt.id(),
                 lab,
                 attempt.mode(),
                 attempt.variant(),
-                sheet,
+                attempt.view(),
                 attempt.startsAt(),
                 attempt.handedIn(),
                 !attempt.isReadOnly(),
                 attempt.purpose(),
-                assigned,
-                attempt.disclosure(sheet.handedIn()));
+                assigned);
     }
 
     String title() {
@@ -65,17 +62,17 @@ record Result(
 
     /// Returns the health result that was stored with the submission.
     HealthGrade health() {
-        return HealthGrade.of(sheet.health(), sheet.score().possible());
+        return HealthGrade.of(view.totals().health(), view.totals().score().possible());
     }
 
     /// Returns whether a regrade has changed what hints and constraint violations cost.
     boolean hasRegradedDeductions() {
         return graded().map(GradeSheet::inputs)
-                .filter(inputs -> inputs.voided() != sheet.score().voided()
+                .filter(inputs -> inputs.voided() != view.totals().score().voided()
                         || inputs.deductions().stream()
                                         .mapToInt(Deduction::points)
                                         .sum()
-                                != sheet.score().penalty() - health().penalty())
+                                != view.totals().score().penalty() - health().penalty())
                 .isPresent();
     }
 
@@ -95,15 +92,15 @@ record Result(
 
     /// Returns whether the attempt is submitted and its points may be shown.
     boolean isFinal() {
-        return isOver() && telling().ticks();
+        return isOver() && showsPoints();
     }
 
     boolean isOver() {
-        return sheet.handedIn();
+        return view.isSubmitted();
     }
 
-    Telling telling() {
-        return Telling.of(disclosure);
+    boolean showsPoints() {
+        return view.allows(Aid.POINTS);
     }
 
     Moment at(SimTime time) {

@@ -12,6 +12,7 @@ import io.faultline.grading.Score;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Grade;
 import io.faultline.ui.verdict.Points;
+import io.faultline.workbench.view.Aid;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ final class ResultHead extends Header {
     }
 
     private static Div automatic(Result result) {
-        Div score = result.telling().ticks() ? score(result) : later(result);
+        Div score = result.showsPoints() ? score(result) : later(result);
         result.assigned()
                 .map(AssignedResult::report)
                 .flatMap(GradeFigure::assignmentGrade)
@@ -46,7 +47,7 @@ final class ResultHead extends Header {
         Div tags = new Div(
                 tag(result.isPractice() ? "Practice" : "Assignment"),
                 tag(result.mode().shown()));
-        if (result.disclosure().showsSeed() && !result.lab().isIncident()) {
+        if (result.view().allows(Aid.BEYOND_WINDOWS) && !result.lab().isIncident()) {
             tags.add(tag("Variant " + VariantCard.code(result.variant())));
         }
         if (!result.own()) {
@@ -73,8 +74,8 @@ final class ResultHead extends Header {
     }
 
     private static Div score(Result result) {
-        Score score = result.sheet().score();
-        Score passing = result.sheet().passing();
+        Score score = result.view().totals().score();
+        Score passing = result.view().totals().passing();
         int pass = Grade.needed(passing.possible(), result.lab().scoring());
         Div figure = figure(
                 result.isOver() ? "" : "So far", Integer.toString(score.earned()), "of " + Points.of(score.possible()));
@@ -102,16 +103,19 @@ final class ResultHead extends Header {
                 .flatMap(step -> result.rows(step).stream())
                 .mapToInt(Row::lost)
                 .sum();
-        int hints = result.sheet().hints().stream().mapToInt(HintBought::cost).sum();
-        int constraints =
-                result.sheet().score().penalty() - hints - result.health().penalty();
-        int remaining = result.sheet().score().possible() - checks - hints - constraints;
-        boolean limited = result.sheet().health().deductions().stream().anyMatch(HealthResult.Deduction::limitsGrade);
+        int hints =
+                result.view().hintsRead().stream().mapToInt(HintBought::cost).sum();
+        int constraints = result.view().totals().score().penalty()
+                - hints
+                - result.health().penalty();
+        int remaining = result.view().totals().score().possible() - checks - hints - constraints;
+        boolean limited =
+                result.view().totals().health().deductions().stream().anyMatch(HealthResult.Deduction::limitsGrade);
         // Ungraded answers are neither lost nor earned yet.
         int damage = limited
                 ? remaining
-                        - result.sheet().score().waiting()
-                        - result.sheet().score().earned()
+                        - result.view().totals().score().waiting()
+                        - result.view().totals().score().earned()
                 : Math.min(result.health().penalty(), remaining);
         String causes = Stream.of(
                         checks > 0 ? checks + " in tasks and questions" : "",
@@ -128,7 +132,7 @@ final class ResultHead extends Header {
         Div told = new Div(
                 figure(
                         result.isOver() ? "" : "So far",
-                        Integer.toString(result.sheet().done().size()),
+                        Long.toString(result.view().doneSteps()),
                         "of " + result.lab().steps().size() + " steps complete"),
                 new Paragraph(
                         result.withheld()

@@ -17,6 +17,7 @@ import io.faultline.planning.whatif.WhatIfTopic;
 import io.faultline.planning.whatif.WhatIfValues;
 import io.faultline.ui.course.grades.HealthFindings;
 import io.faultline.ui.shell.progress.NextStep;
+import io.faultline.workbench.view.Aid;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ final class ResultPage extends Div {
             side.add(new Costs(result));
         }
         boolean incident = result.lab().isIncident();
-        if (!incident && result.disclosure().showsSeed()) {
+        if (!incident && result.view().allows(Aid.BEYOND_WINDOWS)) {
             side.add(new VariantCard(result));
         }
         side.getElement().setAttribute("aria-label", incident ? "Deductions" : "Deductions and variant");
@@ -96,7 +97,7 @@ final class ResultPage extends Div {
         if (result.own()
                 && result.isOver()
                 && result.tellsRubric()
-                && result.disclosure().showsAnswers()) {
+                && result.view().allows(Aid.ANSWERS)) {
             WhatIfTopic topic = WhatIfTopic.findByKey(link.page()).orElseThrow();
             var values = new WhatIfValues(link.valuesFor(result.variant()::text));
             ways.addComponentAtIndex(

@@ -118,14 +118,13 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
     private void showIncident(BeforeEnterEvent event, Attempt attempt) {
         if (attempt.handedIn().isEmpty() && !attempt.isReadOnly()) {
             event.forwardTo("bench/" + attempt.id());
-        } else if (event.getLocation().getSegments().contains("grade")
-                && attempt.disclosure(true).showsDebrief()) {
+        } else if (event.getLocation().getSegments().contains("grade") && attempt.showsResultWhenSubmitted()) {
             show(event.getUI(), attempt);
         } else {
             long visit = visits;
             var next = attempt.lab().flatMap(lab -> NextStep.inCourse(labs, lab.id()));
             Optional<AssignedResult> grade =
-                    attempt.disclosure(true).showsDebrief() ? assignedResult(attempt) : Optional.empty();
+                    attempt.showsResultWhenSubmitted() ? assignedResult(attempt) : Optional.empty();
             var reader = DebriefPage.ReaderContext.of(RelatedLabs.of(labs), incidents, attempt.id(), next, grade);
             UI ui = event.getUI();
             Later.show(
@@ -163,16 +162,14 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
             if (visit == visits) {
                 // Which steps an exam shows is known only after a view.
                 Optional<Lab> lab = attempt.lab().map(edited::applyTo);
-                view.sheet()
-                        .flatMap(sheet -> lab.map(played -> Result.of(attempt, played, sheet, grade)))
-                        .ifPresent(result -> {
-                            removeAll();
-                            var page = new ResultPage(result, () -> startAgain(attempt), next, assigned);
-                            whatIf.ifPresent(link -> page.offerWhatIf(result, link));
-                            ReferenceDesignSection.of(ui, reference, view.state(), result.own())
-                                    .ifPresent(page::addBelowChecks);
-                            add(page);
-                        });
+                lab.map(played -> Result.of(attempt, played, grade)).ifPresent(result -> {
+                    removeAll();
+                    var page = new ResultPage(result, () -> startAgain(attempt), next, assigned);
+                    whatIf.ifPresent(link -> page.offerWhatIf(result, link));
+                    ReferenceDesignSection.of(ui, reference, view.state(), result.own())
+                            .ifPresent(page::addBelowChecks);
+                    add(page);
+                });
             }
         });
     }

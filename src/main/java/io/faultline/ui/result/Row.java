@@ -5,7 +5,6 @@ import io.faultline.course.grades.CheckLine;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.grading.Answered;
 import io.faultline.grading.Verdict;
-import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Question;
@@ -13,9 +12,11 @@ import io.faultline.lab.RubricItem;
 import io.faultline.lab.Situation;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.TaskWords;
-import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.model.CheckStanding;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.QuestionView;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -52,39 +53,32 @@ record Row(
     /// @param tries how many answers were submitted
     /// @param scenario what its step is about, if anything
     record Asked(Question question, Answered answered, int tries, Optional<Scenario> scenario) {
-        static Asked of(Result result, Check check, Question question, Answered answered) {
-            int allowed = result.lab().scoring().rules().tries(question, result.mode());
+        static Asked of(Result result, Check check, QuestionView asked) {
             var scenario = result.lab().situation(result.variant(), check).map(Situation::scenario);
-            return new Asked(question, answered, allowed - answered.triesLeft(), scenario);
+            return new Asked(
+                    check.question().orElseThrow(),
+                    asked.answer(),
+                    asked.allowedTries() - asked.answer().triesLeft(),
+                    scenario);
         }
     }
 
     static Row of(Result result, Check check) {
-        Telling telling = result.telling();
-        Verdict verdict = result.sheet().verdict(check.id()).orElse(nothing(check));
-        boolean done = result.sheet().done().contains(check.step())
-                && !result.sheet().skipped().contains(check.id());
-        // The feedback of a task that is still withheld, or of an open prediction, could tell the outcome.
-        boolean seen = telling.seen() && !TaskWords.isHidden(result.lab(), check);
-        boolean explained = seen
-                && (result.isOver() || !result.own() || !check.isPrediction() || verdict.state() != Verdict.State.OPEN);
-        SimTime at = result.sheet().isCarried(verdict) ? null : verdict.at();
+        CheckView shown = result.view().check(check.id());
+        boolean done = shown.progress().stepDone() && !shown.progress().skipped();
         Row automatic = new Row(
                 TaskWords.resultTitle(result.lab(), check, id -> isShownAsPassed(result, id)),
-                telling.ticks() ? CheckState.of(verdict.state()) : done ? CheckState.DONE : CheckState.OPEN,
-                telling.ticks(),
-                telling.ticks() ? verdict.points() : 0,
+                result.showsPoints() ? CheckState.of(shown.state()) : done ? CheckState.DONE : CheckState.OPEN,
+                result.showsPoints(),
+                shown.points(),
                 check.points(),
-                seen ? verdict.seen() : "",
-                explained ? telling.why(check, verdict) : "",
-                explained ? check.read() : "",
-                telling.ticks() && at != null && result.lab().hasFabric()
-                        ? Optional.of(result.at(at))
-                        : Optional.empty(),
-                check.question()
-                        .flatMap(asked -> result.sheet()
-                                .answer(check.id())
-                                .map(answered -> Asked.of(result, check, asked, answered))),
+                result.view().allows(Aid.FEEDBACK) ? shown.feedback() : "",
+                shown.why(),
+                shown.link(),
+                shown.decidedAt().filter(_ -> result.lab().hasFabric()).map(result::at),
+                shown.question()
+                        .filter(_ -> shown.progress().answer().isPresent())
+                        .map(asked -> Asked.of(result, check, asked)),
                 result.tellsRubric() ? check.rubric() : List.of(),
                 result.isPractice(),
                 result.isOver(),
@@ -100,8 +94,8 @@ record Row(
         Optional<Verdict.State> state = result.graded()
                 .flatMap(sheet -> sheet.check(check))
                 .map(line -> line.result().state())
-                .or(() -> result.sheet().verdict(check).map(Verdict::state));
-        return result.telling().ticks() && state.equals(Optional.of(Verdict.State.PASSED));
+                .or(() -> Optional.of(result.view().check(check).state()));
+        return result.showsPoints() && state.equals(Optional.of(Verdict.State.PASSED));
     }
 
     private Row graded(Result result, CheckLine line) {
@@ -185,10 +179,6 @@ record Row(
         return grade.filter(CheckGrade::regraded).isPresent();
     }
 
-    private static Verdict nothing(Check check) {
-        return new Verdict(check.id(), Verdict.State.OPEN, "", null, 0, check.why(), check.read());
-    }
-
     boolean isFromEarlierTry() {
         return question.filter(asked -> asked.answered().carriedAt() != null).isPresent();
     }
@@ -203,7 +193,7 @@ record Row(
         return switch (state) {
             case FAILED, PARTLY -> told ? possible - counted().intValue() : 0;
             case OPEN -> told && submitted ? possible - counted().intValue() : 0;
-            case PASSED, DONE, WAITING, NOT_GRADABLE, NOT_MODELLED -> 0;
+            case PASSED, DONE, WAITING, NOT_GRADABLE, NOT_MODELLED, LAPSED -> 0;
         };
     }
 

@@ -26,9 +26,7 @@ final class SituationTold extends NativeDetails {
     static Optional<SituationTold> of(Result result, Step step) {
         return result.variant()
                 .of(step)
-                .map(situation -> new SituationTold(
-                        situation,
-                        SituationChoice.of(result.lab(), step, result.sheet(), result.telling()),
-                        result.isOver()));
+                .map(situation ->
+                        new SituationTold(situation, SituationChoice.of(result.view(), step), result.isOver()));
     }
 }

@@ -43,15 +43,15 @@ final class StepStrip extends OrderedList {
     }
 
     static String worth(Result result, Step step, StepScore score) {
-        if (result.telling().ticks()) {
+        if (result.showsPoints()) {
             return score.text();
         }
-        return result.sheet().done().contains(step.id()) ? "done" : "open";
+        return result.view().step(step.id()).done() ? "done" : "open";
     }
 
     static CheckState state(Result result, Step step) {
-        if (!result.telling().ticks()) {
-            return result.sheet().done().contains(step.id()) ? CheckState.DONE : CheckState.OPEN;
+        if (!result.showsPoints()) {
+            return result.view().step(step.id()).done() ? CheckState.DONE : CheckState.OPEN;
         }
         CheckState worst =
                 CheckState.combine(result.rows(step).stream().map(Row::state).toList());

@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.lab.Numbers;
 import io.faultline.lab.Variant;
+import io.faultline.workbench.view.Aid;
 import java.util.Locale;
 
 /// What was drawn for this attempt. The values come with the end: some of them tell what is still to happen.
@@ -24,7 +25,7 @@ final class VariantCard extends Section {
             add(new Paragraph("This lab is the same for every attempt."));
         } else if (result.withheld() && result.own()) {
             add(new Paragraph("The values of this variant appear when your instructor releases the grades."));
-        } else if (result.disclosure().gradedRetry()) {
+        } else if (result.view().allows(Aid.FEEDBACK) && !result.view().allows(Aid.ANSWERS)) {
             add(new Paragraph("The values of this variant are hidden while you have a graded attempt left."));
         } else if (!result.isOver() && result.own()) {
             add(new Paragraph("The values of this variant appear after you submit the lab."));

@@ -3,13 +3,9 @@ package io.faultline.ui.verdict;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Verdict;
 import io.faultline.grading.task.TaskProgress;
-import io.faultline.kernel.SimTime;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 
 /// How a check stands, or a task with several: a shape, a word, and only then a colour.
 public enum CheckState {
@@ -21,7 +17,8 @@ public enum CheckState {
     FAILED("Failed", Mark.DOWN, "down"),
     WAITING("Not graded automatically", Mark.UNMONITORED, "isolated"),
     NOT_GRADABLE("Internal error: no points lost", Mark.PAUSED, "paused"),
-    NOT_MODELLED("Not simulated: no points lost", Mark.UNKNOWN, "absent");
+    NOT_MODELLED("Not simulated: no points lost", Mark.UNKNOWN, "absent"),
+    LAPSED("Not needed: no points lost", Mark.OFF, "faint");
 
     private final String word;
     private final Mark mark;
@@ -68,12 +65,8 @@ public enum CheckState {
             case WAITING -> WAITING;
             case NOT_GRADABLE -> NOT_GRADABLE;
             case NOT_MODELLED -> NOT_MODELLED;
+            case LAPSED -> LAPSED;
         };
-    }
-
-    /// Of a task with these checks: one that failed fails it, and all must hold.
-    public static CheckState of(List<Verdict> verdicts) {
-        return of(TaskProgress.combine(verdicts.stream().map(Verdict::state).toList()));
     }
 
     public static CheckState of(TaskProgress task) {
@@ -88,19 +81,5 @@ public enum CheckState {
             }
         }
         return states.contains(PASSED) ? PASSED : states.stream().findFirst().orElse(OPEN);
-    }
-
-    /// The instant that decided it; none while nothing has.
-    public static Optional<SimTime> decided(List<Verdict> verdicts) {
-        CheckState whole = of(verdicts);
-        return switch (whole) {
-            case OPEN, DONE, NOT_GRADABLE, NOT_MODELLED -> Optional.empty();
-            case PASSED, PARTLY, FAILED, WAITING ->
-                verdicts.stream()
-                        .filter(verdict -> whole == PASSED || of(verdict.state()) == whole)
-                        .map(Verdict::at)
-                        .filter(Objects::nonNull)
-                        .max(Comparator.naturalOrder());
-        };
     }
 }

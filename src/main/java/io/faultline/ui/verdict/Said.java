@@ -17,9 +17,9 @@ public final class Said extends DescriptionList {
         this(question, answered, truth, "Your answer", "Actual");
     }
 
-    /// Returns a prediction beside what happened.
+    /// Returns a prediction beside its correct answer, which can be a constant of the lab and not a measurement.
     public static Said prediction(Question question, Answered answered, boolean truth) {
-        Said pair = new Said(question, answered, truth, "You predicted", "What happened");
+        Said pair = new Said(question, answered, truth, "You predicted", "Correct answer");
         pair.addClassName("beside");
         return pair;
     }

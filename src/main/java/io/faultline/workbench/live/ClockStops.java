@@ -2,9 +2,9 @@ package io.faultline.workbench.live;
 
 import io.faultline.grading.Grader;
 import io.faultline.kernel.SimTime;
+import io.faultline.rehearsal.guidance.NotableTimers;
 import io.faultline.simulation.ExpectedTimers;
 import io.faultline.units.Units;
-import io.faultline.workbench.model.NotableTimers;
 import io.faultline.workbench.model.Notice.Kind;
 import io.faultline.workbench.replay.Run;
 import java.time.Duration;
@@ -38,13 +38,15 @@ final class ClockStops {
     /// While a timer is announced, replication cycles before it are no reason to stop.
     ///
     /// @param wakesAt when the sleeping script continues; empty if none sleeps
-    void step(Run run, Optional<SimTime> wakesAt, Consumer<SimTime> advanceTo) {
+    /// @param until a time that it does not pass
+    void step(Run run, Optional<SimTime> wakesAt, Optional<SimTime> until, Consumer<SimTime> advanceTo) {
         for (int skipped = 0; skipped < MAX_ROUTINE_STEPS; skipped++) {
             long before = run.events();
             boolean announced = NotableTimers.first(ExpectedTimers.of(run.state(), run.pending()))
                     .isPresent();
-            stepOnce(run, wakesAt, advanceTo);
+            stepOnce(run, wakesAt, until, advanceTo);
             if (!announced
+                    || until.isPresent()
                     || run.events() == before
                     || !run.since(before).stream().allMatch(entry -> NotableTimers.isRoutine(entry.event()))) {
                 return;
@@ -52,15 +54,22 @@ final class ClockStops {
         }
     }
 
-    private void stepOnce(Run run, Optional<SimTime> wakesAt, Consumer<SimTime> advanceTo) {
+    private void stepOnce(Run run, Optional<SimTime> wakesAt, Optional<SimTime> until, Consumer<SimTime> advanceTo) {
         Optional<SimTime> deadline = nextStop(run, stoppedStepping)
                 .filter(stop -> stop.isAfter(run.now()))
                 .or(() -> deadline(run).map(end -> end.plusMicros(-1)));
+        if (until.isPresent()
+                && wakesAt.isPresent()
+                && deadline(run).filter(end -> end.equals(stoppedStepping)).isPresent()) {
+            // The learner was warned, and waits for the sleeping script all the same.
+            deadline = Optional.empty();
+            notices.drop(Kind.DEADLINE);
+        }
         Optional<SimTime> timer = NotableTimers.first(
                         ExpectedTimers.of(run.stage().state(), run.pending()))
                 .map(pending -> new SimTime(pending.dueAt()));
         SimTime longest = run.now().plus(LONGEST_STEP);
-        SimTime limit = Stream.of(deadline, timer, wakesAt)
+        SimTime limit = Stream.of(deadline, timer, wakesAt, until)
                 .flatMap(Optional::stream)
                 .filter(longest::isAfter)
                 .min(Comparator.naturalOrder())
@@ -71,7 +80,9 @@ final class ClockStops {
         } else if (!run.advanceToNextEvent(limit)) {
             if (atDeadline) {
                 stoppedStepping = announce(run);
-            } else if (wakesAt.isPresent() && !run.stage().isDueBy(limit)) {
+            } else if (wakesAt.isPresent()
+                    && !until.equals(Optional.of(limit))
+                    && !run.stage().isDueBy(limit)) {
                 advanceTo.accept(limit); // the end of a sleep is not a simulated event
             } else if (wakesAt.isEmpty() && limit.equals(longest)) {
                 notices.add(

@@ -85,6 +85,14 @@ public final class ConsoleLog {
         committed = Math.max(committed, unsaved.isEmpty() ? newestReady : Math.min(newestReady, unsaved.first() - 1));
     }
 
+    long lastNumber() {
+        return number;
+    }
+
+    List<ConsoleEntry> all() {
+        return entries.stream().map(Sized::entry).toList();
+    }
+
     boolean hasUncommitted() {
         return committed < number;
     }

@@ -24,6 +24,7 @@ record ConsoleSide(
         GivenLines given,
         ConsoleLog log,
         Showing showing,
+        UndoRecorder undo,
         BiConsumer<List<Write>, Runnable> write,
         Consumer<Runnable> post) {
 
@@ -49,10 +50,13 @@ record ConsoleSide(
 
     /// @param result completed once what the line did is in the journal; at once when it did nothing
     void carryOut(Run run, String typed, boolean atPrompt, CompletableFuture<Outcome> result) {
+        UndoRecorder.Action line = undo.beginLine(run);
+        UndoRecorder.Position before = undo.position(run);
         List<Write> writes = new ArrayList<>();
         Outcome outcome = atPrompt ? given.enter(run, typed, writes) : given.carryOut(run, typed, writes);
-        ConsoleEntry entry = log.add(run.now(), typed, outcome);
         boolean waits = !writes.isEmpty();
+        writes.addAll(undo.afterStep(line, before, run));
+        ConsoleEntry entry = log.add(run.now(), typed, outcome);
         writes.add(new Write.AddTyped(attempt, entry, given.isRunning()));
         if (waits) {
             save(writes, entry, () -> result.complete(outcome), showing::answered);
@@ -82,7 +86,9 @@ record ConsoleSide(
         }
         answer(run); // the output of the cmdlet that it waited for comes first
         List<Write> writes = new ArrayList<>();
+        UndoRecorder.Position before = undo.position(run);
         Outcome outcome = given.goOn(run, writes);
+        writes.addAll(undo.afterStep(undo.promptLine(), before, run));
         if (!given.isRunning()) {
             writes.add(new Write.EndTyped(attempt));
         }

@@ -1,6 +1,7 @@
 package io.faultline.workbench.live;
 
 import io.faultline.console.ConsoleOptions;
+import io.faultline.console.SavedVariables;
 import io.faultline.console.ScriptHost;
 import io.faultline.console.ScriptLimits;
 import io.faultline.console.ScriptStep;
@@ -44,6 +45,7 @@ public final class GivenLines {
     private final LateFailures failures = new LateFailures();
     private final PredictionGuard predictions = new PredictionGuard();
     private TypedLine line = TypedLine.none();
+    private long changes;
     private Supplier<Optional<String>> restriction = Optional::empty;
 
     public GivenLines(AttemptId attempt, List<JournalLine> before, Notices notices, ScriptHost host) {
@@ -70,6 +72,19 @@ public final class GivenLines {
     /// Returns a console that shares the processor time and memory of this attempt.
     Variables newVariables() {
         return new Variables(host, ScriptLimits.STANDARD, prompt.options().unattended());
+    }
+
+    Optional<SavedVariables> saveVariables() {
+        return SavedVariables.of(prompt);
+    }
+
+    void restoreVariables(SavedVariables saved) {
+        saved.restoreInto(prompt);
+    }
+
+    /// Returns how many commands the simulator has accepted, apart from those that only open or close a session.
+    long changes() {
+        return changes;
     }
 
     List<JournalLine> all() {
@@ -312,6 +327,8 @@ public final class GivenLines {
                 next.forEach(recorded -> events.add(disclose(recorded)));
                 if (next.stream().anyMatch(recorded -> recorded.event() instanceof Event.CommandRefused)) {
                     refused.add(commands.get(i));
+                } else if (!next.isEmpty() && !isSessionCommand(commands.get(i))) {
+                    changes++;
                 }
             } catch (RuntimeException fault) {
                 faults.add(ourFault(line.text(), run.now(), fault));

@@ -21,9 +21,9 @@ import io.faultline.workbench.model.RetryRefusedException;
 import io.faultline.workbench.model.StorableText;
 import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Subscription;
-import io.faultline.workbench.replay.Branch;
 import io.faultline.workbench.replay.PastView;
 import io.faultline.workbench.replay.Run;
+import io.faultline.workbench.replay.WayBack;
 import io.faultline.workbench.store.AttemptLease;
 import io.faultline.workbench.store.AttemptLeases.Claim;
 import java.time.Duration;
@@ -236,13 +236,13 @@ public final class LiveAttempt {
     /// Makes it read-only, so that a retry can take its place. Of two retries at once, the second is refused.
     ///
     /// @return completed once its journal is stored
-    public CompletableFuture<Branch.Knowledge> replace() {
+    public CompletableFuture<TryMemory> replace() {
         return runner.stopping(() -> runner.write(Claim.PREEMPT, (turns, result) -> {
             if (turns.run().isReplaced()) {
                 result.completeExceptionally(new RetryRefusedException("Another try has just been started."));
             } else {
-                Branch.Knowledge knowledge = Branch.Knowledge.of(opening.id(), turns.run());
-                turns.replace(() -> result.complete(knowledge));
+                TryMemory memory = turns.memory();
+                turns.replace(() -> result.complete(memory));
             }
         }));
     }
@@ -263,7 +263,21 @@ public final class LiveAttempt {
 
     /// Stops the clock and moves to the next event.
     public CompletableFuture<Void> step() {
-        return done(Turns::step);
+        return step(false, Optional.empty());
+    }
+
+    /// Takes one step of a wait.
+    public CompletableFuture<Void> step(boolean continuesWait, Optional<SimTime> limit) {
+        return done((turns, committed) -> turns.step(continuesWait, limit, committed));
+    }
+
+    /// Returns its history for a search that runs outside its mailbox; empty while another server writes it.
+    public CompletableFuture<Optional<WayBack>> wayBack() {
+        return runner.read(_ -> runner.role() instanceof Turns turns ? Optional.of(turns.wayBack()) : Optional.empty());
+    }
+
+    public boolean canUndo() {
+        return runner.role() instanceof Turns turns && turns.undo().canUndo();
     }
 
     /// Ends the line that has not come back yet; what it has told the fabric is done all the same.

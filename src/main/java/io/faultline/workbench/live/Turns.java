@@ -1,6 +1,7 @@
 package io.faultline.workbench.live;
 
 import io.faultline.console.ConsoleOptions;
+import io.faultline.console.SavedVariables;
 import io.faultline.console.ScriptHost;
 import io.faultline.kernel.SimTime;
 import io.faultline.rehearsal.Play;
@@ -18,8 +19,11 @@ import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Write;
 import io.faultline.workbench.model.Written;
+import io.faultline.workbench.replay.Branch;
 import io.faultline.workbench.replay.Run;
+import io.faultline.workbench.replay.WayBack;
 import io.faultline.workbench.store.Journal;
+import io.faultline.workbench.tries.UndoStack;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +50,7 @@ public final class Turns implements AttemptRole {
     private final ClockStops stops = new ClockStops(notices);
     private final ClockMarks marks;
     private final ConsoleSide console;
+    private final UndoRecorder undo;
     private final Written written;
     private final GivenLines given;
     private final LabSide lab;
@@ -83,7 +88,8 @@ public final class Turns implements AttemptRole {
         this.given = new GivenLines(opening.id(), written.lines(), notices, host, options);
         given.explainMissingTargetOnce(loaded.typed());
         ConsoleLog log = new ConsoleLog(loaded.typed());
-        this.console = new ConsoleSide(opening.id(), given, log, showing, this::write, post);
+        this.undo = new UndoRecorder(opening.id(), given, log, loaded.undo());
+        this.console = new ConsoleSide(opening.id(), given, log, showing, undo, this::write, post);
         this.lab = new LabSide(opening, beginning, given, around.wall(), presence.gate());
         given.restrictBy(presence.gate());
         this.tasks = new TaskTyping(opening.id(), given, lab::refusal, log, console::typed);
@@ -93,7 +99,7 @@ public final class Turns implements AttemptRole {
         this.pacer = new Pacer(written.pace(beginning), true, around.wall().nanos());
         this.schedule = new TurnSchedule(pacer, marks, showing, notices, presence);
         notices.loaded(written, journal.acknowledged()::isSubmitted);
-        console.begin(run, loaded.typed());
+        loaded.variables().ifPresentOrElse(given::restoreVariables, () -> console.begin(run, loaded.typed()));
         setReplaced(opening.replaced());
         if (written.why() == Mark.Why.UNWATCHED) {
             notices.unwatched(run.now());
@@ -101,7 +107,31 @@ public final class Turns implements AttemptRole {
     }
 
     /// What came out of the journal.
-    public record Loaded(Run run, Written written, List<ConsoleEntry> typed) {}
+    ///
+    /// @param variables those of the console, which only Undo keeps
+    public record Loaded(
+            Run run, Written written, List<ConsoleEntry> typed, UndoStack undo, Optional<SavedVariables> variables) {}
+
+    UndoRecorder undo() {
+        return undo;
+    }
+
+    WayBack wayBack() {
+        return new WayBack(
+                opening.id(),
+                beginning,
+                written.with(given.all()),
+                run.now(),
+                undo.stack().points());
+    }
+
+    TryMemory memory() {
+        return new TryMemory(
+                Branch.Knowledge.of(opening.id(), run),
+                undo.stack(),
+                console.log().all(),
+                pacer.pace().running());
+    }
 
     @Override
     public List<Stretch> stretches() {
@@ -166,14 +196,28 @@ public final class Turns implements AttemptRole {
     void change(UnaryOperator<Pace> pace, Runnable committed) {
         act();
         Pace wanted = pace.apply(pacer.pace());
+        if (wanted.isFast() && !pacer.pace().isFast() && !run.isReadOnly()) {
+            undo.beginWait(run);
+            write(undo.afterWaiting(undo.position(run)), () -> {});
+        }
         setPace(run.isReadOnly() ? wanted.paused() : wanted, Mark.Why.PACE, committed);
     }
 
     /// Stops the clock and moves to the next event.
-    void step(Runnable committed) {
+    ///
+    /// @param continuesWait whether Undo takes it back together with the step before it
+    /// @param limit a time that it does not pass
+    void step(boolean continuesWait, Optional<SimTime> limit, Runnable committed) {
         act();
+        if (!continuesWait) {
+            undo.beginWait(run);
+        }
+        UndoRecorder.Position before = undo.position(run);
         if (lab.acceptsInput(run)) {
-            guarded(() -> stops.step(run, given.wakesAt(run), this::passTo));
+            guarded(() -> stops.step(run, given.wakesAt(run), limit, this::passTo));
+        }
+        if (run.now().isAfter(before.at())) {
+            write(undo.afterWaiting(before), () -> {});
         }
         setPace(pacer.pace().paused(), Mark.Why.STEP, committed);
     }
@@ -320,7 +364,8 @@ public final class Turns implements AttemptRole {
         if (notices.has(Kind.WAITING)) {
             marks.changed(); // a script can print without an event
         }
-        if (input.startsClock(run) && !pacer.pace().running()) {
+        boolean resumes = undo.takeChange() && beginning.isGuidedLab() && !run.isReadOnly();
+        if ((resumes || input.startsClock(run)) && !pacer.pace().running()) {
             setPace(pacer.pace().started(), Mark.Why.PACE, () -> {});
         }
         if (input.updateNotices(run)) {

@@ -1,6 +1,7 @@
 package io.faultline.workbench.model;
 
 import io.faultline.fabric.state.FabricState;
+import io.faultline.lab.Mode;
 import io.faultline.rehearsal.Play;
 import java.time.LocalTime;
 import java.util.Optional;
@@ -18,4 +19,10 @@ public record Beginning(
         FabricState state,
         long seed,
         LocalTime startsAt,
-        Optional<Play> play) {}
+        Optional<Play> play) {
+
+    public boolean isGuidedLab() {
+        return play.filter(of -> of.mode() == Mode.GUIDED && !of.lab().isIncident())
+                .isPresent();
+    }
+}

@@ -8,6 +8,7 @@ import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
 import io.faultline.pool.SpeedHistory;
+import io.faultline.rehearsal.guidance.TaskWait;
 import io.faultline.simulation.ExpectedTimers;
 import java.util.List;
 import java.util.Optional;
@@ -90,5 +91,16 @@ public record BenchView(
     /// Returns whether a later try has taken the place of this one.
     public boolean isReplaced() {
         return notices.stream().anyMatch(notice -> notice.kind() == Notice.Kind.REPLACED);
+    }
+
+    /// Returns whether a script holds the prompt without asking a question.
+    public boolean isScriptBusy() {
+        return notices().stream()
+                .anyMatch(notice -> notice.kind() == Notice.Kind.WAITING || notice.kind() == Notice.Kind.RUNNING);
+    }
+
+    /// Returns what is due in the simulation.
+    public TaskWait.Agenda agenda() {
+        return new TaskWait.Agenda(now(), pending(), nextFault());
     }
 }

@@ -62,6 +62,17 @@ public sealed interface Outcome {
         return this instanceof Several(var parts) ? parts : List.of(this);
     }
 
+    /// Returns whether the console shows an error for it.
+    default boolean hasError() {
+        return switch (this) {
+            case Accepted accepted -> !accepted.refusals().isEmpty();
+            case Answered(var rows) -> !rows.errors().isEmpty();
+            case Several(var parts) -> parts.stream().anyMatch(Outcome::hasError);
+            case Failed _, OurFault _ -> true;
+            case Told _, Saved _ -> false;
+        };
+    }
+
     /// Returns about how many characters it takes to show.
     default long characters() {
         return switch (this) {

@@ -16,4 +16,8 @@ public record Pace(Speed speed, boolean running) {
     public Pace started() {
         return new Pace(speed, true);
     }
+
+    public boolean isFast() {
+        return running && speed != Speed.X1;
+    }
 }

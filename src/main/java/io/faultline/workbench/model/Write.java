@@ -33,6 +33,8 @@ public sealed interface Write {
     /// The scripts of an attempt that took their time are over.
     record EndTyped(AttemptId attempt) implements Write {}
 
+    record AddUndoPoint(AttemptId attempt, UndoPoint point) implements Write {}
+
     /// How a lab stands.
     record SaveSheet(AttemptId attempt, Lab lab, Sheet sheet, SimTime at, Instant moved) implements Write {}
 

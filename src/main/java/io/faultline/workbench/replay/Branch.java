@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /// The beginning of a new try: the journal of another try, replayed up to a retry point.
 public final class Branch {
@@ -32,6 +33,7 @@ public final class Branch {
     private final Written source;
     private final List<JournalLine> lines = new ArrayList<>();
     private final List<Stretch> stretches = new ArrayList<>();
+    private int copiedLines;
 
     /// What the learner already knows, and so carries over from the current try.
     public record Knowledge(AttemptId source, List<CarriedAnswer> answers, List<HintBought> hints) {
@@ -41,6 +43,13 @@ public final class Branch {
                     source,
                     grader.map(Grader::carriedAnswers).orElse(List.of()),
                     grader.map(Grader::hints).orElse(List.of()));
+        }
+
+        public Knowledge with(HintBought hint) {
+            return new Knowledge(
+                    source,
+                    answers,
+                    Stream.concat(hints.stream(), Stream.of(hint)).toList());
         }
     }
 
@@ -81,6 +90,7 @@ public final class Branch {
                     + "the points that you kept. Choose a later moment.");
         }
         branch.run.advanceTo(branch.run.now()); // as every replay does at its last mark
+        branch.copiedLines = branch.lines.size();
         branch.carryOver(knowledge);
         return branch;
     }
@@ -91,6 +101,11 @@ public final class Branch {
 
     public List<JournalLine> lines() {
         return List.copyOf(lines);
+    }
+
+    /// Returns how many of its lines are those of the source.
+    public int copiedLines() {
+        return copiedLines;
     }
 
     /// Returns the simulator updates within the copied journal. The new try's marks start at 1.

@@ -66,7 +66,7 @@ public final class AcknowledgedWork {
         switch (write) {
             case Write.AddLine add -> lines.add(add.line());
             case Write.AddTyped add -> addToHistory(add.entry());
-            case Write.EndTyped _ -> {}
+            case Write.EndTyped _, Write.AddUndoPoint _ -> {}
             case Write.SaveSheet save -> sheet = Optional.of(save);
             case Write.HandIn handIn -> receipt = Optional.of(handIn.receipt());
             case Write.AddMark add -> marks.put(add.mark().number(), add.mark());

@@ -111,6 +111,7 @@ public final class JournalTables {
         List<Object[]> typed = new ArrayList<>();
         List<Object[]> added = new ArrayList<>();
         List<Object[]> moved = new ArrayList<>();
+        List<Object[]> points = new ArrayList<>();
         List<Write.SaveSheet> sheets = new ArrayList<>();
         for (Write write : writes) {
             long id = write.attempt().value();
@@ -126,6 +127,10 @@ public final class JournalTables {
                     batches.update(
                             "update attempt_typed set unfinished = false where attempt_id = ? and unfinished", id);
                 }
+                case Write.AddUndoPoint(var _, var point) ->
+                    points.add(new Object[] {
+                        id, point.number(), point.lines(), point.at().micros(), point.lastConsoleEntry()
+                    });
                 case Write.SaveSheet save -> sheets.add(save);
                 case Write.HandIn(var _, var receipt) -> handIn(id, receipt);
                 case Write.AddMark(var _, var m) -> added.add(withKeyLast(m, id));
@@ -142,6 +147,9 @@ public final class JournalTables {
             }
         }
         flush(lines, typed, added, moved);
+        batch(
+                "insert into attempt_undo_point (attempt_id, point_no, line_count, at_micros, typed_no) values (?, ?, ?, ?, ?)",
+                points);
         if (!sheets.isEmpty()) {
             SheetTables.write(batches, sheets);
         }
@@ -169,6 +177,9 @@ public final class JournalTables {
                     line.at().micros(),
                     line.kind().name(),
                     line.text());
+        }
+        if (write instanceof Write.AddUndoPoint(var attempt, var point)) {
+            return exists("attempt_undo_point", attempt, "point_no = ?", point.number());
         }
         return write instanceof Write.AddTyped(var attempt, var entry, var _)
                 && exists(

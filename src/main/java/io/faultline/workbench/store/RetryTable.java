@@ -3,11 +3,14 @@ package io.faultline.workbench.store;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptTry;
-import java.util.ArrayList;
+import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.tries.TryChain;
+import io.faultline.workbench.tries.TryOrigin;
 import java.util.List;
+import java.util.OptionalLong;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `attempt_retry`.
+/// The tables `attempt_retry` and `attempt_undo_point`.
 public final class RetryTable {
     private final JdbcClient sql;
 
@@ -15,46 +18,63 @@ public final class RetryTable {
         this.sql = sql;
     }
 
-    /// Returns all tries of the attempt that this try belongs to, in order.
+    /// Returns the visible tries of the attempt that this try belongs to, in order.
     public List<AttemptTry> triesOf(AttemptId id) {
+        return chainOf(id).visible();
+    }
+
+    public TryChain chainOf(AttemptId id) {
         long first = sql.sql("select first_id from attempt_retry where attempt_id = :id")
                 .param("id", id.value())
                 .query(Long.class)
                 .optional()
                 .orElse(id.value());
-        List<AttemptTry> tries = new ArrayList<>(List.of(new AttemptTry(new AttemptId(first), 1, 0, SimTime.ZERO)));
-        tries.addAll(sql.sql("""
-                        select r.attempt_id, r.try_no, coalesce(s.try_no, 1) source_no, r.branched_micros
-                        from attempt_retry r left join attempt_retry s on s.attempt_id = r.source_id
-                        where r.first_id = :first order by r.try_no""")
+        List<TryOrigin> later = sql.sql("""
+                        select attempt_id, source_id, branched_micros, undone_to_line from attempt_retry
+                        where first_id = :first order by try_no""")
                 .param("first", first)
-                .query((row, _) -> new AttemptTry(
-                        new AttemptId(row.getLong("attempt_id")),
-                        row.getInt("try_no"),
-                        row.getInt("source_no"),
-                        new SimTime(row.getLong("branched_micros"))))
-                .list());
-        return List.copyOf(tries);
+                .query((row, _) -> {
+                    long line = row.getLong("undone_to_line");
+                    OptionalLong undone = row.wasNull() ? OptionalLong.empty() : OptionalLong.of(line);
+                    return new TryOrigin(
+                            new AttemptId(row.getLong("attempt_id")),
+                            new AttemptId(row.getLong("source_id")),
+                            new SimTime(row.getLong("branched_micros")),
+                            undone);
+                })
+                .list();
+        return new TryChain(new AttemptId(first), later);
     }
 
     /// Appends a try, which replaces the current one and takes over its drafts. Call this in a transaction.
-    public void add(List<AttemptTry> earlier, AttemptId source, AttemptId retry, SimTime branchedAt) {
-        long current = earlier.getLast().id().value();
+    public void add(TryChain earlier, TryOrigin retry) {
+        long current = earlier.current().value();
         sql.sql("""
-                        insert into attempt_retry (attempt_id, first_id, source_id, try_no, branched_micros)
-                        values (?, ?, ?, ?, ?)""")
-                .params(
-                        retry.value(),
-                        earlier.getFirst().id().value(),
-                        source.value(),
-                        earlier.size() + 1,
-                        branchedAt.micros())
+                        insert into attempt_retry (attempt_id, first_id, source_id, try_no, branched_micros, undone_to_line)
+                        values (?, ?, ?, ?, ?, cast(? as bigint))""")
+                .param(retry.id().value())
+                .param(earlier.first().value())
+                .param(retry.source().value())
+                .param(earlier.later().size() + 2)
+                .param(retry.branchedAt().micros())
+                .param(retry.isUndo() ? retry.undoneToLine().getAsLong() : null)
                 .update();
         sql.sql("update attempt set replaced = true where id = ?")
                 .param(current)
                 .update();
         sql.sql("update answer_draft set attempt_id = ? where attempt_id = ?")
-                .params(retry.value(), current)
+                .params(retry.id().value(), current)
                 .update();
+    }
+
+    /// Returns the undo points of a try, oldest first.
+    public List<UndoPoint> undoPoints(AttemptId id) {
+        return sql.sql("""
+                        select point_no, line_count, at_micros, typed_no from attempt_undo_point
+                        where attempt_id = ? order by point_no""")
+                .param(id.value())
+                .query((row, _) ->
+                        new UndoPoint(row.getLong(1), row.getLong(2), new SimTime(row.getLong(3)), row.getLong(4)))
+                .list();
     }
 }

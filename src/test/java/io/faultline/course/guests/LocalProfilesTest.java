@@ -148,6 +148,8 @@ class LocalProfilesTest {
         AttemptId without = work();
         AttemptId with = room.bench.workbench.open(new Task.OfLab(CourseRoom.LAB));
         var hint = room.bench.labs.lab(CourseRoom.LAB).hints().getFirst();
+        var _ = room.bench.workbench.enter(with).skip("stand-still");
+        room.bench.rest();
         var read = room.bench.workbench.enter(with).hint(hint.step(), hint.number());
         room.bench.rest();
 

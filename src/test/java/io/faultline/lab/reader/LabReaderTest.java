@@ -1,6 +1,7 @@
 package io.faultline.lab.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.networknt.schema.InputFormat;
@@ -83,6 +84,21 @@ class LabReaderTest {
         assertThat(thrown).isNotNull().hasMessageContaining(message);
         assertThat(thrown.problems())
                 .anySatisfy(problem -> assertThat(problem.maybe()).contains(maybe));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"move, moved, false", "move, mowed, true", "after, moved, true"})
+    void aHintNamesACheckOfItsOwnStep(String step, String check, boolean refused) {
+        String hint = "hints: { %s: [{ task: %s, after: {}, cost: 1, text: Look. }] }".formatted(step, check);
+        DraftLab draft = DraftLab.in(folder).with("lab.yaml", "minutes: 2", "minutes: 2\n" + hint);
+
+        if (refused) {
+            assertThatThrownBy(() -> draft.library().lab(DraftLab.ID))
+                    .hasMessageContaining("The check '" + check + "' is not known.");
+        } else {
+            assertThat(draft.library().lab(DraftLab.ID).hints().getFirst().task())
+                    .contains(check);
+        }
     }
 
     @Test

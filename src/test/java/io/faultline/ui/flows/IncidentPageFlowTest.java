@@ -108,6 +108,25 @@ class IncidentPageFlowTest extends AbstractBrowserlessFlow {
     }
 
     @Test
+    void undoTakesBackDamageAndEndsUnaided() {
+        SimulatedBrowser learner = practice("Udo Undone");
+        String first = learner.path();
+        learner.enterCommand("Get-VM -ComputerName (Get-ClusterNode).Name | Stop-VM -TurnOff -Force");
+        learner.await(
+                () -> assertThat(learner.attributes(".undo", "aria-disabled")).containsExactly("false"));
+
+        learner.press("Undo")
+                .await(() ->
+                        assertThat(learner.attributes(".undo", "aria-disabled")).containsExactly("true"));
+        assertThat(learner.open(first).path()).as("the hidden try forwards").isNotEqualTo(first);
+        run(learner.send("time-controls", "fl-pace", FASTEST), incident.solution());
+
+        awaitText(learner.press("Check my fix"), "Solved with help.");
+        assertThat(learner.text()).contains("Undo was used.").doesNotContain("hint was used");
+        assertThat(learner.open("/incidents").texts(".incident-history .st")).containsExactly("Solved with help");
+    }
+
+    @Test
     void untidyWorkSolvesTheIncidentButIsNotSubmittedByItself() {
         SimulatedBrowser learner = practice("Una Untidy").send("time-controls", "fl-pace", FASTEST);
         learner.enterCommand("Get-VM *DC* -ComputerName (Get-ClusterNode).Name | Checkpoint-VM");

@@ -20,7 +20,7 @@ class PracticeExamFlowTest extends BrowserlessFlow {
         learner.await(() -> assertThat(learner.texts(".task")).isNotEmpty());
         assertThat(learner.texts("fabric-map")).isEmpty();
         assertThat(learner.press("Menu").texts(".lab-position span")).contains("Practice exam");
-        assertThat(learner.texts("button")).noneMatch(name -> name.startsWith("Run "));
+        assertThat(learner.texts("button")).noneMatch(name -> name.matches("(?s)Run \\w+-.*"));
         assertThat(learner.text()).doesNotContainPattern(POINTS);
 
         learner.enterCommand("Invoke-Fault -PowerLoss HV02")

@@ -2,6 +2,7 @@ package io.faultline.ui.flows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
@@ -40,7 +41,7 @@ class SkipTaskFlowTest extends BrowserlessFlow {
     }
 
     @Test
-    void aLaterStepNamesTheOpenTaskAndStartsWhenItIsSkipped() {
+    void aLaterStepStartsWhenTheOpenTasksAreSkipped() {
         SimulatedBrowser learner = newLearner("Sam Skipper").open(LAB + "guided");
         skipQuestion(learner, FIRST);
         skipQuestion(learner, "Calculate how many of these clusters survive the failure of one host.");
@@ -48,28 +49,17 @@ class SkipTaskFlowTest extends BrowserlessFlow {
                 assertThat(learner.texts(".go-on")).singleElement().asString().startsWith("Continue to step 2"));
         learner.press(learner.texts(".go-on").getFirst());
         while (!learner.texts("h2").toString().contains("Step 3")) {
-            String task = learner.texts(".task-position").toString();
-            if (!learner.texts(".read-ahead").isEmpty()) {
-                assertThat(learner.texts(".go-on")).as("beside the skip button").isEmpty();
-                learner.press(learner.texts(".read-ahead").getFirst());
-            } else if (learner.texts(".go-on").isEmpty()) {
-                learner.press("Skip this task: "
-                                + learner.texts(".now .task-words").getFirst())
-                        .press("Skip question");
-                learner.await(() ->
-                        assertThat(learner.texts(".task-position").toString()).isNotEqualTo(task));
+            if (learner.texts(".go-on").isEmpty()) {
+                skipCurrentTask(learner);
             } else {
+                assertThat(learner.texts(".task-skip button"))
+                        .as("beside the next button")
+                        .isEmpty();
                 learner.press(learner.texts(".go-on").getFirst());
             }
         }
-        learner.await(() -> assertThat(learner.texts(".step-wait"))
-                .singleElement()
-                .asString()
-                .contains("This step has not started", POWER));
 
-        learner.press("Skip open tasks and start this step");
-
-        learner.await(() -> assertThat(learner.texts(".step-wait")).isEmpty());
+        assertThat(learner.texts(".step-wait")).isEmpty();
         skipQuestion(learner, "Choose a location for a file share witness.");
         learner.await(() -> {
             assertThat(learner.texts(".now")).singleElement().asString().contains("Configure a witness");
@@ -95,5 +85,14 @@ class SkipTaskFlowTest extends BrowserlessFlow {
         learner.await(() -> assertThat(learner.texts(".now")).anyMatch(text -> text.contains(task)))
                 .press(name)
                 .press("Skip question");
+    }
+
+    private static void skipCurrentTask(SimulatedBrowser learner) {
+        List<String> task = learner.texts(".now .task-words");
+        learner.press("Skip this task: " + task.getFirst());
+        if (learner.text().contains("You cannot answer a skipped question later.")) {
+            learner.press("Skip question");
+        }
+        learner.await(() -> assertThat(learner.texts(".now .task-words")).isNotEqualTo(task));
     }
 }

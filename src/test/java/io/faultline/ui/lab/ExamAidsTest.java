@@ -27,6 +27,7 @@ import io.faultline.workbench.Attempt;
 import io.faultline.workbench.ModeSeat;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.view.Aid;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -129,12 +130,14 @@ class ExamAidsTest extends BrowserlessTest {
                     .map(Check::id)
                     .toList();
             for (String question : questions) {
-                assertThat(bench.showsMap() || bench.showsAids()).isFalse();
+                assertThat(bench.view().allows(Aid.MAP) || bench.view().allows(Aid.SIMULATOR_HELP))
+                        .isFalse();
                 assertThat(bench.map().map().isVisible()).isFalse();
                 var _ = attempt.answer(question, "1");
                 seat.pass(Duration.ofSeconds(1));
             }
-            assertThat(bench.showsMap() && bench.showsAids()).isTrue();
+            assertThat(bench.view().allows(Aid.MAP) && bench.view().allows(Aid.SIMULATOR_HELP))
+                    .isTrue();
             bench.map().selectView("logical");
             assertThat(bench.map().map().isVisible()).isTrue();
         }

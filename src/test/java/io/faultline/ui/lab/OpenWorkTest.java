@@ -7,7 +7,6 @@ import io.faultline.grading.task.TaskList;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
-import io.faultline.ui.verdict.Telling;
 import org.junit.jupiter.api.Test;
 
 /// What is said before handing in.
@@ -27,41 +26,39 @@ class OpenWorkTest {
     @Test
     void withEverythingDoneNothingIsOpen() {
         PlayedLab played = PlayedLab.in(Mode.GUIDED).throughEverything().answer("essay", "Long enough to be read.");
-        assertThat(summary(played, Telling.ALL)).contains("All steps are complete and all questions are answered.");
+        assertThat(summary(played, Mode.GUIDED)).contains("All steps are complete and all questions are answered.");
     }
 
     @Test
     void aQuestionThatCanBeAnsweredNoMoreIsNotOpenWork() {
         PlayedLab played = PlayedLab.in(Mode.GUIDED).throughThePause().settle();
-        assertThat(summary(played, Telling.ALL))
+        assertThat(summary(played, Mode.GUIDED))
                 .doesNotContain(played.check("guess").question().orElseThrow().ask());
     }
 
     @Test
     void theResultLinkHasPointsExceptInAnExam() {
         PlayedLab played = PlayedLab.in(Mode.EXAM).throughThePause();
-        assertThat(LabMenu.resultLabel(played.lab(), played.sheet(), Telling.of(Mode.EXAM, false)))
-                .isEqualTo("Result so far");
-        assertThat(LabMenu.resultLabel(played.lab(), played.sheet(), Telling.ALL))
-                .isEqualTo("Result so far: 15 of 100 points");
+        assertThat(LabMenu.resultLabel(played.view(Mode.EXAM))).isEqualTo("Result so far");
+        assertThat(LabMenu.resultLabel(played.view(Mode.GUIDED))).isEqualTo("Result so far: 15 of 100 points");
     }
 
     @Test
     void submitWarnsOfATaskThatNoLongerHolds() {
         PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("two-node-branch"), Mode.GUIDED)
                 .type("Set-ClusterQuorum -CloudWitness -AccountName branch -AccessKey key");
-        assertThat(summary(played, Telling.ALL)).doesNotContain("no longer hold");
+        assertThat(summary(played, Mode.GUIDED)).doesNotContain("no longer hold");
 
         played.type("Set-ClusterQuorum -NoWitness");
-        assertThat(summary(played, Telling.ALL))
+        assertThat(summary(played, Mode.GUIDED))
                 .contains("This task no longer holds", "Now: The witness type is None.");
-        assertThat(summary(played, Telling.of(Mode.CHALLENGE, false)))
+        assertThat(summary(played, Mode.CHALLENGE))
                 .contains("earns no pointsConfigure a quorum witness for the cluster.")
                 .doesNotContain("Now:");
     }
 
-    private static String summary(PlayedLab played, Telling telling) {
-        return new SubmitSummary(played.lab(), played.sheet(), HealthResult.NONE, telling, false)
+    private static String summary(PlayedLab played, Mode mode) {
+        return new SubmitSummary(played.view(mode), HealthResult.NONE, false)
                 .getElement()
                 .getTextRecursively();
     }

@@ -10,7 +10,6 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.QuorumLab;
 import io.faultline.testing.Screens;
-import io.faultline.ui.verdict.Telling;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -92,6 +91,6 @@ class SubmitSummaryTest {
     }
 
     private static String text(PlayedLab played, Mode mode, HealthResult health) {
-        return Screens.text(new SubmitSummary(played.lab(), played.sheet(), health, Telling.of(mode, false), false));
+        return Screens.text(new SubmitSummary(played.view(mode), health, false));
     }
 }

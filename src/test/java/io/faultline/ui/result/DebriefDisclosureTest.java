@@ -60,8 +60,7 @@ class DebriefDisclosureTest extends BrowserlessTest {
                 false,
                 Optional.empty(),
                 Optional.empty());
-        var result =
-                Result.of(attempt, attempt.lab().orElseThrow(), view.sheet().orElseThrow(), Optional.empty());
+        var result = Result.of(attempt, attempt.lab().orElseThrow(), Optional.empty());
         ui.add(
                 new DebriefPage(attempt, view, attempt.evidence().join(), reader),
                 new ResultPage(result, () -> {}, Optional.empty(), false));

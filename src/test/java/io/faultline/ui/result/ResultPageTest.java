@@ -155,13 +155,12 @@ class ResultPageTest {
                 exam.lab(),
                 Mode.EXAM,
                 exam.variant(),
-                exam.sheet(),
+                exam.view(new Disclosure(Mode.EXAM, true, true, false)),
                 LocalTime.of(10, 0),
                 Optional.empty(),
                 false,
                 Purpose.GIVEN,
-                Optional.empty(),
-                new Disclosure(Mode.EXAM, true, true, false));
+                Optional.empty());
         assertThat(Row.of(seen, exam.check("paused-first")).points()).isEqualTo(10);
         assertThat(text(seen)).contains("Read-only", "Back to classes");
     }
@@ -304,12 +303,11 @@ class ResultPageTest {
                 played.lab(),
                 mode,
                 played.variant(),
-                played.sheet(),
+                played.view(new Disclosure(mode, played.sheet().handedIn() && purpose != Purpose.WITHHELD)),
                 LocalTime.of(10, 0),
                 receipt,
                 true,
                 purpose,
-                Optional.empty(),
-                new Disclosure(mode, played.sheet().handedIn() && purpose != Purpose.WITHHELD));
+                Optional.empty());
     }
 }

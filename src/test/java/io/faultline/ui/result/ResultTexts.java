@@ -19,8 +19,8 @@ public final class ResultTexts {
     /// Returns the text of an attempt's result page, as the caller sees it.
     public static String of(CourseRoom room, AttemptId id) {
         Attempt attempt = room.bench.workbench.enter(id);
-        var sheet = attempt.look().join().sheet().orElseThrow();
-        var result = Result.of(attempt, attempt.lab().orElseThrow(), sheet, assigned(room, id));
+        attempt.look().join();
+        var result = Result.of(attempt, attempt.lab().orElseThrow(), assigned(room, id));
         return Screens.text(new ResultPage(result, () -> {}, Optional.empty(), false));
     }
 

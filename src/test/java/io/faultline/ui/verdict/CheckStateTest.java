@@ -3,39 +3,31 @@ package io.faultline.ui.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.grading.Score;
-import io.faultline.grading.Verdict;
 import io.faultline.grading.Verdict.State;
-import io.faultline.kernel.SimTime;
+import io.faultline.grading.task.TaskProgress;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Scoring;
+import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
+import io.faultline.workbench.view.Aid;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class CheckStateTest {
 
     @Test
     void aTaskWithTwoChecksNeedsBoth() {
-        Verdict first = verdict(State.PASSED, SimTime.ofSeconds(10));
-        Verdict open = verdict(State.OPEN, null);
-        Verdict second = verdict(State.PASSED, SimTime.ofSeconds(20));
-        Verdict failed = verdict(State.FAILED, SimTime.ofSeconds(15));
-
-        assertThat(CheckState.of(List.of(first, open))).isEqualTo(CheckState.OPEN);
-        assertThat(CheckState.of(List.of(first, failed))).isEqualTo(CheckState.FAILED);
-        assertThat(CheckState.of(List.of(first, second))).isEqualTo(CheckState.PASSED);
-        assertThat(CheckState.decided(List.of(first, second))).contains(SimTime.ofSeconds(20));
-        assertThat(CheckState.decided(List.of(first, failed))).contains(SimTime.ofSeconds(15));
-        assertThat(CheckState.decided(List.of(first, open))).isEmpty();
+        assertThat(TaskProgress.combine(List.of(State.PASSED, State.OPEN))).isEqualTo(State.OPEN);
+        assertThat(TaskProgress.combine(List.of(State.PASSED, State.FAILED))).isEqualTo(State.FAILED);
+        assertThat(TaskProgress.combine(List.of(State.PASSED, State.PASSED))).isEqualTo(State.PASSED);
     }
 
     @Test
     void whatNobodyCanGradeIsNotHeldAgainstAnybody() {
-        assertThat(CheckState.of(List.of(verdict(State.NOT_GRADABLE, null)))).isEqualTo(CheckState.NOT_GRADABLE);
-        assertThat(CheckState.of(List.of(verdict(State.NOT_MODELLED, null), verdict(State.PASSED, SimTime.ZERO))))
-                .isEqualTo(CheckState.PASSED);
+        assertThat(TaskProgress.combine(List.of(State.NOT_GRADABLE))).isEqualTo(State.NOT_GRADABLE);
+        assertThat(TaskProgress.combine(List.of(State.NOT_MODELLED, State.PASSED)))
+                .isEqualTo(State.PASSED);
         assertThat(CheckState.NOT_GRADABLE.word()).contains("no points lost");
         assertThat(CheckState.NOT_MODELLED.word()).contains("no points lost");
     }
@@ -49,10 +41,14 @@ class CheckStateTest {
 
     @Test
     void helpShrinksWithTheModeUntilItIsOver() {
-        assertThat(Telling.of(Mode.GUIDED, false)).isEqualTo(Telling.ALL);
-        assertThat(Telling.of(Mode.CHALLENGE, false)).isEqualTo(new Telling(true, false));
-        assertThat(Telling.of(Mode.EXAM, false)).isEqualTo(new Telling(false, false));
-        assertThat(Telling.of(Mode.EXAM, true)).isEqualTo(Telling.ALL);
+        assertThat(aids(PlayedLab.in(Mode.GUIDED))).containsExactly(Aid.POINTS, Aid.FEEDBACK, Aid.ANSWERS);
+        assertThat(aids(PlayedLab.in(Mode.CHALLENGE))).containsExactly(Aid.POINTS);
+        assertThat(aids(PlayedLab.in(Mode.EXAM))).isEmpty();
+        assertThat(aids(PlayedLab.in(Mode.EXAM).handIn())).containsExactly(Aid.POINTS, Aid.FEEDBACK, Aid.ANSWERS);
+    }
+
+    private static Stream<Aid> aids(PlayedLab played) {
+        return Stream.of(Aid.POINTS, Aid.FEEDBACK, Aid.ANSWERS).filter(played.view()::allows);
     }
 
     @Test
@@ -65,9 +61,5 @@ class CheckStateTest {
         assertThat(Grade.needed(33, sixty))
                 .as("a part of a point is a whole one")
                 .isEqualTo(20);
-    }
-
-    private static Verdict verdict(State state, @Nullable SimTime at) {
-        return new Verdict("check", state, "Checks.", at, 10, "", "");
     }
 }

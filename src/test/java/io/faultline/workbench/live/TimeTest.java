@@ -3,10 +3,10 @@ package io.faultline.workbench.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.rehearsal.guidance.NotableTimers;
 import io.faultline.workbench.Screen;
 import io.faultline.workbench.TestBench;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.NotableTimers;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Pace;
 import io.faultline.workbench.model.Speed;

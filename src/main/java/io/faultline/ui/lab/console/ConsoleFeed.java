@@ -18,6 +18,7 @@ import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Outcome;
+import io.faultline.workbench.view.Aid;
 import java.time.LocalTime;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -83,7 +84,7 @@ public final class ConsoleFeed implements Pane {
     public ConsoleFeed(Bench bench, Attempt attempt) {
         this.startsAt = attempt.startsAt();
         this.locked = attempt.isReadOnly();
-        this.withNotes = bench.showsExplanations() && !attempt.disclosure().windowsOnly();
+        this.withNotes = bench.allows(Aid.EXPLANATIONS) && bench.allows(Aid.BEYOND_WINDOWS);
         this.options = attempt.consoleOptions();
         console.onLine(text -> give(bench, attempt, text));
         console.onComplete(this::complete);

@@ -16,6 +16,7 @@ import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.wizards.CommandWizard;
 import io.faultline.ui.lab.wizards.WizardPrerequisite;
+import io.faultline.workbench.view.Aid;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ public final class PrerequisiteDialog {
     /// Opens the wizard, with its prerequisites if it has any.
     public static void open(Bench bench, Glance glance, Function<FabricState, CommandWizard> factory) {
         CommandWizard wizard = factory.apply(glance.view().state());
-        if (wizard.prerequisites().isEmpty() || !bench.offersForecasts()) {
+        if (wizard.prerequisites().isEmpty() || !bench.allows(Aid.FORECASTS)) {
             new WizardDialog(bench, glance, wizard).open();
             return;
         }

@@ -11,6 +11,7 @@ import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.wizards.CommandWizard;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.view.Aid;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,7 +35,10 @@ public final class WizardDialog {
         dialog = new FormModal(
                 wizard.title(),
                 wizard.finishLabel(),
-                (bench.showsAids() ? wizard.form() : wizard.form().withoutAdvice()).defaults(),
+                (bench.allows(Aid.SIMULATOR_HELP)
+                                ? wizard.form()
+                                : wizard.form().withoutAdvice())
+                        .defaults(),
                 _ -> run());
         preview.addClassName("asked-lines");
         preview.getElement()
@@ -44,7 +48,7 @@ public final class WizardDialog {
                 .setAttribute("tabindex", "0");
         dialog.setSummary(preview);
         onChange(this::showPreview);
-        wizard.forecast().filter(_ -> bench.offersForecasts()).ifPresent(this::addForecast);
+        wizard.forecast().filter(_ -> bench.allows(Aid.FORECASTS)).ifPresent(this::addForecast);
     }
 
     private void addForecast(Function<FormValues, List<String>> forecast) {

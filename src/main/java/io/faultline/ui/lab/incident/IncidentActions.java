@@ -4,7 +4,6 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Sheet;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
@@ -28,7 +27,7 @@ public final class IncidentActions extends Div implements Pane {
         addClassName("incident-actions");
         submitting.getElement().setAttribute("role", "status");
         result = new Anchor(
-                "/result/" + attempt.id(), attempt.disclosure(true).showsDebrief() ? "View debrief" : "View receipt");
+                "/result/" + attempt.id(), attempt.showsResultWhenSubmitted() ? "View debrief" : "View receipt");
         result.addClassNames("btn", "primary");
         result.setVisible(attempt.isReadOnly());
         add(submitting, result);
@@ -58,7 +57,7 @@ public final class IncidentActions extends Div implements Pane {
     @Override
     public void show(Glance glance) {
         BenchView view = glance.view();
-        boolean submitted = view.sheet().filter(Sheet::handedIn).isPresent();
+        boolean submitted = attempt.view().isSubmitted();
         consoleBusy = view.notices().stream().anyMatch(notice -> notice.kind().isAboutPrompt());
         buttons.forEach(button -> button.setVisible(!submitted && !view.isReplaced()));
         result.setVisible(submitted || attempt.isReadOnly());

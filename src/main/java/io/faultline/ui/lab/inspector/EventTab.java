@@ -16,6 +16,7 @@ import io.faultline.ui.lab.pane.Segments;
 import io.faultline.ui.lab.pane.SimulationNote;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.Aid;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -126,7 +127,7 @@ public final class EventTab extends Div implements Pane {
         button.addClassNames("btn", "small");
         var actions = new Div(button);
         actions.addClassName("event-actions");
-        if (attempt.lab().filter(attempt.disclosure()::withholdsExplanations).isEmpty()) {
+        if (attempt.view().allows(Aid.EXPLANATIONS)) {
             new Causes(last.events(), last.given())
                     .event(entry.cause())
                     .flatMap(cause -> SimulationNote.of(ResultNotes.of(cause.event())))

@@ -8,6 +8,7 @@ import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.Aid;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +90,7 @@ public final class Inspector extends Aside implements Pane {
         }
         quorum.setVisible(!clusters.isEmpty() && (quorumRequested || openForLoss || isWitnessSelected()));
         cards.forEach(card -> card.show(glance));
-        setVisible(bench.showsMap() && getChildren().anyMatch(Component::isVisible));
+        setVisible(bench.allows(Aid.MAP) && getChildren().anyMatch(Component::isVisible));
     }
 
     @Override

@@ -15,12 +15,12 @@ import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.lab.pane.Bench;
-import io.faultline.ui.lab.pane.Foresight;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.NoteBlock;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.Aid;
 import java.time.LocalTime;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ final class QuorumCard extends Section {
     private final Runnable ask;
     private final LocalTime startsAt;
     private final Optional<FabricState> initialState;
-    private final Foresight foresight;
+
     private final Runnable close;
     private @Nullable Shown shown;
 
@@ -64,7 +64,7 @@ final class QuorumCard extends Section {
         this.ask = ask;
         this.startsAt = attempt.startsAt();
         this.initialState = attempt.initialState();
-        this.foresight = new Foresight(attempt, "quorum.");
+
         addClassNames("card", "quorum");
         getElement().setAttribute("aria-label", "Quorum");
     }
@@ -82,7 +82,7 @@ final class QuorumCard extends Section {
                 is.since(),
                 votes,
                 QuorumCoins.of(state, is),
-                foresight.lastAskingStep(glance));
+                bench.view().lastStepPredicting("quorum."));
         if (!now.equals(shown)) {
             shown = now;
             removeAll();
@@ -105,7 +105,7 @@ final class QuorumCard extends Section {
                                     : "Failure tolerance is hidden until you save the prediction in step "
                                             + now.askingStep() + ".")),
                     new LostVotes(glance, is, now.coins(), startsAt, initialState));
-            if (now.coins().setsOneAside() && bench.showsExplanations()) {
+            if (now.coins().setsOneAside() && bench.allows(Aid.EXPLANATIONS)) {
                 add(NoteBlock.chip("quorum.voteless-node"));
             }
         }

@@ -24,6 +24,7 @@ import io.faultline.ui.lab.words.EnvironmentSize;
 import io.faultline.ui.lab.words.Facts;
 import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.view.Aid;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -137,7 +138,7 @@ final class ThingCard extends Section implements Pane {
         facts.show(now.facts());
         if (shown == null || !shown.thing().equals(now.thing())) {
             notes.removeAll();
-            if (bench.showsExplanations()) {
+            if (bench.allows(Aid.EXPLANATIONS)) {
                 SimulationNote.of(LedgerConcerns.of(now.thing())).ifPresent(notes::add);
             }
         }

@@ -18,6 +18,7 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.pane.Reports;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.words.Things;
+import io.faultline.workbench.view.Aid;
 import java.time.LocalTime;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,7 @@ final class UpdatingCard extends Section implements Pane {
         UpdatingRow.of(run, startsAt).forEach(row -> nodes.add(item(row)));
         removeAll();
         add(header, words, nodes);
-        if (bench.showsExplanations()) {
+        if (bench.allows(Aid.EXPLANATIONS)) {
             add(NoteBlock.chip("updating.lengths"));
         }
     }

@@ -10,10 +10,10 @@ import io.faultline.fabric.event.RoleEvent;
 import io.faultline.fabric.event.TaskEvent;
 import io.faultline.fabric.event.VmEvent;
 import io.faultline.kernel.Recorded;
+import io.faultline.rehearsal.guidance.NotableTimers;
 import io.faultline.ui.fabric.text.Causes;
 import io.faultline.ui.fabric.text.Concerns;
 import io.faultline.ui.fabric.view.Thing;
-import io.faultline.workbench.model.NotableTimers;
 import java.util.List;
 import java.util.Optional;
 

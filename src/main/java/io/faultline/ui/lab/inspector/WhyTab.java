@@ -27,6 +27,7 @@ import io.faultline.ui.lab.pane.SimulationNote;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.model.HiddenSetup;
+import io.faultline.workbench.view.Aid;
 import java.time.LocalTime;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -152,7 +153,7 @@ public final class WhyTab extends Div implements Pane {
             var what = new Span(step.what());
             what.addClassName("why-what");
             var content = new Div(what, because(step));
-            if (bench.showsExplanations()) {
+            if (bench.allows(Aid.EXPLANATIONS)) {
                 SimulationNote.of(ResultNotes.of(entry.event())).ifPresent(content::add);
             }
             addNodes(content, entry.event());

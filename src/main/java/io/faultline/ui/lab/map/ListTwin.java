@@ -9,6 +9,7 @@ import io.faultline.ui.lab.pane.SeenPane;
 import io.faultline.ui.lab.words.EnvironmentSize;
 import io.faultline.ui.lab.words.ReplicaWords;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.Aid;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.function.Function;
@@ -111,7 +112,7 @@ public final class ListTwin extends SeenPane {
     /// The Information column is the simulator's explanation, so it is empty while the map is withheld.
     private List<ListRow> disclosed(List<ListColumn> columns, List<ListRow> rows) {
         int column = columns.stream().map(ListColumn::name).toList().indexOf("Information");
-        return bench.showsMap() || column < 0
+        return bench.allows(Aid.MAP) || column < 0
                 ? rows
                 : rows.stream().map(row -> row.withEmptyCell(column)).toList();
     }

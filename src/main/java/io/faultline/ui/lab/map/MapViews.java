@@ -67,6 +67,7 @@ public final class MapViews {
         FabricState state = glance.view().state();
         Optional<Cluster> cluster = state.clusters().stream().findFirst();
         boolean alone = state.clusters().size() == 1;
+        var faults = new OwnFaults(glance);
         return new MapView(
                 Moments.clock(glance.view(), startsAt),
                 cluster.isEmpty()
@@ -80,8 +81,8 @@ public final class MapViews {
                 cluster.filter(c -> alone).map(States::of).orElse(null),
                 state.hosts().isEmpty() ? NO_HOSTS : null,
                 networks(state, cluster),
-                hosts(glance, grounds),
-                vms(state),
+                hosts(glance, grounds, faults),
+                vms(state, faults),
                 brokers(state),
                 volumes(glance.view()),
                 migrations(glance),
@@ -191,7 +192,7 @@ public final class MapViews {
                 .orElse("not connected");
     }
 
-    private static SortedMap<String, HostView> hosts(Glance glance, Grounds grounds) {
+    private static SortedMap<String, HostView> hosts(Glance glance, Grounds grounds, OwnFaults faults) {
         FabricState state = glance.view().state();
         boolean crowd = Crowd.isIn(state);
         SortedMap<String, String> cut = Parts.names(state);
@@ -214,7 +215,7 @@ public final class MapViews {
                             parts.get(host.id().name()),
                             Sites.name(state, host),
                             crowd ? Crowd.on(state, host) : null,
-                            States.belief(host),
+                            faults.of(host),
                             States.truth(host),
                             node == null ? null : node.vote(),
                             null, // the load of a processor is not modelled
@@ -251,7 +252,7 @@ public final class MapViews {
                 Units.number(used / Amounts.GIB) + "/" + Units.number(host.memoryBytes() / Amounts.GIB) + " GB");
     }
 
-    private static SortedMap<String, VmView> vms(FabricState state) {
+    private static SortedMap<String, VmView> vms(FabricState state, OwnFaults faults) {
         SortedMap<String, VmView> views = new TreeMap<>();
         if (Crowd.isIn(state)) {
             return views;
@@ -261,7 +262,7 @@ public final class MapViews {
                     vm.id().name(),
                     new VmView(
                             vm.id().index(),
-                            States.belief(state, vm),
+                            faults.of(state, vm),
                             States.truth(state, vm),
                             vm.owner().name(),
                             Units.size(vm.spec().memory().bytes()),

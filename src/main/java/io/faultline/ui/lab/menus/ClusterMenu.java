@@ -14,6 +14,7 @@ import io.faultline.ui.lab.wizards.ClusterPropertiesWizard;
 import io.faultline.ui.lab.wizards.RecoveryPlanWizard;
 import io.faultline.ui.lab.words.States;
 import io.faultline.ui.lab.words.Things;
+import io.faultline.workbench.view.Aid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class ClusterMenu extends MenuButton {
     }
 
     private boolean offersQuorum(FabricState state) {
-        return bench.showsMap() && !state.clusters().isEmpty();
+        return bench.allows(Aid.MAP) && !state.clusters().isEmpty();
     }
 
     @Override
@@ -70,7 +71,7 @@ public final class ClusterMenu extends MenuButton {
             entries(menu, without, glance);
             menu.line();
             entries(menu, List.of(new Action.SaveScript()), glance);
-            if (!bench.showsAids()) {
+            if (!bench.allows(Aid.SIMULATOR_HELP)) {
                 doer.offer(menu, recoveryPlans(state), glance);
             }
         }

@@ -13,6 +13,7 @@ import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.wizards.DisplayedCommands;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.view.Aid;
 import java.util.List;
 
 /// Carries out what was chosen in a menu: at once, or after a question. Whatever is done is typed into the console.
@@ -25,9 +26,11 @@ public final class Doer {
 
     /// Adds the entries to a menu, as far as they may be shown, and carries out the one that is selected.
     void offer(MenuPopup menu, List<MenuEntry> entries, Glance glance) {
-        menu.showCommands(bench.showsExplanations());
-        List<MenuEntry> shown = bench.offersForecasts() ? entries : ForecastFilter.withoutMatrices(entries);
-        menu.entries(bench.showsAids() ? shown : ForecastFilter.forExam(shown), chosen -> begin(chosen, glance));
+        menu.showCommands(bench.allows(Aid.EXPLANATIONS));
+        List<MenuEntry> shown = bench.allows(Aid.FORECASTS) ? entries : ForecastFilter.withoutMatrices(entries);
+        menu.entries(
+                bench.allows(Aid.SIMULATOR_HELP) ? shown : ForecastFilter.forExam(shown),
+                chosen -> begin(chosen, glance));
     }
 
     public void begin(Action action, Glance glance) {
@@ -83,7 +86,7 @@ public final class Doer {
 
     private void confirm(String title, Action.Warning warning, List<String> lines) {
         var content = new AskedText(warning.text(), lines);
-        if (!warning.forecast().isEmpty() && bench.offersForecasts()) {
+        if (!warning.forecast().isEmpty() && bench.allows(Aid.FORECASTS)) {
             content.addComponentAtIndex(1, new ForecastPanel(() -> List.of(warning.forecast())));
         }
         new Question(title, content, warning.refuse(), warning.act(), () -> lines.forEach(bench::type)).open();

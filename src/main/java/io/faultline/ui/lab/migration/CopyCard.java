@@ -12,6 +12,7 @@ import io.faultline.ui.lab.pane.FactList;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.NoteBlock;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.view.Aid;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ public final class CopyCard extends TransferCard<CopyStory> {
         report.getElement().setAttribute("aria-live", "polite");
         others.addClassNames("xs", "dim");
         add(picture, facts, wire, report, others);
-        if (bench.showsExplanations()) {
+        if (bench.allows(Aid.EXPLANATIONS)) {
             add(NoteBlock.chip("migration.storage"));
         }
     }

@@ -19,6 +19,7 @@ import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.FactList;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.NoteBlock;
+import io.faultline.workbench.view.Aid;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public final class MigrationCard extends TransferCard<MigrationStory> {
         route.addClassNames("xs", "dim", "route");
         queue.addClassNames("xs", "dim");
         add(route, disks, chart, facts, wire, queue);
-        if (bench.showsExplanations()) {
+        if (bench.allows(Aid.EXPLANATIONS)) {
             add(NoteBlock.chip("migration.policy"));
         }
     }

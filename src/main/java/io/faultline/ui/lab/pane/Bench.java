@@ -5,6 +5,10 @@ import com.vaadin.flow.shared.Registration;
 import io.faultline.fabric.VmId;
 import io.faultline.lab.Step;
 import io.faultline.ui.fabric.view.Thing;
+import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -62,24 +66,11 @@ public interface Bench {
         return locked().isPresent();
     }
 
-    /// Returns whether the map, the timeline and the cards may be shown now.
-    default boolean showsMap() {
-        return true;
-    }
+    /// Returns what the viewer may see of the tasks and results.
+    LearnerView view();
 
-    /// Returns whether forecasts, countdowns, simulation notes and definitions may be shown now.
-    default boolean showsAids() {
-        return true;
-    }
-
-    /// Returns whether a dialog may tell the outcome of an action on request: not while a prediction is open.
-    default boolean offersForecasts() {
-        return showsAids();
-    }
-
-    /// Returns whether simulation notes and the commands of menu entries may be shown, which an exam withholds.
-    default boolean showsExplanations() {
-        return true;
+    default boolean allows(Aid aid) {
+        return view().allows(aid);
     }
 
     /// Another step of the lab is read now.
@@ -91,8 +82,18 @@ public interface Bench {
     /// Updates all panes after a change that is not part of the simulation, such as a closed card.
     default void refresh() {}
 
-    /// Advances the clock to the end of the current wait, or else to the next event.
-    default void skipWait() {}
+    /// Advances the clock until a task gets its result or nothing more is under way; see [TaskWait].
+    ///
+    /// @param ended is called on the page's thread
+    default void waitForTask(boolean untilResult, Runnable ended) {}
+
+    /// Looks in the background whether the instructions still lead to the goal of a check's task.
+    ///
+    /// @param remaining the commands of its step that are still to be run
+    /// @param found receives, on the page's thread, the moment to undo to if they do not
+    default void findWayBack(String check, List<String> remaining, Consumer<UndoPoint> found) {}
+
+    default void undoTo(UndoPoint point) {}
 
     /// Returns the button to show below a step, if there is one.
     default Optional<Component> stepAction(Step step) {

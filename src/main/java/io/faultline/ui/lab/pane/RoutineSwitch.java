@@ -1,7 +1,7 @@
 package io.faultline.ui.lab.pane;
 
 import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.workbench.model.NotableTimers;
+import io.faultline.rehearsal.guidance.NotableTimers;
 
 /// Shows or hides what comes again and again while all is well: the cycles of Hyper-V Replica. Hidden at first.
 public final class RoutineSwitch extends NativeButton implements Pane {

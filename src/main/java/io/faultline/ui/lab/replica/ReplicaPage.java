@@ -13,7 +13,6 @@ import io.faultline.ui.lab.actions.SiteRecoveryActions;
 import io.faultline.ui.lab.forms.WizardDialog;
 import io.faultline.ui.lab.menus.ObjectMenu;
 import io.faultline.ui.lab.pane.Bench;
-import io.faultline.ui.lab.pane.Foresight;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.wizards.AzureReplicationWizard;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaPage extends Div implements Pane {
     private final Bench bench;
     private final LocalTime startsAt;
-    private final Foresight dataLoss;
+
     private final Paragraph withheld = new Paragraph(
             "This view shows the data loss, so it opens when you have answered or skipped that question.");
     private final ReplicaGrounds picture = new ReplicaGrounds();
@@ -42,9 +41,9 @@ final class ReplicaPage extends Div implements Pane {
     private @Nullable Glance last;
     private @Nullable ReplicasView shown;
 
-    ReplicaPage(Bench bench, LocalTime startsAt, Foresight dataLoss) {
+    ReplicaPage(Bench bench, LocalTime startsAt) {
         this.bench = bench;
-        this.dataLoss = dataLoss;
+
         this.startsAt = startsAt;
         ObjectMenu menu = new ObjectMenu(bench);
         picture.onSelect(thing -> bench.select(Optional.of(thing)));
@@ -107,7 +106,7 @@ final class ReplicaPage extends Div implements Pane {
         FabricState state = glance.view().state();
         ReplicasView now = ReplicaViews.of(glance.view(), startsAt);
         shown = now;
-        boolean asked = dataLoss.isAskedNow(glance);
+        boolean asked = bench.view().isAskedNow("replica.data-loss");
         withheld.setVisible(asked);
         picture.setVisible(!asked);
         picture.select(bench.selected().orElse(null));

@@ -1,7 +1,6 @@
 package io.faultline.ui.lab.replica;
 
 import io.faultline.ui.lab.pane.Bench;
-import io.faultline.ui.lab.pane.Foresight;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.SeenPane;
 import io.faultline.workbench.Attempt;
@@ -32,7 +31,7 @@ public final class ReplicaPane extends SeenPane {
     protected void draw(Glance glance) {
         ReplicaPage made = page;
         if (made == null) {
-            made = new ReplicaPage(bench, attempt.startsAt(), new Foresight(attempt, "replica.data-loss"));
+            made = new ReplicaPage(bench, attempt.startsAt());
             page = made;
             add(made);
         }

@@ -164,7 +164,7 @@ public final class RunbookPane extends Div implements Pane {
     public void show(Glance glance) {
         boolean changed = results.read(glance.view(), index(), asking || waiting);
         asking = glance.view().notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.CONFIRMING);
-        waiting = FastForward.isScriptBusy(glance.view());
+        waiting = glance.view().isScriptBusy();
         stale |= changed || asking || waiting;
         if (changed && glance.view().full()) {
             results.latest().ifPresent(script -> choice.setValue(script.step()));

@@ -14,12 +14,12 @@ import io.faultline.ui.fabric.pool.PoolView;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.menus.ObjectMenu;
 import io.faultline.ui.lab.pane.Bench;
-import io.faultline.ui.lab.pane.Foresight;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.SeenPane;
 import io.faultline.ui.lab.words.Chosen;
 import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.Aid;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// sees it, or while nothing has changed.
 public final class PoolPane extends SeenPane {
     private final Bench bench;
-    private final Foresight foresight;
+
     private final ObjectMenu menu;
     private final RoomNote room = new RoomNote();
     private final SpeedChart speeds = new SpeedChart();
@@ -42,7 +42,7 @@ public final class PoolPane extends SeenPane {
 
     public PoolPane(Bench bench, Attempt attempt) {
         this.bench = bench;
-        this.foresight = new Foresight(attempt);
+
         this.menu = new ObjectMenu(bench);
         addClassName("pool-pane");
         make.addClassNames("btn", "small");
@@ -59,7 +59,7 @@ public final class PoolPane extends SeenPane {
 
     private void plan() {
         last().filter(PoolPane::isOffered)
-                .ifPresent(now -> NewVolumeDialog.of(bench, now, this::preview, foresight.mayTell(now))
+                .ifPresent(now -> NewVolumeDialog.of(bench, now, this::preview, bench.allows(Aid.FORECASTS))
                         .open());
     }
 
@@ -98,7 +98,7 @@ public final class PoolPane extends SeenPane {
         make.setVisible(!bench.isReadOnly());
         Optional<Thing> selected = bench.selected();
         picture.select(selected.orElse(null));
-        boolean tells = foresight.mayTell(glance);
+        boolean tells = bench.allows(Aid.FORECASTS);
         List<OutlookView> outlook = tells ? prospects.of(glance.view().state(), pool) : List.of();
         FabricState with = planned.filter(plan -> plan.place(state, pool).isPresent())
                 .map(plan -> plan.made(state, pool))

@@ -1,45 +1,76 @@
 package io.faultline.ui.lab.text;
 
-import io.faultline.grading.Sheet;
-import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
-import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
-import java.util.Collections;
+import io.faultline.lab.Tense;
+import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.LearnerView;
+import io.faultline.workbench.view.Pacing;
+import io.faultline.workbench.view.TaskView;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The commands that the learner has run, from the text or in the console.
+/// The commands that the learner has run, as they count for one step.
 ///
-/// @param early how many of them were run too early to count for the step
-record CommandHistory(List<String> typed, int early) {
+/// @param early how many of them were run too early to count
+record CommandHistory(List<CommandLog.Line> lines, int early) {
+
     /// Returns how many commands were run before the last action of the steps that a step needs. By scoring rules 6,
     /// those are not work on this step, even if it asks for the same command.
-    ///
-    /// @param times when each command was run
-    static int countBefore(Step step, Lab lab, Sheet sheet, List<SimTime> times) {
-        if (!lab.scoring().rules().allowsSkipping() || step.countsFrom().isPresent()) {
+    static int countBefore(Step step, LearnerView view, List<CommandLog.Line> lines) {
+        if (view.pacing() != Pacing.SKIPPING || step.countsFrom().isPresent()) {
             return 0;
         }
-        long finished = lab.checks().stream()
-                .filter(check ->
-                        step.needs().contains(check.step()) && sheet.done().contains(check.step()))
-                .filter(check -> check.tense().isDeed() && !sheet.skipped().contains(check.id()))
-                .flatMap(check -> sheet.verdict(check.id()).stream())
-                .filter(verdict -> verdict.state() == Verdict.State.PASSED)
-                .flatMap(verdict -> Stream.ofNullable(verdict.at()))
+        return countBefore(
+                view.checks().stream()
+                        .filter(one -> step.needs().contains(one.check().step())
+                                && one.progress().stepDone()),
+                lines);
+    }
+
+    private static int countBefore(Stream<CheckView> earlier, List<CommandLog.Line> lines) {
+        long finished = earlier.filter(
+                        one -> one.check().tense().isDeed() && !one.progress().skipped() && one.hasPassed())
+                .flatMap(one -> one.decidedAt().stream())
                 .mapToLong(SimTime::micros)
                 .max()
                 .orElse(0);
-        return (int) times.stream().filter(time -> time.micros() < finished).count();
+        return (int)
+                lines.stream().filter(line -> line.at().micros() < finished).count();
+    }
+
+    /// Returns the history for a task that is still open: a command that was run before the tasks above it had passed
+    /// has not done its work. An action that a later event decides is no such task.
+    CommandHistory forOpenTask(TaskView task, LearnerView view) {
+        Stream<CheckView> above = view.lab().steps().stream()
+                .flatMap(step -> step.tasks().stream())
+                .map(view::task)
+                .takeWhile(other -> !other.equals(task))
+                .flatMap(other -> other.checks().stream())
+                .filter(one -> !(one.check().tense() instanceof Tense.Before));
+        return new CommandHistory(lines, Math.max(early, countBefore(above, lines)));
     }
 
     /// Returns whether a command has been run as often as the lab has asked for it, and in time.
     boolean contains(String command, int times) {
-        return Collections.frequency(typed, command) >= times && typed.lastIndexOf(command) >= early;
+        return lines.stream().filter(line -> line.typed().equals(command)).count() >= times
+                && lastIndexOf(command) >= early;
+    }
+
+    /// Returns whether a command has run without an error since the lab asked for it that often. An earlier request may
+    /// have been meant to fail.
+    boolean hasSucceeded(String command, int times) {
+        return lines.stream()
+                .filter(line -> line.typed().equals(command))
+                .skip(times - 1L)
+                .anyMatch(line -> !line.failed());
+    }
+
+    int lastIndexOf(String command) {
+        return lines.stream().map(CommandLog.Line::typed).toList().lastIndexOf(command);
     }
 
     boolean endsWith(String command) {
-        return !typed.isEmpty() && typed.getLast().equals(command);
+        return !lines.isEmpty() && lines.getLast().typed().equals(command);
     }
 }

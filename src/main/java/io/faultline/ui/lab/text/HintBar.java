@@ -4,19 +4,17 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Sheet;
 import io.faultline.lab.Hint;
 import io.faultline.lab.Lab;
-import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.verdict.Points;
 import io.faultline.workbench.Attempt;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// The way to a hint, with its price; whatever costs points is asked first. A hint comes while nothing else happens, so
 /// that the browser asks anew when it is time.
@@ -26,7 +24,7 @@ final class HintBar extends Div {
             if ($0 > 0) this.later = setTimeout(() => this.dispatchEvent(new CustomEvent('later')), $0);""";
 
     private final Lab lab;
-    private final Mode mode;
+
     private final Bench bench;
     private final Function<String, Duration> spent;
     private final NativeButton button = new NativeButton();
@@ -35,12 +33,12 @@ final class HintBar extends Div {
     private final Span note = new Span();
     private final Optional<IncidentHintPrompt> incident;
     private HintOffer offer = HintOffer.NONE;
-    private @Nullable Sheet latest;
+    private Runnable onAsk = () -> {};
     private Runnable again = () -> {};
 
     HintBar(Lab lab, Bench bench, Attempt attempt) {
         this.lab = lab;
-        this.mode = attempt.mode();
+
         this.bench = bench;
         this.spent = attempt::timeAt;
         this.incident = lab.isIncident() ? Optional.of(new IncidentHintPrompt(attempt)) : Optional.empty();
@@ -61,13 +59,13 @@ final class HintBar extends Div {
 
     /// Updates the offer.
     ///
-    /// @param withheld whether no hint may be read at the moment
-    void show(Step step, Sheet sheet, boolean withheld) {
-        again = () -> show(step, sheet, withheld);
-        latest = sheet;
-        HintOffer now = withheld || step.hidden()
-                ? HintOffer.NONE
-                : HintOffer.of(lab, step, mode, sheet, spent.apply(step.id()));
+    /// @param task the checks of the current task
+    /// @param withheld whether only a hint that names this task may be read, because another could answer it
+    void show(Step step, List<String> task, boolean withheld) {
+        again = () -> show(step, task, withheld);
+        HintOffer found =
+                step.hidden() ? HintOffer.NONE : HintOffer.of(bench.view(), step, task, spent.apply(step.id()));
+        HintOffer now = withheld && found.ready().flatMap(Hint::task).isEmpty() ? HintOffer.NONE : found;
         boolean same = now.saysTheSameAs(offer);
         offer = now;
         if (same) {
@@ -85,9 +83,14 @@ final class HintBar extends Div {
                 .orElse(offer.note()));
     }
 
+    void onAsk(Runnable listener) {
+        onAsk = listener;
+    }
+
     private void ask(Hint hint) {
-        if (incident.isPresent() && latest != null) {
-            incident.get().ask(hint, offer.cost(), latest, note::setText);
+        onAsk.run();
+        if (incident.isPresent()) {
+            incident.get().ask(hint, offer.cost(), note::setText);
             return;
         }
         if (offer.cost() == 0) {

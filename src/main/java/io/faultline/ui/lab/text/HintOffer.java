@@ -1,11 +1,9 @@
 package io.faultline.ui.lab.text;
 
-import io.faultline.grading.Sheet;
 import io.faultline.lab.Hint;
-import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
-import io.faultline.workbench.Disclosure;
+import io.faultline.workbench.view.LearnerView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,25 +17,27 @@ import java.util.Optional;
 record HintOffer(Optional<Hint> ready, int cost, String note, Duration again) {
     static final HintOffer NONE = new HintOffer(Optional.empty(), 0, "", Duration.ZERO);
 
+    /// @param task the checks of the current task
     /// @param spent the learner's own time in this step
-    static HintOffer of(Lab lab, Step step, Mode mode, Sheet sheet, Duration spent) {
-        List<Hint> unread = lab.hintsOf(step.id()).stream()
-                .filter(hint -> !sheet.hasHint(step.id(), hint.number()))
+    static HintOffer of(LearnerView view, Step step, List<String> task, Duration spent) {
+        Mode mode = view.mode();
+        List<Hint> hints = view.lab().hintsOf(step.id()).stream()
+                .filter(hint -> hint.isFor(task))
                 .toList();
-        if (!mode.givesHints() || lab.hintsOf(step.id()).isEmpty() || sheet.handedIn()) {
+        List<Hint> unread = hints.stream().filter(hint -> !view.hasRead(hint)).toList();
+        if (!mode.givesHints() || hints.isEmpty() || view.isSubmitted()) {
             return NONE;
         }
         if (unread.isEmpty()) {
             return new HintOffer(Optional.empty(), 0, "No more hints.", Duration.ZERO);
         }
-        boolean isOpen = sheet.open().contains(step.id());
-        Optional<Hint> ready = unread.stream()
-                .filter(hint -> Disclosure.offersHint(mode, hint, sheet, spent))
-                .findFirst();
+        boolean isOpen = view.step(step.id()).open();
+        Optional<Hint> ready =
+                unread.stream().filter(hint -> view.offers(hint, spent)).findFirst();
         if (ready.isPresent()) {
             return new HintOffer(ready, mode.costOf(ready.get().cost()), "", Duration.ZERO);
         }
-        if (!isOpen && !sheet.done().contains(step.id())) {
+        if (!isOpen && !view.step(step.id()).done()) {
             return new HintOffer(
                     Optional.empty(), 0, "Hints follow when the earlier steps are complete.", Duration.ZERO);
         }

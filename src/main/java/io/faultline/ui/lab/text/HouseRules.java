@@ -5,8 +5,6 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
-import io.faultline.grading.Sheet;
-import io.faultline.grading.Verdict;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
 import io.faultline.ui.fabric.Glyph;
@@ -14,7 +12,8 @@ import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.verdict.HealthRule;
 import io.faultline.ui.verdict.Points;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.view.ConstraintViolation;
+import io.faultline.workbench.view.LearnerView;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,7 @@ final class HouseRules extends NativeDetails {
     private final Optional<String> damageCost;
     private final LocalTime startsAt;
     private final UnorderedList list = new UnorderedList();
-    private List<Verdict> shown = List.of();
+    private List<ConstraintViolation> shown = List.of();
 
     HouseRules(Lab lab, LocalTime startsAt) {
         this.guards = lab.guards();
@@ -41,24 +40,18 @@ final class HouseRules extends NativeDetails {
         setVisible(!guards.isEmpty() || damageCost.isPresent());
     }
 
-    void show(Sheet sheet, Telling telling) {
-        List<Verdict> now = telling.ticks() ? sheet.guards() : List.of();
+    void show(LearnerView view) {
+        List<ConstraintViolation> now = view.totals().violations();
         if (now.equals(shown) && list.getChildren().findAny().isPresent()) {
             return;
         }
-        if (violations(now) > violations(shown)) {
+        if (now.size() > shown.size()) {
             setOpen(true);
         }
         shown = now;
         list.removeAll();
-        guards.forEach(guard -> list.add(line(guard)));
+        guards.forEach(guard -> list.add(line(guard, view.totals().violationOf(guard))));
         damageCost.ifPresent(cost -> list.add(healthLine(cost)));
-    }
-
-    private static long violations(List<Verdict> verdicts) {
-        return verdicts.stream()
-                .filter(verdict -> verdict.state() == Verdict.State.FAILED)
-                .count();
     }
 
     private static ListItem healthLine(String cost) {
@@ -69,12 +62,8 @@ final class HouseRules extends NativeDetails {
         return new ListItem(mark, new Div(new Span(HealthRule.RULE + " "), detail));
     }
 
-    private ListItem line(Guard guard) {
-        Verdict verdict = shown.stream()
-                .filter(each -> each.checkId().equals(guard.id()))
-                .findFirst()
-                .orElse(null);
-        boolean broken = verdict != null && verdict.state() == Verdict.State.FAILED;
+    private ListItem line(Guard guard, Optional<ConstraintViolation> violation) {
+        boolean broken = violation.isPresent();
         Span mark = new Span(new Glyph(broken ? Mark.DOWN : Mark.OPEN));
         mark.addClassName(broken ? "down" : "faint");
         String cost = guard.voids()
@@ -84,9 +73,13 @@ final class HouseRules extends NativeDetails {
         Span says = new Span(cost);
         says.addClassName("faint");
         words.add(says);
-        if (broken && verdict != null) {
-            String when = verdict.at() == null ? "" : Moments.timeOfDay(verdict.at(), startsAt) + ": ";
-            Div seen = new Div(when + verdict.seen());
+        if (broken) {
+            String when = violation
+                    .get()
+                    .at()
+                    .map(at -> Moments.timeOfDay(at, startsAt) + ": ")
+                    .orElse("");
+            Div seen = new Div(when + violation.get().observed());
             seen.addClassNames("down", "xs");
             words.add(seen);
         }

@@ -1,7 +1,6 @@
 package io.faultline.ui.lab.text;
 
 import com.vaadin.flow.component.UI;
-import io.faultline.grading.Sheet;
 import io.faultline.lab.Hint;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.shell.Later;
@@ -27,7 +26,7 @@ record IncidentHintPrompt(Attempt attempt) {
     /// Asks, unless there is nothing left to lose, and then reads the hint.
     ///
     /// @param status receives the reason if no hint is shown
-    void ask(Hint hint, int cost, Sheet sheet, Consumer<String> status) {
+    void ask(Hint hint, int cost, Consumer<String> status) {
         Runnable read = () -> read(hint, status);
         if (isCharged(cost)) {
             String price = " for " + percent(cost);
@@ -35,7 +34,7 @@ record IncidentHintPrompt(Attempt attempt) {
             new Question("Show a hint" + price + " of the points?", text, "Cancel", "Show hint" + price, read)
                     .primary()
                     .open();
-        } else if (sheet.hints().isEmpty()) {
+        } else if (attempt.view().hintsRead().isEmpty()) {
             String text =
                     "The incident then counts as solved with help. You can solve its cause unaided in a later one.";
             new Question("Show a hint?", text, "Cancel", "Show hint", read)

@@ -3,18 +3,15 @@ package io.faultline.ui.lab.text;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Article;
 import com.vaadin.flow.component.html.Div;
-import io.faultline.grading.Sheet;
-import io.faultline.grading.task.TaskList;
-import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
+import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
-import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
-import io.faultline.workbench.model.NotableTimers;
-import java.util.ArrayList;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,13 +29,14 @@ final class LabColumn {
     private final TaskActions actions;
     private final HouseRules constraints;
     private final Div links = new Div();
-    private final List<String> typed = new ArrayList<>();
-    private final List<SimTime> commandTimes = new ArrayList<>();
+    private final CommandLog commands = new CommandLog();
+    private final Optional<DeadEndNotice> deadEnd;
     private final Map<Integer, StepText> texts = new TreeMap<>();
     private final Map<Integer, TestRunPanel> testPanels = new TreeMap<>();
     private Lab lab;
     private Optional<Component> retryButton = Optional.empty();
     private @Nullable BenchView last;
+    private List<String> awaitedInVain = List.of();
     private int shown = -1;
     private int furthest;
 
@@ -48,16 +46,21 @@ final class LabColumn {
         this.lab = lab;
         this.bench = bench;
         this.attempt = attempt;
-        actions = new TaskActions(lab, attempt, bench, this::refresh);
+        boolean guided = attempt.mode() == Mode.GUIDED && lab.hasFabric() && bench.allows(Aid.MAP_PAGE);
+        deadEnd = guided ? Optional.of(new DeadEndNotice(bench, attempt.startsAt())) : Optional.empty();
+        actions = new TaskActions(lab, attempt, bench, this::refresh, this::endWaitInVain);
+        actions.onHint(() -> deadEnd.ifPresent(DeadEndNotice::check));
         constraints = new HouseRules(lab, attempt.startsAt());
         article.getElement().setAttribute("tabindex", "0").setAttribute("aria-labelledby", "step-title");
-        article.add(steps, actions.readAheadRow());
+        article.add(steps);
         links.addClassName("text-links");
 
         Div end = new Div(constraints, links);
         end.addClassName("text-end");
         column.addClassName("has-tasks");
-        column.add(article, actions, end);
+        column.add(article);
+        deadEnd.ifPresent(column::add);
+        column.add(actions, end);
         column.addAttachListener(_ -> {
             column.getElement().executeJs(ColumnScripts.ENTER);
             article.getElement().executeJs(ColumnScripts.FOLLOW);
@@ -65,38 +68,65 @@ final class LabColumn {
     }
 
     void show(Glance glance) {
+        boolean first = last == null;
         last = glance.view();
-        glance.view().newConsole().forEach(entry -> {
-            typed.add(entry.typed().strip());
-            commandTimes.add(entry.at());
-        });
+        CommandLog.News news = commands.add(glance.view().newConsole());
+        if (news.change()) {
+            awaitedInVain = List.of();
+        }
         refresh();
+        if (!first) {
+            deadEnd.ifPresent(notice -> notice.follow(news));
+        }
+    }
+
+    /// Time alone can bring a change near, or end a wait.
+    void pass(Glance later) {
+        BenchView before = last;
+        last = later.view();
+        if (before != null && activity(before) != activity(later.view())) {
+            refresh();
+        }
+    }
+
+    private void endWaitInVain() {
+        awaitedInVain = text(shown).currentChecks();
+        refresh();
+        deadEnd.ifPresent(DeadEndNotice::check);
+    }
+
+    private WaitOffer.Activity activity(BenchView now) {
+        if (deadEnd.isEmpty() || bench.isReadOnly()) {
+            return WaitOffer.Activity.UNAVAILABLE;
+        }
+        WaitOffer.Activity activity = WaitOffer.Activity.of(now);
+        boolean inVain =
+                !awaitedInVain.isEmpty() && awaitedInVain.equals(text(shown).currentChecks());
+        return inVain && activity == WaitOffer.Activity.IDLE ? WaitOffer.Activity.UNAVAILABLE : activity;
     }
 
     private void refresh() {
-        BenchView view = last;
-        if (view == null || view.sheet().isEmpty()) {
+        BenchView now = last;
+        LearnerView view = bench.view();
+        if (now == null || !view.hasTasks()) {
             return;
         }
-        Sheet sheet = view.sheet().orElseThrow();
-        followDisclosure();
+        followDisclosure(view.lab());
         if (!texts.containsKey(shown)) {
-            turnTo(shown < 0 ? resumedStep(sheet) : shown);
+            turnTo(shown < 0 ? resumedStep(view) : shown);
         }
         StepText text = text(shown);
         Step step = lab.steps().get(shown);
-        Telling telling = Telling.of(attempt, sheet.handedIn());
-        steps.show(new TaskList(lab, sheet, telling.ticks()), shown, bench.isReadOnly());
-        constraints.show(sheet, telling);
-        text.ignoreFirstCommands(CommandHistory.countBefore(step, lab, sheet, commandTimes));
-        text.show(
-                sheet,
-                typed,
-                telling,
-                view.nextFault().isPresent()
-                        || NotableTimers.first(view.pending()).isPresent());
-        actions.show(lab, step, text, nextStep(sheet), sheet, telling);
-        showTestPanel(text, sheet);
+        steps.show(view, shown, bench.isReadOnly());
+        constraints.show(view);
+        WaitOffer.Activity activity = activity(now);
+        text.show(view, commands.lines(), activity);
+        if (activity != activity(now)) { // the task that was awaited in vain is over
+            text.show(view, commands.lines(), activity(now));
+        }
+        actions.show(view, step, text, nextStep(view));
+        deadEnd.ifPresent(notice -> notice.show(view, step, text, now.state()));
+        showTestPanel(text, view);
         Div retryPlace = text.retryPlace().orElse(links);
         retryButton.filter(button -> retryPlace.indexOf(button) < 0).ifPresent(retryPlace::add);
     }
@@ -104,9 +134,8 @@ final class LabColumn {
     /// The attempt reveals its tasks one by one, and an exam its explanations at the end. Unchanged steps keep their
     /// drafts.
     @SuppressWarnings("ReferenceEquality") // the attempt returns the same instance while nothing changes
-    private void followDisclosure() {
+    private void followDisclosure(Lab now) {
         Lab before = lab;
-        Lab now = attempt.lab().orElse(before);
         if (before == now) {
             return;
         }
@@ -120,10 +149,11 @@ final class LabColumn {
     }
 
     /// Returns the step that comes back after a reload: the first that is not done, or that withholds what follows.
-    static int first(Lab lab, Sheet sheet) {
+    static int first(LearnerView view) {
+        Lab lab = view.lab();
         for (int i = 0; i < lab.steps().size() - 1; i++) {
             Step step = lab.steps().get(i);
-            if (!sheet.done().contains(step.id())
+            if (!view.step(step.id()).done()
                     || step.partial()
                     || lab.steps().get(i + 1).hidden()) {
                 return i;
@@ -133,23 +163,20 @@ final class LabColumn {
     }
 
     /// A written answer does not hold up its step, so its draft can be in a step that is done.
-    private int resumedStep(Sheet sheet) {
-        int first = first(lab, sheet);
-        return new TaskList(lab, sheet, true)
-                .unansweredQuestions().stream()
-                        .filter(check ->
-                                !sheet.handedIn() && !bench.draft(check.id()).isEmpty())
-                        .mapToInt(check ->
-                                lab.steps().stream().map(Step::id).toList().indexOf(check.step()))
-                        .reduce(first, Math::min);
+    private int resumedStep(LearnerView view) {
+        int first = first(view);
+        return view.openWork().questions().stream()
+                .filter(check -> !view.isSubmitted() && !bench.draft(check.id()).isEmpty())
+                .mapToInt(check -> lab.steps().stream().map(Step::id).toList().indexOf(check.step()))
+                .reduce(first, Math::min);
     }
 
     /// From a reopened step, the way leads past the finished steps that the learner has already been through.
-    private Optional<TaskActions.NextStep> nextStep(Sheet sheet) {
+    private Optional<TaskActions.NextStep> nextStep(LearnerView view) {
         int next = shown + 1;
         while (!bench.isReadOnly()
                 && next < furthest
-                && sheet.done().contains(lab.steps().get(next).id())) {
+                && view.step(lab.steps().get(next).id()).done()) {
             next++;
         }
         int index = next;
@@ -182,13 +209,13 @@ final class LabColumn {
         bench.turned(step);
     }
 
-    private void showTestPanel(StepText text, Sheet sheet) {
+    private void showTestPanel(StepText text, LearnerView view) {
         if (text.hasAcceptanceTests() && !testPanels.containsKey(shown)) {
             int index = shown;
             var panel = new TestRunPanel(attempt, results -> text(index).showTests(results));
             testPanels.put(index, panel);
             column.addComponentAtIndex(column.indexOf(actions), panel);
         }
-        testPanels.forEach((index, panel) -> panel.setVisible(index == shown && !sheet.handedIn()));
+        testPanels.forEach((index, panel) -> panel.setVisible(index == shown && !view.isSubmitted()));
     }
 }

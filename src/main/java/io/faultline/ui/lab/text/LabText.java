@@ -26,6 +26,11 @@ public final class LabText extends Div implements Pane {
     }
 
     @Override
+    public void pass(Glance later) {
+        column.ifPresent(text -> text.pass(later));
+    }
+
+    @Override
     public void show(Glance glance) {
 
         column.ifPresent(text -> text.show(glance));

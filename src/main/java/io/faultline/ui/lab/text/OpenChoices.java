@@ -1,7 +1,7 @@
 package io.faultline.ui.lab.text;
 
-import io.faultline.grading.Sheet;
-import io.faultline.lab.Lab;
+import io.faultline.lab.Step;
+import io.faultline.workbench.view.LearnerView;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -9,12 +9,11 @@ import java.util.regex.Pattern;
 record OpenChoices(List<String> options) {
 
     /// Includes wrong options, so that hiding a command does not reveal the answer either.
-    static OpenChoices of(Lab lab, List<String> steps, Sheet sheet) {
-        return new OpenChoices(lab.checks().stream()
-                .filter(check -> !sheet.handedIn() && steps.contains(check.step()))
-                .filter(check -> sheet.answer(check.id())
-                        .filter(answer -> answer.isGiven() || answer.isLocked())
-                        .isEmpty())
+    static OpenChoices of(LearnerView view, List<Step> steps) {
+        return new OpenChoices(steps.stream()
+                .flatMap(step -> view.lab().checksOf(step).stream())
+                .filter(check ->
+                        !view.isSubmitted() && view.check(check.id()).progress().isUnanswered())
                 .flatMap(check -> check.question().stream())
                 .filter(question -> !question.isPrediction())
                 .flatMap(question -> question.options().stream())

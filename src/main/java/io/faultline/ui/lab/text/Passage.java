@@ -24,20 +24,28 @@ final class Passage extends Div {
     private final Bench bench;
     private final TermMarker terms;
     private @Nullable Div retryPlace;
+    private boolean inOutcome;
+    private boolean achieved = true;
 
     /// A block, and what is known about it if it is a command.
     static final class Part {
         private final TextBlock block;
         private final int occurrence;
         private final boolean changes;
+        private final boolean outcome;
         private boolean run;
+
+        /// Where in the history it last failed, while it is not run; otherwise -1.
+        private int failedAt = -1;
+
         private boolean shown;
         private boolean withheld;
         private boolean reached;
         private @Nullable Component component;
         private @Nullable RunLine button;
 
-        private Part(TextBlock block, int occurrence) {
+        private Part(TextBlock block, int occurrence, boolean outcome) {
+            this.outcome = outcome;
             this.block = block;
             this.occurrence = occurrence;
             this.changes = block instanceof TextBlock.Run command && !CommandTraits.isReadOnly(command.line());
@@ -53,6 +61,10 @@ final class Passage extends Div {
 
         boolean isRun() {
             return run;
+        }
+
+        int failedAt() {
+            return failedAt;
         }
 
         boolean isWithheld() {
@@ -76,7 +88,11 @@ final class Passage extends Div {
     ///
     /// @param occurrence for a command, how often the lab has asked for it up to here
     void append(TextBlock block, int occurrence) {
-        parts.add(new Part(block, occurrence));
+        if (block instanceof TextBlock.Outcome(boolean begins)) {
+            inOutcome = begins;
+        } else {
+            parts.add(new Part(block, occurrence, inOutcome));
+        }
     }
 
     Stream<Part> commands() {
@@ -84,11 +100,45 @@ final class Passage extends Div {
     }
 
     /// Notes which commands have been run, and which would give away an answer.
-    void follow(CommandHistory history, OpenChoices choices) {
+    ///
+    /// @param mustSucceed whether a change that has failed is still to be run, as it is for an open action
+    void follow(CommandHistory history, OpenChoices choices, boolean mustSucceed) {
         commands().forEach(part -> {
-            part.run = history.contains(part.command(), part.occurrence);
+            boolean tried = history.contains(part.command(), part.occurrence);
+            part.run =
+                    tried && (!mustSucceed || !part.changes || history.hasSucceeded(part.command(), part.occurrence));
+            part.failedAt = tried && !part.run ? history.lastIndexOf(part.command()) : -1;
             part.withheld = part.changes && choices.areNamedIn(part.command());
         });
+    }
+
+    /// Sets whether the explanations of its outcome are true, and so may be shown.
+    void setAchieved(boolean now) {
+        achieved = now;
+    }
+
+    boolean hasUntriedChange() {
+        return commands().anyMatch(part -> part.changes && !part.run && part.failedAt < 0);
+    }
+
+    boolean hasFailedChange() {
+        return commands().anyMatch(part -> part.failedAt >= 0);
+    }
+
+    boolean hasChanges() {
+        return commands().anyMatch(Part::changesSomething);
+    }
+
+    /// Returns whether the text says to wait after the last change that was tried, and before any other.
+    boolean saysToWait() {
+        boolean wait = false;
+        for (Part part : parts) {
+            if (part.changes && !part.run && part.failedAt < 0) {
+                return wait;
+            }
+            wait = part.block instanceof TextBlock.Wait || (wait && !part.changes);
+        }
+        return wait;
     }
 
     boolean hasChangeToRun() {
@@ -139,7 +189,7 @@ final class Passage extends Div {
         int position = 0;
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
-            part.shown = i >= start && i < end && !part.withheld;
+            part.shown = i >= start && i < end && !part.withheld && (achieved || !part.outcome);
             if (part.shown && part.component == null) {
                 part.component = create(part);
                 if (part.component != null) {
@@ -159,7 +209,7 @@ final class Passage extends Div {
     /// @param finished whether its task is finished, so that no command needs to be run first
     void openPanels(boolean finished) {
         for (Part part : parts) {
-            if (part.changes && !part.run && !finished) {
+            if ((part.changes && !part.run && !finished) || (part.outcome && !achieved)) {
                 return;
             }
             if (part.block instanceof TextBlock.Panel(var panel) && !part.reached) {
@@ -186,7 +236,7 @@ final class Passage extends Div {
             }
             case TextBlock.Run command -> command(command, part);
             case TextBlock.Note note -> new NoteBlock(note, terms);
-            case TextBlock.Task _, TextBlock.Panel _ -> null;
+            case TextBlock.Task _, TextBlock.Panel _, TextBlock.Outcome _, TextBlock.Wait _ -> null;
         };
     }
 

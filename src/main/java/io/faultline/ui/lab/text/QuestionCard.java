@@ -5,13 +5,13 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Sheet;
 import io.faultline.lab.Check;
-import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Question;
+import io.faultline.ui.lab.answer.AnswerField;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.verdict.Said;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
 import java.time.LocalTime;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ final class QuestionCard extends Div {
 
     private final Check check;
     private final Question question;
-    private final MarkingRules rules;
+
     private final Bench bench;
     private final LocalTime startsAt;
     private final AnswerField field;
@@ -47,10 +47,10 @@ final class QuestionCard extends Div {
     private boolean showsFeedback;
     private boolean gave;
 
-    QuestionCard(Check check, Question question, MarkingRules rules, Bench bench, LocalTime startsAt) {
+    QuestionCard(Check check, Question question, Bench bench, LocalTime startsAt) {
         this.check = check;
         this.question = question;
-        this.rules = rules;
+
         this.bench = bench;
         this.startsAt = startsAt;
         addClassName("asked-card");
@@ -88,9 +88,9 @@ final class QuestionCard extends Div {
         }
     }
 
-    void show(Sheet sheet, Telling telling) {
+    void show(LearnerView view) {
         QuestionState now = QuestionState.of(
-                check, question, rules, sheet, telling, bench.hasClock() ? Optional.of(startsAt) : Optional.empty());
+                view.check(check.id()), view, bench.hasClock() ? Optional.of(startsAt) : Optional.empty());
         boolean takes = now.phase().takesAnswers() && !bench.isReadOnly();
         give.setVisible(takes);
         field.enable(takes);
@@ -103,9 +103,9 @@ final class QuestionCard extends Div {
             getElement().executeJs(ANSWERED, over);
         }
         shown = now;
-        showsFeedback = telling.ticks();
+        showsFeedback = view.allows(Aid.POINTS);
         setClassName("over", over);
-        setClassName("again", now.phase() == QuestionState.Phase.AGAIN && telling.ticks());
+        setClassName("again", now.phase() == QuestionState.Phase.AGAIN && view.allows(Aid.POINTS));
         lock.setVisible(!now.lockLabel().isEmpty());
         locked.setText(now.lockLabel());
         form.setVisible(!over);

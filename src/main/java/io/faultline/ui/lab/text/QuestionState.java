@@ -1,14 +1,14 @@
 package io.faultline.ui.lab.text;
 
 import io.faultline.grading.Answered;
-import io.faultline.grading.Sheet;
-import io.faultline.grading.Verdict;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Check;
-import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Question;
 import io.faultline.ui.lab.words.Moments;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.LearnerView;
+import io.faultline.workbench.view.QuestionView;
 import java.time.LocalTime;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -43,47 +43,43 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
         }
     }
 
-    static QuestionState of(
-            Check check,
-            Question question,
-            MarkingRules rules,
-            Sheet sheet,
-            Telling telling,
-            Optional<LocalTime> startsAt) {
-        Answered answered =
-                sheet.answer(check.id()).orElse(new Answered(check.id(), "", null, null, question.tries(), ""));
-        Verdict verdict = sheet.verdict(check.id()).orElse(null);
-        boolean judged = telling.ticks() && verdict != null && verdict.state() != Verdict.State.OPEN;
+    static QuestionState of(CheckView shown, LearnerView view, Optional<LocalTime> startsAt) {
+        Check check = shown.check();
+        Question question = check.question().orElseThrow();
+        QuestionView asked = shown.question().orElseThrow();
+        Answered answered = asked.answer();
+        boolean graded = view.allows(Aid.POINTS);
+        boolean judged = graded && !shown.isUndecided();
         String locked = time(answered.locked(), startsAt);
-        String seen = verdict == null ? "" : verdict.seen();
-        boolean costless = verdict != null && verdict.state().costsNothing();
-        if (costless || answered.isLocked() || sheet.handedIn()) {
-            String told = judged && (telling.seen() || costless) ? seen : "";
-            boolean comes = telling.ticks() && !judged && !sheet.handedIn() && question.isPrediction();
-            String unanswered = sheet.skipped().contains(check.id())
+        String seen = shown.feedback();
+        boolean costless = shown.state().costsNothing();
+        if (costless || answered.isLocked() || view.isSubmitted()) {
+            String told = judged ? seen : "";
+            boolean comes = graded && !judged && !view.isSubmitted() && question.isPrediction();
+            String unanswered = shown.progress().skipped()
                     ? "Skipped."
                     : "Not answered" + (locked.isEmpty() ? "." : " before the event happened.");
-            String pending = sheet.done().contains(check.step())
+            String pending = shown.progress().stepDone()
                     ? "This is graded if you do the skipped task."
                     : "It is compared with the outcome at the end of this step.";
             String note = answered.isGiven() || costless ? (comes && told.isEmpty() ? pending : told) : unanswered;
             return new QuestionState(Phase.OVER, answered, judged, note, locked);
         }
-        Phase phase = phase(check, question, rules, answered, sheet);
+        Phase phase = phase(question, asked);
         String note = switch (phase) {
             case WAITS -> "You can answer when this step starts.";
             case ASKS ->
                 question.isPrediction() && !seen.isEmpty()
                         ? seen
-                        : check.isPrediction() && rules.hasFinalPredictions()
+                        : asked.finalOnceSaved()
                                 ? finalPrediction(check)
-                                : before(check, question, answered.triesLeft(), telling);
+                                : before(check, question, answered.triesLeft(), graded);
             case KEPT ->
                 (answered.isCarried(answered.at())
                                 ? "Saved in an earlier try. "
                                 : "Saved" + at(time(answered.at(), startsAt)) + ". ")
                         + until(question);
-            case AGAIN -> again(check, question, answered, telling, seen);
+            case AGAIN -> again(check, question, answered, graded, seen);
             case OVER -> "";
         };
         return new QuestionState(phase, answered, judged, note, locked);
@@ -97,12 +93,11 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
         return lockedAt.isEmpty() ? "" : "locked " + lockedAt;
     }
 
-    private static Phase phase(Check check, Question question, MarkingRules rules, Answered answered, Sheet sheet) {
-        boolean started = sheet.open().contains(check.step()) || sheet.done().contains(check.step());
-        if (!started && !rules.acceptsEarlyAnswer(check)) {
+    private static Phase phase(Question question, QuestionView asked) {
+        if (!asked.started()) {
             return Phase.WAITS;
         }
-        if (!answered.isGiven()) {
+        if (!asked.answer().isGiven()) {
             return Phase.ASKS;
         }
         return question.isPrediction() || question.kind() == Question.Kind.TEXT ? Phase.KEPT : Phase.AGAIN;
@@ -112,7 +107,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
         return "A saved prediction is final." + (check.points() == 0 ? " This one carries no points." : "");
     }
 
-    private static String before(Check check, Question question, int tries, Telling telling) {
+    private static String before(Check check, Question question, int tries, boolean graded) {
         if (question.isPrediction() || question.kind() == Question.Kind.TEXT) {
             return until(question);
         }
@@ -123,7 +118,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
                 .mapToObj(left -> Integer.toString(worth(check, question, left)))
                 .collect(Collectors.joining(", "));
         return "You have " + tries + " tries. "
-                + (telling.ticks() ? "Points per try: " + worth + "." : "Each try is worth fewer points.");
+                + (graded ? "Points per try: " + worth + "." : "Each try is worth fewer points.");
     }
 
     static String until(Question question) {
@@ -132,12 +127,12 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
                 : "You can change your prediction until the event happens.";
     }
 
-    private static String again(Check check, Question question, Answered answered, Telling telling, String seen) {
+    private static String again(Check check, Question question, Answered answered, boolean graded, String seen) {
         int left = answered.triesLeft();
-        if (!telling.ticks()) {
+        if (!graded) {
             return "Saved. You can change your answer for fewer points.";
         }
-        String said = telling.seen() && !seen.isEmpty() ? seen : WRONG_ANSWER;
+        String said = seen.isEmpty() ? WRONG_ANSWER : seen;
         String next = ", worth at most " + worth(check, question, left) + " of " + check.points() + " points.";
         return said + " " + (left == 1 ? "One try is left" : left + " tries are left")
                 + (left == 1 ? next : next.replace(", worth", ", the next worth"));

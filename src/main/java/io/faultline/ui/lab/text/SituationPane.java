@@ -4,7 +4,6 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.grading.Sheet;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Situation;
 import io.faultline.lab.Step;
@@ -15,8 +14,8 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.situation.Heading;
 import io.faultline.ui.situation.RulesSay;
 import io.faultline.ui.situation.SituationCard;
-import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.LearnerView;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -77,13 +76,11 @@ public final class SituationPane extends Div implements Pane {
 
     @Override
     public void show(Glance glance) {
-        glance.view()
-                .sheet()
-                .ifPresent(sheet -> step.ifPresent(of -> situation.ifPresent(about -> say(of, about, sheet))));
+        step.ifPresent(of -> situation.ifPresent(about -> say(of, about, attempt.view())));
     }
 
-    private void say(Step of, Situation about, Sheet sheet) {
-        SituationChoice choice = SituationChoice.of(lab(), of, sheet, Telling.of(attempt, sheet.handedIn()));
+    private void say(Step of, Situation about, LearnerView view) {
+        SituationChoice choice = SituationChoice.of(view, of);
         Shown now = new Shown(of.id(), choice);
         if (now.equals(shown)) {
             return;
@@ -91,7 +88,7 @@ public final class SituationPane extends Div implements Pane {
         shown = now;
         said.removeAll();
         if (choice.told()) {
-            said.add(new RulesSay(about, choice.chosen(), sheet.handedIn(), Heading.SECOND));
+            said.add(new RulesSay(about, choice.chosen(), view.isSubmitted(), Heading.SECOND));
         } else if (!choice.later().isEmpty() && !isToBeDecided()) {
             Paragraph wait = new Paragraph(choice.later());
             wait.addClassName("situation-wait");

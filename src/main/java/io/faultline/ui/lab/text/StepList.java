@@ -4,11 +4,11 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.task.TaskList;
 import io.faultline.grading.task.TaskList.StepState;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.verdict.CheckState;
+import io.faultline.workbench.view.LearnerView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -38,15 +38,15 @@ final class StepList extends Nav {
     /// Updates the rows.
     ///
     /// @param listsAll whether to list every step, for somebody who only reads
-    void show(TaskList tasks, int shown, boolean listsAll) {
-        Lab lab = tasks.lab();
+    void show(LearnerView view, int shown, boolean listsAll) {
+        Lab lab = view.lab();
         all = listsAll && lab.steps().size() > 1;
         List<Row> now = IntStream.range(0, all ? lab.steps().size() : shown)
                 .mapToObj(i -> new Row(
                         i,
                         lab.steps().get(i).id(),
                         title(lab, lab.steps().get(i)),
-                        tasks.stateOf(lab.steps().get(i))))
+                        view.step(lab.steps().get(i).id()).state()))
                 .toList();
         if (now.equals(rows)) {
             return;

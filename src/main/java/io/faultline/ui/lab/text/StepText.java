@@ -2,11 +2,9 @@ package io.faultline.ui.lab.text;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.grading.Answered;
-import io.faultline.grading.Sheet;
 import io.faultline.grading.TestResult;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
@@ -16,9 +14,14 @@ import io.faultline.lab.TextBlock;
 import io.faultline.ui.glossary.TermMarker;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.text.TaskSequence.Display;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.LearnerView;
+import io.faultline.workbench.view.Pacing;
+import io.faultline.workbench.view.StepView;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -39,7 +42,7 @@ final class StepText extends Div {
     private final TaskSequence sequence = new TaskSequence();
     private final HintsRead hints;
     private final StepWaitNotice waits;
-    private final NativeButton skipWait = new NativeButton("Skip wait");
+
     private final Paragraph more = new Paragraph("The next instructions appear after this question.");
     private final Paragraph hiddenCommands =
             new Paragraph("Some commands appear only after you have answered the questions in the earlier steps.");
@@ -47,6 +50,7 @@ final class StepText extends Div {
     private Runnable showAgain = () -> {};
     private boolean started;
     private int earlyCommands;
+    private WaitOffer wait = WaitOffer.NONE;
 
     /// Creates the text of a step.
     ///
@@ -57,10 +61,10 @@ final class StepText extends Div {
         this.mode = mode;
         this.bench = bench;
         this.startsAt = startsAt;
-        this.hints = new HintsRead(() -> lab, step.id(), bench);
-        this.terms = bench.showsAids() ? new TermMarker() : TermMarker.none();
+        this.hints = new HintsRead(step.id(), bench);
+        this.terms = bench.allows(Aid.SIMULATOR_HELP) ? new TermMarker() : TermMarker.none();
         this.situation = new Passage(mode, bench, terms);
-        this.waits = new StepWaitNotice(step, lab, bench);
+        this.waits = new StepWaitNotice(step, bench);
         addClassName("step-text");
         getElement().setAttribute("data-step", step.id());
         hiddenCommands.addClassNames("told", "ours");
@@ -74,11 +78,7 @@ final class StepText extends Div {
         }
         list.addClassName("tasks");
         more.addClassName("more-tasks");
-        skipWait.addClassNames("btn", "small", "skip-wait");
-        skipWait.addClickListener(_ -> {
-            getElement().executeJs(ColumnScripts.KEEP_FOCUS);
-            bench.skipWait();
-        });
+
         add(intro, list, hints);
         append(0);
     }
@@ -88,7 +88,7 @@ final class StepText extends Div {
             return "This step appears after the questions in the earlier steps.";
         }
         return "In an exam, this step appears when the questions in the earlier steps have been answered"
-                + (lab.scoring().rules().withholdsExplanations()
+                + (Pacing.of(lab) == Pacing.SKIPPING
                         ? " or skipped."
                         : " and the events that you predicted have happened.");
     }
@@ -184,55 +184,78 @@ final class StepText extends Div {
         return Stream.concat(Stream.of(situation), tasks.stream().map(TaskLine::passage));
     }
 
-    /// Offers a command again if it was run only among this many first commands of the attempt.
-    void ignoreFirstCommands(int count) {
-        earlyCommands = Math.max(earlyCommands, count);
-    }
-
     /// Shows the progress.
     ///
     /// @param typed all commands that were run so far, here or in the console
-    /// @param eventDue whether the simulation has announced an event
-    void show(Sheet sheet, List<String> typed, Telling telling, boolean eventDue) {
-        showAgain = () -> show(sheet, typed, telling, eventDue);
-        List<String> blocking = blockingSteps(sheet);
+    /// @param activity what is going on in the simulation; idle unless this page has the wait button
+    void show(LearnerView view, List<CommandLog.Line> typed, WaitOffer.Activity activity) {
+        showAgain = () -> show(view, typed, activity);
+        StepView state = view.step(step.id());
         if (!step.hidden()) {
-            waits.show(blocking.stream().flatMap(id -> lab.step(id).stream()).toList(), sheet, telling);
+            waits.show(view);
         }
-        if (!blocking.isEmpty() && !lab.scoring().rules().creditsEarlyWork()) {
-            earlyCommands = typed.size();
-        }
+        boolean tooEarly = !state.waitsFor().isEmpty() && view.pacing() == Pacing.IN_ORDER;
+        earlyCommands =
+                Math.max(earlyCommands, tooEarly ? typed.size() : CommandHistory.countBefore(step, view, typed));
         var history = new CommandHistory(typed, earlyCommands);
-        OpenChoices choices = OpenChoices.of(lab, blocking, sheet);
-        passages().forEach(passage -> passage.follow(history, choices));
+        OpenChoices choices = OpenChoices.of(view, state.waitsFor());
+        situation.follow(history, choices, false);
+        for (TaskLine task : tasks) {
+            boolean open = task.state(view).isOpenAction();
+            task.passage().follow(open ? history.forOpenTask(task.state(view), view) : history, choices, open);
+        }
         hiddenCommands.setVisible(passages().flatMap(Passage::commands).anyMatch(Passage.Part::isWithheld));
-        hints.show(sheet);
         situation.showAll();
-        showTasks(sheet, history, telling);
-        showCommands(history, sheet.done().contains(step.id()));
-        offerWait(sheet, eventDue);
+        showTasks(view, history);
+        hints.show(view, hint -> bench.isReadOnly() || hint.isFor(currentChecks()));
+        wait = WaitOffer.of(
+                current()
+                        .filter(task -> state.open() && task.state(view).isOpenAction())
+                        .map(TaskLine::passage),
+                activity);
+        showCommands(history, state.done());
         more.setVisible(step.partial() && endsWithCurrent());
         if (more.isVisible()) {
             tasks.getLast().addBelowText(more);
         }
     }
 
-    private void showTasks(Sheet sheet, CommandHistory history, Telling telling) {
+    WaitOffer waitOffer() {
+        return wait;
+    }
+
+    List<String> remainingChanges() {
+        return passages()
+                .flatMap(Passage::commands)
+                .filter(part -> part.changesSomething() && !part.isRun())
+                .map(Passage.Part::command)
+                .toList();
+    }
+
+    List<String> currentChecks() {
+        return current().stream()
+                .flatMap(task -> task.checks().stream())
+                .map(Check::id)
+                .toList();
+    }
+
+    private void showTasks(LearnerView view, CommandHistory history) {
         List<TaskSequence.Task> progress =
-                tasks.stream().map(task -> task.progress(sheet, telling)).toList();
-        if (!started && !telling.ticks()) {
+                tasks.stream().map(task -> task.progress(view)).toList();
+        if (!started && !view.allows(Aid.POINTS)) {
             resumeExam(progress);
         }
         if (!started) {
             resumeAtDraft(progress);
         }
         started = true;
-        long answers = sheet.answers().stream().filter(Answered::isGiven).count();
-        sequence.update(
-                progress,
-                telling.ticks(),
-                history.typed().size() + answers + sheet.skipped().size());
-        boolean done = sheet.done().contains(step.id());
+        long said = view.checks().stream()
+                .map(CheckView::progress)
+                .filter(one ->
+                        one.skipped() || one.answer().filter(Answered::isGiven).isPresent())
+                .count();
+        sequence.update(progress, view.allows(Aid.POINTS), history.lines().size() + said);
+        boolean done = view.step(step.id()).done();
         boolean reading = bench.isReadOnly();
         if (!reading) {
             situation.openPanels(!progress.isEmpty() && progress.getFirst().status() == TaskStatus.FINISHED);
@@ -246,10 +269,10 @@ final class StepText extends Div {
             }
             // A prediction returns at the end of its step for its result. Its instructions are out of date by then.
             task.setTextOutdated(done && task.isPrediction() && i < tasks.size() - 1);
-            if (mode == Mode.GUIDED && sheet.open().contains(step.id())) {
-                task.diagnose(sheet);
+            if (mode == Mode.GUIDED && view.step(step.id()).open()) {
+                task.diagnose(view);
             }
-            task.show(sheet, telling, display);
+            task.show(view, display);
             task.setClassName("recent", !reading && sequence.isRecent(i));
             if (!reading && display != Display.HIDDEN && display != Display.ROW) {
                 task.passage().openPanels(finished && (done || !task.onlyAsks()));
@@ -291,14 +314,15 @@ final class StepText extends Div {
                     button.show(part.isRun(), waits.isWorkLost() && part.changesSomething());
                     button.showOutputNote(part.isRun() && history.endsWith(part.command()));
                 }));
-        Optional<Passage.Part> next = nextCommand(done);
+        Optional<Passage.Part> next = nextCommand(done).filter(_ -> !wait.first());
         passages()
                 .flatMap(Passage::commands)
                 .forEach(part -> part.button().ifPresent(button -> button.next(next.equals(Optional.of(part)))));
     }
 
     /// Returns the command that Enter runs: first what is still needed above the current task, then that task's own.
-    /// An action that is finished may have been done in another way, so only its queries are left.
+    /// An action that is finished may have been done in another way, so only its queries are left. Commands that
+    /// have failed come last, in turn.
     private Optional<Passage.Part> nextCommand(boolean done) {
         int current = sequence.current().orElse(tasks.size());
         List<Passage.Part> due = new ArrayList<>();
@@ -312,34 +336,11 @@ final class StepText extends Div {
                     due.clear();
                 } else if (part.button().filter(RunLine::isDue).isPresent()
                         && (changesDue || !part.changesSomething())
-                        && (own || (i >= 0 && i < current))) {
+                        && (own || (i < current && (i >= 0 || part.changesSomething())))) {
                     due.add(part);
                 }
             }
         }
-        return due.stream().findFirst();
-    }
-
-    /// Only where the text has its commands can it tell that nothing is left to do but wait.
-    private void offerWait(Sheet sheet, boolean eventDue) {
-        Optional<TaskLine> waiting = current()
-                .filter(_ -> eventDue && (mode.runsLines() || mode.copiesLines()))
-                .filter(_ -> sheet.open().contains(step.id()))
-                .filter(task -> !task.passage().hasChangeToRun())
-                .filter(task -> task.state(sheet, Telling.ALL).openQuestions().isEmpty());
-        waiting.ifPresent(task -> task.addToHead(skipWait));
-        skipWait.setVisible(waiting.isPresent());
-    }
-
-    /// Returns the open steps that this one waits for, directly or through others.
-    private List<String> blockingSteps(Sheet sheet) {
-        List<String> needed = new ArrayList<>(step.needs());
-        for (int i = 0; i < needed.size(); i++) {
-            lab.step(needed.get(i)).stream()
-                    .flatMap(other -> other.needs().stream())
-                    .filter(id -> !needed.contains(id))
-                    .forEach(needed::add);
-        }
-        return needed.stream().filter(sheet.open()::contains).toList();
+        return due.stream().min(Comparator.comparingInt(Passage.Part::failedAt));
     }
 }

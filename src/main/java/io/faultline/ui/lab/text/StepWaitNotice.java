@@ -3,13 +3,13 @@ package io.faultline.ui.lab.text;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.grading.Sheet;
-import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.lab.pane.Bench;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
+import io.faultline.workbench.view.Pacing;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,15 +19,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class StepWaitNotice extends Div {
     private final Step step;
-    private final Lab lab;
+
     private final Bench bench;
     private String text = "";
     private List<Check> skippable = List.of();
     private boolean workIsLost;
 
-    StepWaitNotice(Step step, Lab lab, Bench bench) {
+    StepWaitNotice(Step step, Bench bench) {
         this.step = step;
-        this.lab = lab;
+
         this.bench = bench;
         addClassNames("told", "ours", "step-wait");
         setVisible(false);
@@ -38,21 +38,21 @@ final class StepWaitNotice extends Div {
         return workIsLost;
     }
 
-    /// Updates the notice.
-    ///
-    /// @param blocking the open steps that this one waits for, directly or through others
-    void show(List<Step> blocking, Sheet sheet, Telling telling) {
-        boolean skips = lab.scoring().rules().allowsSkipping() && !sheet.handedIn();
-        // An exam's sheet shows every action as open.
+    void show(LearnerView view) {
+        List<Step> blocking = view.step(step.id()).waitsFor();
+        boolean skips = view.pacing() == Pacing.SKIPPING && !view.isSubmitted();
+        // An exam shows every action as open.
         List<Check> actions = blocking.stream()
-                .flatMap(earlier -> lab.checksOf(earlier).stream())
+                .flatMap(earlier -> view.lab().checksOf(earlier).stream())
                 .filter(check ->
                         skips && check.isSkippable() && check.question().isEmpty())
-                .filter(check -> !sheet.skipped().contains(check.id()) && isOpen(check, sheet))
+                .filter(check -> view.check(check.id()).progress().isOpen())
                 .toList();
         boolean next = blocking.stream().map(Step::id).allMatch(step.needs()::contains);
-        workIsLost = telling.ticks() && !actions.isEmpty() && step.countsFrom().isEmpty();
-        String now = blocking.isEmpty() || sheet.handedIn() ? "" : describe(blocking, next, actions, telling);
+        workIsLost = view.allows(Aid.POINTS)
+                && !actions.isEmpty()
+                && step.countsFrom().isEmpty();
+        String now = blocking.isEmpty() || view.isSubmitted() ? "" : describe(blocking, next, actions, view);
         List<Check> offered = next && !bench.isReadOnly() ? actions : List.of();
         if (!now.equals(text) || !offered.equals(skippable)) {
             text = now;
@@ -61,29 +61,24 @@ final class StepWaitNotice extends Div {
         }
     }
 
-    private static boolean isOpen(Check check, Sheet sheet) {
-        return sheet.verdict(check.id())
-                .filter(verdict -> verdict.state() == Verdict.State.OPEN)
-                .isPresent();
-    }
-
-    private String describe(List<Step> blocking, boolean next, List<Check> actions, Telling telling) {
+    private String describe(List<Step> blocking, boolean next, List<Check> actions, LearnerView view) {
+        Lab lab = view.lab();
         String steps = quoted(blocking.stream().map(Step::title));
         String complete = " This step is complete only after you finish " + steps + ".";
-        if (!lab.scoring().rules().creditsEarlyWork()) {
+        if (view.pacing() == Pacing.IN_ORDER) {
             return "You can read ahead. These tasks are marked complete only after you finish " + steps + ".";
         }
         if (step.countsFrom().isPresent()) {
             return "You can do these tasks at any time after you reach "
                     + quoted(step.countsFrom().flatMap(lab::step).map(Step::title).stream()) + "." + complete;
         }
-        if (!lab.scoring().rules().allowsSkipping()) {
+        if (view.pacing() == Pacing.ONE_STEP_AHEAD) {
             return "You can enter predictions and work one step ahead; work further ahead may not count." + complete;
         }
         if (next && actions.isEmpty()) {
             return "Answer or skip the questions in " + steps + " to open this step.";
         }
-        String open = next && telling.ticks()
+        String open = next && view.allows(Aid.POINTS)
                 ? quoted(actions.stream().map(check -> lab.taskText(check).replaceFirst("\\.$", "")))
                 : "the tasks of " + steps + (next ? "" : " and of the steps in between");
         return "This step has not started, so work on it may not count. First finish or skip " + open + ".";

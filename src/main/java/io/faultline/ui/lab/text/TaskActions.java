@@ -4,54 +4,58 @@ import com.vaadin.flow.component.ClickEvent;
 import com.vaadin.flow.component.html.Footer;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Sheet;
-import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.ui.lab.pane.Bench;
-import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
 import java.util.List;
 import java.util.Optional;
 
-/// The row below the current task: a hint, and the ways to go on.
+/// The row below the current task: the wait of a guided lab, a hint, and one way to go on.
 final class TaskActions extends Footer {
     private final Attempt attempt;
     private final Bench bench;
     private final HintBar hint;
     private final SkipControl skip;
+    private final NativeButton wait = new NativeButton("Skip wait");
     private final NativeButton next = new NativeButton();
-    private final NativeButton readAhead = new NativeButton();
     private final Span note = new Span();
     private final Runnable showAgain;
+    private final Runnable onStuck;
     private Runnable onNext = () -> {};
+    private WaitOffer waitOffer = WaitOffer.NONE;
+    private List<String> task = List.of();
+    private boolean waiting;
 
     /// The step that follows the one that is shown.
     record NextStep(Step step, Runnable turnTo) {}
 
     /// Creates the row.
     ///
-    /// @param showAgain shows the column again after the learner has looked past a task
-    TaskActions(Lab lab, Attempt attempt, Bench bench, Runnable showAgain) {
+    /// @param showAgain shows the column again
+    /// @param onStuck is called after a wait that has not finished the task
+    TaskActions(Lab lab, Attempt attempt, Bench bench, Runnable showAgain, Runnable onStuck) {
         this.attempt = attempt;
         this.bench = bench;
         this.showAgain = showAgain;
+        this.onStuck = onStuck;
         this.hint = new HintBar(lab, bench, attempt);
         this.skip = new SkipControl(bench);
+
         note.addClassName("step-end");
+        wait.addClassNames("btn", "skip-wait");
+        wait.setVisible(false);
+        wait.addClickListener(_ -> startWait());
         next.addClassNames("btn", "go-on");
-        readAhead.addClassNames("text-row", "read-ahead");
-        readAhead.setVisible(false);
         next.addClickListener(this::goOn);
-        readAhead.addClickListener(this::goOn);
-        add(note, hint, next, skip);
+        add(note, wait, hint, next, skip);
     }
 
-    /// Returns the row that leads past a task that can be skipped. It belongs below the text, away from the skip
-    /// button.
-    NativeButton readAheadRow() {
-        return readAhead;
+    void onHint(Runnable listener) {
+        hint.onAsk(listener);
     }
 
     private void goOn(ClickEvent<NativeButton> click) {
@@ -61,60 +65,74 @@ final class TaskActions extends Footer {
         }
     }
 
-    void show(Lab lab, Step step, StepText text, Optional<NextStep> nextStep, Sheet sheet, Telling telling) {
+    private void startWait() {
+        if (waiting) {
+            return;
+        }
+        List<String> awaited = task;
+        boolean untilResult = waitOffer.untilResult();
+        waiting = true;
+        showWait();
+        getElement().executeJs(ColumnScripts.KEEP_FOCUS);
+        bench.waitForTask(untilResult, () -> {
+            waiting = false;
+            showAgain.run();
+            if (untilResult && awaited.equals(task)) {
+                onStuck.run();
+            }
+        });
+    }
+
+    private void showWait() {
+        wait.setVisible(waitOffer.shown() || waiting);
+        String label = waiting ? "Waiting…" : "Skip wait";
+        if (!label.equals(wait.getText())) {
+            wait.setText(label);
+        }
+        wait.setClassName("primary", waitOffer.first());
+        wait.setClassName("next", waitOffer.first() && !waiting);
+    }
+
+    void show(LearnerView view, Step step, StepText text, Optional<NextStep> nextStep) {
         Optional<TaskLine> current = text.current();
         List<Check> questions =
-                current.map(task -> task.state(sheet, telling).openQuestions()).orElse(List.of());
+                current.map(line -> line.state(view).progress().openQuestions()).orElse(List.of());
         List<Check> predictions = questions.stream().filter(Check::isPrediction).toList();
+        boolean graded = view.allows(Aid.POINTS);
         boolean withholds = text.endsWithCurrent()
                 && (step.partial()
                         || nextStep.filter(after -> after.step().hidden()).isPresent());
-        // A hint is about the whole step, so it could tell what follows the prediction.
-        hint.show(step, sheet, !predictions.isEmpty() && step.partial() && text.hasWorkAfterQuestion());
-        List<Check> skippable = current.map(task -> task.skippable(sheet)).orElse(List.of());
+        task = text.currentChecks();
+        waitOffer = text.waitOffer();
+        showWait();
+        // A hint for the whole step could tell what follows the question.
+        hint.show(step, task, !predictions.isEmpty() && step.partial() && text.hasWorkAfterQuestion());
+        // An exam does not tell whether an action is open, so there the learner just goes on.
+        List<Check> skippable = current.map(line -> line.skippable(view))
+                .filter(_ -> graded || !questions.isEmpty())
+                .orElse(List.of());
         skip.show(skippable, current.map(TaskLine::title).orElse(""), false);
-
-        boolean done = sheet.done().contains(step.id());
-        boolean independent = nextStep.filter(after -> !after.step().hidden()
-                        && sheet.open().contains(after.step().id()))
-                .isPresent();
-        boolean answerFirst =
-                questions.stream().anyMatch(skippable::contains) && (!independent || !predictions.isEmpty());
-        boolean readsAhead = false;
-        if (answerFirst) {
+        if (!skippable.isEmpty()) {
             next.setVisible(false);
-        } else if (!predictions.isEmpty() && withholds && telling.ticks()) {
+        } else if (!predictions.isEmpty() && withholds && graded) {
             offer("Continue without predicting", false, () -> {
                 predictions.forEach(check -> attempt.readPast(check.id()));
                 showAgain.run();
             });
         } else if (current.isPresent() && text.hasNextTask()) {
-            offer("Next task", !telling.ticks() && questions.isEmpty(), () -> lookPast(text));
-        } else if (!skippable.isEmpty() && nextStep.isPresent()) {
-            readsAhead = true;
-            next.setVisible(false);
-            onNext = nextStep.get().turnTo();
-            String label = "Read ahead: " + StepList.title(lab, nextStep.get().step());
-            if (!label.equals(readAhead.getText())) {
-                readAhead.setText(label);
-            }
+            offer("Next task", !graded && questions.isEmpty(), () -> lookPast(text));
         } else if (nextStep.isPresent()) {
-            boolean due = done && current.isEmpty() && !sheet.handedIn();
+            boolean due = view.step(step.id()).done() && current.isEmpty() && !view.isSubmitted();
+            String title = StepList.title(view.lab(), nextStep.get().step());
             offer(
-                    due
-                            ? "Continue to "
-                                    + uncapitalized(
-                                            StepList.title(lab, nextStep.get().step()))
-                            : "Next step",
+                    due ? "Continue to " + uncapitalized(title) : "Next step",
                     due,
                     nextStep.get().turnTo());
         } else {
             next.setVisible(false);
         }
-        readAhead.setVisible(readsAhead);
-        boolean finished = lab.steps().stream().map(Step::id).allMatch(sheet.done()::contains);
-        note.setVisible(finished && nextStep.isEmpty() && !bench.isReadOnly());
-        note.setText(note.isVisible() ? lastWords(sheet) : "");
+        note.setVisible(view.areAllStepsDone() && nextStep.isEmpty() && !bench.isReadOnly());
+        note.setText(note.isVisible() ? lastWords(view) : "");
     }
 
     private static String uncapitalized(String title) {
@@ -136,14 +154,14 @@ final class TaskActions extends Footer {
         next.setClassName("quiet", !primary);
     }
 
-    private static String lastWords(Sheet sheet) {
-        if (sheet.verdicts().stream().anyMatch(Verdict::wasUndone)) {
+    private static String lastWords(LearnerView view) {
+        if (view.checks().stream().anyMatch(check -> check.progress().undone())) {
             return "A task no longer holds. Restore it before you submit the lab.";
         }
-        if (!sheet.answers().stream().allMatch(answer -> answer.isGiven() || answer.isLocked())) {
+        if (view.checks().stream().anyMatch(check -> check.progress().isUnanswered())) {
             return "Some questions are not answered yet. Answer them before you submit the lab.";
         }
-        return (sheet.skipped().isEmpty() ? "All steps are complete." : "No step is open.")
-                + " You can submit the lab.";
+        boolean complete = !view.hasSkippedTasks() && view.openWork().failed().isEmpty();
+        return (complete ? "All steps are complete." : "No step is open.") + " You can submit the lab.";
     }
 }

@@ -4,25 +4,24 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Verdict;
 import io.faultline.lab.Check;
-import io.faultline.lab.Lab;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.ReadMore;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.LearnerView;
 import java.util.List;
 
 /// What the checks of a task observed, their points and why they matter, as far as the mode reveals it.
 final class TaskDetails extends NativeDetails {
     private final Div content = new Div();
-    private final Lab lab;
+
     private final String title;
 
     /// Creates closed details.
     ///
     /// @param title the plain wording of the task
-    TaskDetails(Lab lab, String title) {
-        this.lab = lab;
+    TaskDetails(String title) {
         this.title = title;
         addClassName("task-details");
         content.addClassName("task-seen");
@@ -35,49 +34,46 @@ final class TaskDetails extends NativeDetails {
         results.forEach(text -> content.add(new Paragraph(text)));
     }
 
-    void show(List<Verdict> verdicts, Telling telling) {
+    void show(List<CheckView> checks, LearnerView view) {
         content.removeAll();
-        if (telling.ticks()) {
-            verdicts.forEach(verdict -> add(lab.check(verdict.checkId()).orElseThrow(), verdict, telling));
+        if (view.allows(Aid.POINTS)) {
+            checks.forEach(check -> add(check, view.allows(Aid.FEEDBACK)));
         } else {
             content.add(new Paragraph("The result appears after you submit the lab."));
         }
     }
 
-    private void add(Check check, Verdict verdict, Telling telling) {
-        Span worth =
-                new Span(check.points() == 0 ? "No points" : verdict.points() + " of " + check.points() + " points");
+    private void add(CheckView shown, boolean withFeedback) {
+        Check check = shown.check();
+        Span worth = new Span(check.points() == 0 ? "No points" : shown.points() + " of " + check.points() + " points");
         worth.addClassNames("num", "faint");
-        if (verdict.seen().isEmpty() && check.isAcceptance()) {
+        if (shown.isUndecided() && check.isAcceptance()) {
             content.add(new Paragraph(new Span("Tested at submission. "), worth));
             return;
         }
-        Paragraph state = new Paragraph(CheckState.of(verdict.state()).sign(), new Span(" "), worth);
-        if (!telling.seen()) {
-            content.add(state);
-            return;
+        if (withFeedback) {
+            Paragraph reason = new Paragraph(feedback(shown));
+            reason.addClassName("task-reason");
+            content.add(reason);
         }
-        Paragraph reason = new Paragraph(feedback(check, verdict));
-        reason.addClassName("task-reason");
-        content.add(reason, state);
-
-        String why = telling.why(check, verdict);
-        if (!why.isEmpty()) {
-            content.add(new Paragraph(why));
+        content.add(new Paragraph(CheckState.of(shown.state()).sign(), new Span(" "), worth));
+        if (!shown.why().isEmpty()) {
+            content.add(new Paragraph(shown.why()));
         }
-        if (!verdict.read().isEmpty()) {
-            content.add(new Paragraph(new ReadMore(verdict.read(), title)));
+        if (!shown.link().isEmpty()) {
+            content.add(new Paragraph(new ReadMore(shown.link(), title)));
         }
     }
 
-    private static String feedback(Check check, Verdict verdict) {
-        if (verdict.seen().isEmpty()) {
+    private static String feedback(CheckView shown) {
+        Check check = shown.check();
+        if (shown.feedback().isEmpty()) {
             return check.isPrediction()
                     ? "Not graded yet."
                     : check.isSkippable() || check.question().isPresent()
                             ? "Not done yet."
                             : "Met so far. This is graded when the step is complete.";
         }
-        return verdict.seen();
+        return shown.feedback();
     }
 }

@@ -1,7 +1,7 @@
 package io.faultline.ui.lab.text;
 
 import com.vaadin.flow.component.html.Paragraph;
-import io.faultline.grading.Verdict;
+import io.faultline.workbench.view.CheckView;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,15 +17,15 @@ final class TaskDiagnosis extends Paragraph {
         setVisible(false);
     }
 
-    /// @param actions the verdicts of the task's required actions, while its step is open
-    void observe(List<Verdict> actions) {
-        actions.forEach(verdict -> firstObserved.putIfAbsent(verdict.checkId(), verdict.seen()));
+    /// @param actions the task's required actions, while its step is open
+    void observe(List<CheckView> actions) {
+        actions.forEach(action -> firstObserved.putIfAbsent(action.check().id(), action.feedback()));
         setText(actions.stream()
-                .filter(verdict ->
-                        verdict.state() == Verdict.State.OPEN && !verdict.seen().isEmpty())
-                .filter(verdict -> !verdict.seen().equals(firstObserved.get(verdict.checkId())))
+                .filter(action -> action.isUndecided() && !action.feedback().isEmpty())
+                .filter(action -> !action.feedback()
+                        .equals(firstObserved.get(action.check().id())))
                 .findFirst()
-                .map(verdict -> "Not complete yet. " + verdict.seen())
+                .map(action -> "Not complete yet. " + action.feedback())
                 .orElse(""));
     }
 

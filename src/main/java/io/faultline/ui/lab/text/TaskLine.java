@@ -6,13 +6,9 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.Answered;
-import io.faultline.grading.Sheet;
 import io.faultline.grading.TestResult;
-import io.faultline.grading.Verdict;
-import io.faultline.grading.task.CheckProgress;
-import io.faultline.grading.task.TaskProgress;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.TextBlock;
@@ -23,7 +19,11 @@ import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.verdict.AcceptanceList;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.TaskWords;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.LearnerView;
+import io.faultline.workbench.view.Pacing;
+import io.faultline.workbench.view.TaskView;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ final class TaskLine extends ListItem {
     private final int number;
     private final List<Check> checks;
     private final Passage passage;
-    private final Lab lab;
+
     private final Bench bench;
     private final LocalTime startsAt;
     private final Runnable onToggle;
@@ -48,6 +48,8 @@ final class TaskLine extends ListItem {
     private final Span spoken = new Span();
     private final Span time = new Span();
     private final Div passes = new Div();
+    private final Paragraph notAsked =
+            new Paragraph("This question is about a task that you skipped. It appears once you have done that task.");
     private final TaskDiagnosis diagnosis = new TaskDiagnosis();
     private final List<QuestionCard> questions = new ArrayList<>();
     private final SkipControl skip;
@@ -61,7 +63,7 @@ final class TaskLine extends ListItem {
     private boolean textOutdated;
 
     /// What is on the screen; the same again needs no work.
-    private record Shown(List<Verdict> verdicts, CheckState state, Telling telling, List<String> passable) {}
+    private record Shown(List<CheckView> checks, CheckState state, List<String> passable) {}
 
     /// Creates a hidden task.
     ///
@@ -82,7 +84,7 @@ final class TaskLine extends ListItem {
         this.checks =
                 task.checks().stream().flatMap(id -> lab.check(id).stream()).toList();
         this.passage = passage;
-        this.lab = lab;
+
         this.bench = bench;
         this.startsAt = startsAt;
         this.onToggle = onToggle;
@@ -96,7 +98,8 @@ final class TaskLine extends ListItem {
         time.addClassNames("task-time", "num");
         passes.addClassNames("told", "ours");
         passes.setVisible(false);
-        body.add(diagnosis, passage, passes, skip);
+        notAsked.setVisible(false);
+        body.add(notAsked, diagnosis, passage, passes, skip);
         add(head, body);
         setVisible(false);
     }
@@ -121,51 +124,29 @@ final class TaskLine extends ListItem {
         return checks.stream().anyMatch(Check::isPrediction);
     }
 
-    TaskSequence.Task progress(Sheet sheet, Telling telling) {
-        boolean commandsRun = passage.commands().anyMatch(Passage.Part::changesSomething) && !passage.hasChangeToRun();
-        TaskProgress state = state(sheet, telling);
+    TaskSequence.Task progress(LearnerView view) {
+        boolean commandsRun = passage.hasChanges() && !passage.hasChangeToRun() && !passage.saysToWait();
+        TaskView state = state(view);
         return new TaskSequence.Task(
-                TaskStatus.of(state, commandsRun),
-                state.result() != Verdict.State.OPEN,
-                state.result() == Verdict.State.FAILED);
+                TaskStatus.of(state.progress(), commandsRun),
+                state.checks().stream().noneMatch(CheckView::isUndecided) || state.hasFailedAction(),
+                state.checks().stream().anyMatch(CheckView::hasFailed));
     }
 
-    TaskProgress state(Sheet sheet, Telling telling) {
-        return TaskProgress.of(lab, task, sheet, telling.ticks());
-    }
-
-    private List<Verdict> verdicts(Sheet sheet) {
-        return checks.stream()
-                .flatMap(check -> sheet.verdict(check.id()).stream())
-                .toList();
+    TaskView state(LearnerView view) {
+        return view.task(task);
     }
 
     /// Notes what the checks of its actions observe, to tell when the learner's work has changed that.
-    void diagnose(Sheet sheet) {
-        diagnosis.observe(checks.stream()
-                .filter(check -> check.question().isEmpty() && check.isSkippable())
-                .flatMap(check -> sheet.verdict(check.id()).stream())
+    void diagnose(LearnerView view) {
+        diagnosis.observe(state(view).checks().stream()
+                .filter(one -> one.question().isEmpty() && one.check().isSkippable())
                 .toList());
     }
 
-    /// Returns the checks that **Skip this task** skips. The rest of a task follows its prediction, so that goes first.
-    List<Check> skippable(Sheet sheet) {
-        List<Check> open = state(sheet, Telling.ALL).checks().stream()
-                .filter(one ->
-                        one.isOpen() && one.answer().filter(Answered::isLocked).isEmpty())
-                .map(CheckProgress::check)
-                .filter(check -> lab.scoring().rules().allowsSkipping() && check.isSkippable() && !bench.isReadOnly())
-                .filter(check -> sheet.open().contains(check.step()) || check.isPrediction())
-                .toList();
-        List<Check> predictions = open.stream().filter(Check::isPrediction).toList();
-        return predictions.isEmpty() ? open : predictions;
-    }
-
-    /// Adds a button beside the title of the current task.
-    void addToHead(Component button) {
-        if (head.indexOf(button) < 0) {
-            head.add(button);
-        }
+    /// Returns the checks that **Skip this task** skips.
+    List<Check> skippable(LearnerView view) {
+        return bench.isReadOnly() ? List.of() : state(view).skippable();
     }
 
     /// Sets whether its text is shown only on request.
@@ -192,15 +173,15 @@ final class TaskLine extends ListItem {
         }
     }
 
-    void show(Sheet sheet, Telling telling, Display wanted) {
+    void show(LearnerView view, Display wanted) {
         if (wanted == Display.HIDDEN) {
             return; // a task that was shown once is never hidden again
         }
         if (wanted != display) {
             changeDisplay(wanted);
         }
-        TaskProgress state = state(sheet, telling);
-        Shown now = followState(sheet, state, telling);
+        TaskView state = state(view);
+        Shown now = followState(state);
         boolean current = display == Display.CURRENT;
         boolean open = expanded || display != Display.ROW || !now.passable().isEmpty();
         setClassName("expanded", expanded);
@@ -212,28 +193,40 @@ final class TaskLine extends ListItem {
             passage.hide();
             return;
         }
-        showQuestions(sheet, telling);
+        boolean unasked = state.awaitsSkippedTask() && !bench.isReadOnly();
+        notAsked.setVisible(unasked);
+        if (!unasked && !state.hasLapsed()) {
+            showQuestions(view);
+        }
+        questions.forEach(card -> card.setVisible(!unasked && !state.hasLapsed()));
+        showText(view, state, unasked);
+        diagnosis.showIf(current);
+        showDetails(now, state, view);
+        skip.show(
+                expanded ? skippable(view) : List.of(),
+                title(),
+                !view.isSubmitted()
+                        && state.progress().checks().stream()
+                                .anyMatch(one -> !one.isQuestion() && one.isStillSkipped()));
+    }
+
+    private void showText(LearnerView view, TaskView state, boolean unasked) {
+        boolean folded = display == Display.OUTCOME && !expanded;
         // No answer does what a command below a question does.
-        boolean commandsDue = onlyAsks() && !state.isStepDone() && passage.hasChangeToRun();
-        if (display == Display.OUTCOME && !expanded && textOutdated) {
+        boolean commandsDue = onlyAsks() && !state.progress().isStepDone() && passage.hasChangeToRun();
+        passage.setAchieved(state.progress().isAchieved() || !view.allows(Aid.POINTS) || bench.isReadOnly());
+        if (unasked || state.hasLapsed() || (folded && textOutdated)) {
             passage.hide();
-        } else if (display == Display.OUTCOME && !expanded && !commandsDue) {
+        } else if (folded && !commandsDue) {
             passage.showOutcome();
-        } else if (current
+        } else if (display == Display.CURRENT
                 && !onlyAsks()
-                && telling.ticks()
-                && lab.scoring().rules().withholdsExplanations()) {
+                && view.allows(Aid.POINTS)
+                && view.pacing() == Pacing.SKIPPING) {
             passage.showInstructions(); // older labs may have instructions below their commands
         } else {
             passage.showAll();
         }
-        diagnosis.showIf(current);
-        showDetails(now, current);
-        skip.show(
-                expanded ? skippable(sheet) : List.of(),
-                title(),
-                !sheet.handedIn()
-                        && state.checks().stream().anyMatch(one -> !one.isQuestion() && one.isStillSkipped()));
     }
 
     private void changeDisplay(Display wanted) {
@@ -276,11 +269,12 @@ final class TaskLine extends ListItem {
         head.add(toggle);
     }
 
-    private Shown followState(Sheet sheet, TaskProgress state, Telling telling) {
-        List<Verdict> verdicts = verdicts(sheet);
-        List<String> passable =
-                task.checks().stream().filter(sheet.passable()::contains).toList();
-        Shown now = new Shown(verdicts, CheckState.of(state), telling, passable);
+    private Shown followState(TaskView state) {
+        List<String> passable = state.checks().stream()
+                .filter(CheckView::passable)
+                .map(one -> one.check().id())
+                .toList();
+        Shown now = new Shown(state.checks(), CheckState.of(state.progress()), passable);
         if (now.equals(shown)) {
             return now;
         }
@@ -288,7 +282,7 @@ final class TaskLine extends ListItem {
         tests = List.of();
         showState(now.state(), now.state().word().toLowerCase(Locale.ROOT));
         getElement().setAttribute("data-state", now.state().key());
-        showTime(sheet, verdicts, telling);
+        showTime(state, now.state());
         passes.setVisible(!passable.isEmpty());
         passes.removeAll();
         if (!passable.isEmpty()) {
@@ -307,31 +301,25 @@ final class TaskLine extends ListItem {
         spoken.setText(" (" + words + ")");
     }
 
-    private void showQuestions(Sheet sheet, Telling telling) {
+    private void showQuestions(LearnerView view) {
         if (questions.isEmpty()) {
             for (Check check : checks) {
                 check.question().ifPresent(question -> {
-                    var card = new QuestionCard(check, question, lab.scoring().rules(), bench, startsAt);
+                    var card = new QuestionCard(check, question, bench, startsAt);
                     body.addComponentAtIndex(questions.size(), card);
                     questions.add(card);
                 });
             }
         }
-        questions.forEach(card -> card.show(sheet, telling));
+        questions.forEach(card -> card.show(view));
     }
 
     /// The current action offers its details. They are open for an expanded task, and for an action that has failed.
-    private void showDetails(Shown now, boolean current) {
-        boolean failed = now.telling().seen()
-                && now.verdicts().stream()
-                        .anyMatch(verdict -> verdict.state() == Verdict.State.FAILED
-                                && lab.check(verdict.checkId())
-                                        .flatMap(Check::question)
-                                        .isEmpty());
-        boolean open = expanded || failed;
-        boolean offered = open || (current && !onlyAsks() && now.telling().ticks());
+    private void showDetails(Shown now, TaskView state, LearnerView view) {
+        boolean open = expanded || (view.allows(Aid.FEEDBACK) && state.hasFailedAction());
+        boolean offered = open || (display == Display.CURRENT && !onlyAsks() && view.allows(Aid.POINTS));
         if (offered && details == null) {
-            details = new TaskDetails(lab, title());
+            details = new TaskDetails(title());
             body.addComponentAtIndex(body.indexOf(passes), details);
         }
         if (details == null) {
@@ -345,7 +333,7 @@ final class TaskLine extends ListItem {
         if (offered && !now.equals(detailed)) {
             detailed = now;
             if (tests.isEmpty()) {
-                details.show(now.verdicts(), now.telling());
+                details.show(now.checks(), view);
             } else {
                 details.showTests(AcceptanceList.describe(tests));
             }
@@ -353,20 +341,19 @@ final class TaskLine extends ListItem {
     }
 
     /// A remark is always shown, a time of day only while the task is expanded.
-    private void showTime(Sheet sheet, List<Verdict> verdicts, Telling telling) {
-        // The questions of a carried task say that they are from an earlier try.
-        boolean told = telling.ticks() && !verdicts.stream().allMatch(sheet::isCarried);
-        String remark = verdicts.stream().anyMatch(Verdict::wasUndone)
+    private void showTime(TaskView state, CheckState result) {
+        String remark = state.checks().stream().anyMatch(one -> one.progress().undone())
                 ? "undone"
-                : switch (CheckState.of(verdicts)) {
+                : switch (result) {
                     case NOT_GRADABLE -> "internal error";
                     case NOT_MODELLED -> "not simulated";
+                    case LAPSED -> "not needed";
                     case PASSED, PARTLY, OPEN, DONE, FAILED, WAITING -> "";
                 };
-        Optional<String> decided = CheckState.decided(verdicts)
+        Optional<String> decided = state.decidedAt()
                 .filter(_ -> remark.isEmpty() && bench.hasClock())
                 .map(at -> Moments.timeOfDay(at, startsAt));
-        time.setText(told ? decided.orElse(remark) : "");
+        time.setText(decided.orElse(remark));
         time.setClassName("decided", decided.isPresent());
     }
 }

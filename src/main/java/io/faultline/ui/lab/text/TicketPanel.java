@@ -20,6 +20,7 @@ import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.Purpose;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,7 +43,7 @@ public final class TicketPanel extends Div implements Pane {
         ticket = lab.incident().orElseThrow().ticket().orElseThrow();
         step = lab.steps().getFirst();
         hintOffer = new HintBar(lab, bench, attempt);
-        hints = new HintsRead(() -> attempt.lab().orElseThrow(), step.id(), bench);
+        hints = new HintsRead(step.id(), bench);
         addClassName("ticket");
         getElement().setAttribute("tabindex", "0");
         origin.addClassNames("s", "faint");
@@ -89,9 +90,7 @@ public final class TicketPanel extends Div implements Pane {
         origin.setText("Ticket " + ticket.number() + " · "
                 + Shell.formatDate(attempt.startsAt(), opened).replaceFirst(":\\d+$", "") + " · "
                 + ticket.from());
-        glance.view().sheet().ifPresent(sheet -> {
-            hintOffer.show(step, sheet, false);
-            hints.show(sheet);
-        });
+        hintOffer.show(step, List.of(), false);
+        hints.show(attempt.view(), _ -> true);
     }
 }

@@ -3,13 +3,20 @@ package io.faultline.ui.lab.time;
 import com.vaadin.flow.component.Component;
 import io.faultline.coordination.gate.WorkKind;
 import io.faultline.kernel.SimTime;
+import io.faultline.rehearsal.guidance.TaskWait;
 import io.faultline.ui.work.PageTask;
 import io.faultline.ui.work.PageWork;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Notice;
+import io.faultline.workbench.view.LearnerView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Advances the clock to the end of a wait. Initial replication takes hours of simulated time, which is minutes even
 /// at the highest speed.
@@ -25,11 +32,6 @@ public final class FastForward {
     public FastForward(Component owner, Attempt attempt) {
         this.task = new PageTask(owner);
         this.attempt = attempt;
-    }
-
-    /// Returns whether a script holds the prompt without asking a question.
-    public static boolean isScriptBusy(BenchView view) {
-        return has(view, Notice.Kind.WAITING) || has(view, Notice.Kind.RUNNING);
     }
 
     private static boolean has(BenchView view, Notice.Kind kind) {
@@ -51,6 +53,53 @@ public final class FastForward {
         }
     }
 
+    /// Begins the wait of a guided lab in the background.
+    void startForTask(boolean untilResult, Runnable ended) {
+        task.start(
+                () -> PageWork.gate()
+                        .submit(
+                                PageWork.request(WorkKind.FAST_FORWARD),
+                                permit -> runForTask(attempt, untilResult, permit::checkpoint)),
+                _ -> {},
+                result -> {
+                    ended.run();
+                    result.join();
+                });
+    }
+
+    /// Waits until a task gets a result, or else as [TaskWait] says. The output of a command that holds the prompt is
+    /// the next thing to read, unless only the result is awaited.
+    ///
+    /// @param checkpoint as for [#run]
+    public static BenchView runForTask(Attempt attempt, boolean untilResult, Runnable checkpoint) {
+        BenchView first = attempt.look().join();
+        List<Boolean> openBefore = openTasks(attempt.view());
+        TaskWait wait = TaskWait.begin(first.agenda(), untilResult);
+        boolean endsWithScript = first.isScriptBusy() && !untilResult;
+        Predicate<BenchView> waiting = view -> openTasks(attempt.view()).equals(openBefore)
+                && (view.isScriptBusy()
+                        || (!endsWithScript && wait.nextLimit(view.agenda()).isPresent()));
+        return waiting.test(first)
+                ? advance(
+                        attempt,
+                        first,
+                        waiting,
+                        view -> view.isScriptBusy()
+                                ? Optional.of(view.now().plus(Duration.ofDays(1)))
+                                : wait.nextLimit(view.agenda()),
+                        true,
+                        checkpoint)
+                : first;
+    }
+
+    private static List<Boolean> openTasks(LearnerView view) {
+        return view.lab().steps().stream()
+                .flatMap(step -> step.tasks().stream())
+                .map(view::task)
+                .flatMap(task -> Stream.of(task.progress().isFinished(), task.hasFailedAction()))
+                .toList();
+    }
+
     public boolean isRefused() {
         return task.isRefused();
     }
@@ -60,12 +109,29 @@ public final class FastForward {
     /// @param checkpoint is called while each step is stored, and throws if the work must stop
     static BenchView run(Attempt attempt, Runnable checkpoint) {
         BenchView first = attempt.look().join();
-        Predicate<BenchView> waiting = waitOf(first);
+        return advance(
+                attempt,
+                first,
+                waitOf(first),
+                _ -> Optional.empty(),
+                first.pace().running(),
+                checkpoint);
+    }
+
+    /// @param limit a time that the next step must not pass
+    /// @param restarts whether the clock runs afterward
+    private static BenchView advance(
+            Attempt attempt,
+            BenchView first,
+            Predicate<BenchView> waiting,
+            Function<BenchView, Optional<SimTime>> limit,
+            boolean restarts,
+            Runnable checkpoint) {
         BenchView view = first;
         boolean stopped = false;
         for (int step = 0; step < MAX_STEPS && !stopped && (step == 0 || waiting.test(view)); step++) {
             BenchView before = view;
-            CompletableFuture<Void> stored = attempt.step();
+            CompletableFuture<Void> stored = attempt.step(step > 0, limit.apply(view));
             checkpoint.run();
             stored.join();
             view = attempt.look().join();
@@ -78,15 +144,15 @@ public final class FastForward {
                             || (!has(view, Notice.Kind.RUNNING)
                                     && view.pending().equals(before.pending())));
         }
-        if (first.pace().running() && !has(view, Notice.Kind.NOTHING_DUE)) {
+        if (restarts && !has(view, Notice.Kind.NOTHING_DUE)) {
             var _ = attempt.start();
         }
         return view;
     }
 
     private static Predicate<BenchView> waitOf(BenchView first) {
-        if (isScriptBusy(first)) {
-            return FastForward::isScriptBusy;
+        if (first.isScriptBusy()) {
+            return BenchView::isScriptBusy;
         }
         if (isMigrating(first)) {
             return view -> isMigrating(view) && view.nextFault().equals(first.nextFault());

@@ -1,6 +1,9 @@
 package io.faultline.ui.lab.time;
 
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.NativeButton;
 import io.faultline.fabric.event.Timer;
+import io.faultline.rehearsal.guidance.NotableTimers;
 import io.faultline.ui.fabric.TimeControls;
 import io.faultline.ui.fabric.text.DisplayNames;
 import io.faultline.ui.fabric.view.TimeView;
@@ -10,10 +13,12 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
-import io.faultline.workbench.model.NotableTimers;
 import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Speed;
+import io.faultline.workbench.view.Aid;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,6 +30,8 @@ public final class TimeBar implements Pane {
     private final String standing;
     private final FastForward fastForward;
     private boolean announces = true;
+    private boolean inMenu;
+
     private boolean running;
     private boolean waiting;
 
@@ -46,8 +53,32 @@ public final class TimeBar implements Pane {
         return this;
     }
 
+    /// Moves Step and Speed to [#menuItems].
+    ///
+    /// @param guided whether the lab's text has Skip wait instead
+    public void fitToLab(boolean guided) {
+        inMenu = true;
+        controls.getElement().setProperty("compact", true).setProperty("noSkip", guided);
+    }
+
+    public List<Component> menuItems() {
+        if (!inMenu || bench.isReadOnly()) {
+            return List.of();
+        }
+        List<Component> items = new ArrayList<>(List.of(new NativeButton("Step to the next event", _ -> step())));
+        Stream.of(Speed.values())
+                .forEach(other ->
+                        items.add(new NativeButton("Run at speed ×" + other.factor(), _ -> pace(other.factor()))));
+        return items;
+    }
+
+    /// Waits as [Bench#waitForTask] says.
+    public void waitForTask(boolean untilResult, Runnable ended) {
+        fastForward.startForTask(untilResult, ended);
+    }
+
     /// Advances the clock to the end of the current wait. Does nothing if there is none.
-    public void skipWait() {
+    private void skipWait() {
         if (waiting && !bench.isReadOnly()) {
             fastForward.start(() -> {});
         }
@@ -79,9 +110,9 @@ public final class TimeBar implements Pane {
     }
 
     private void pace(int factor) {
-        for (Speed speed : Speed.values()) {
-            if (speed.factor() == factor && !bench.isReadOnly()) {
-                attempt.speed(speed);
+        for (Speed wanted : Speed.values()) {
+            if (wanted.factor() == factor && !bench.isReadOnly()) {
+                attempt.speed(wanted);
             }
         }
     }
@@ -90,7 +121,8 @@ public final class TimeBar implements Pane {
     public void show(Glance glance) {
         BenchView view = glance.view();
         running = view.pace().running();
-        boolean announced = announces && bench.showsAids();
+
+        boolean announced = announces && bench.allows(Aid.SIMULATOR_HELP);
         // In an exam, the presence of Skip wait must not tell whether something is due.
         Optional<Long> due = announced
                 ? stepTime(view)

@@ -16,6 +16,7 @@ import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.RetryRefusedException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
@@ -67,7 +68,7 @@ public final class RetryDialogs {
                 "Start the procedure over?",
                 "The environment returns to the start of the procedure.",
                 "Reset",
-                workbench.tries(attempt.id()).getFirst().id(),
+                workbench.storedTries(attempt.id()).first(),
                 start);
     }
 
@@ -94,17 +95,25 @@ public final class RetryDialogs {
     }
 
     private void start(UI ui, AttemptId source, RetryPoint point) {
-        var result = workbench.retry(source, point).<Consumer<UI>>handle((retry, failure) -> {
+        follow(ui, workbench.retry(source, point), retry -> ui.navigate("bench/" + retry), () -> {});
+    }
+
+    /// Opens a new try once it is stored, or says why it was refused.
+    static void follow(UI ui, CompletableFuture<AttemptId> started, Consumer<AttemptId> open, Runnable onRefusal) {
+        var result = started.<Runnable>handle((retry, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause instanceof RetryRefusedException refused) {
-                return _ -> showRefusal(String.valueOf(refused.getMessage()));
+                return () -> {
+                    showRefusal(String.valueOf(refused.getMessage()));
+                    onRefusal.run();
+                };
             }
             if (failure != null) {
                 throw new CompletionException(cause);
             }
-            return page -> page.navigate("bench/" + retry);
+            return () -> open.accept(retry);
         });
-        Later.show(ui, result, action -> action.accept(ui));
+        Later.show(ui, result, Runnable::run);
     }
 
     private static void showRefusal(String reason) {

@@ -1,24 +1,23 @@
 package io.faultline.ui.lab.tries;
 
 import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.grading.Sheet;
-import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
+import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.workbench.view.LearnerView;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Offers to retry the step that is shown, once it has started and if it has a task besides questions.
 public final class RetryStepButton extends NativeButton implements Pane {
-    private final Lab lab;
+    private final Bench bench;
     private final RetryDialogs dialogs;
     private @Nullable Step step;
-    private Optional<Sheet> sheet = Optional.empty();
 
-    public RetryStepButton(Lab lab, RetryDialogs dialogs) {
+    public RetryStepButton(Bench bench, RetryDialogs dialogs) {
         super("Retry this step");
-        this.lab = lab;
+        this.bench = bench;
         this.dialogs = dialogs;
         addClassNames("btn", "small", "retry-step");
         setVisible(false);
@@ -33,17 +32,16 @@ public final class RetryStepButton extends NativeButton implements Pane {
 
     @Override
     public void show(Glance glance) {
-        sheet = glance.view().sheet();
         update();
     }
 
     private void update() {
         Step shown = step;
+        LearnerView view = bench.view();
         setVisible(shown != null
-                && lab.checksOf(shown).stream().anyMatch(check -> check.tense().isDeed())
-                && sheet.filter(now ->
-                                now.open().contains(shown.id()) || now.done().contains(shown.id()))
-                        .filter(now -> !now.handedIn() || dialogs.survivesSubmission())
-                        .isPresent());
+                && view.lab().checksOf(shown).stream()
+                        .anyMatch(check -> check.tense().isDeed())
+                && (view.step(shown.id()).open() || view.step(shown.id()).done())
+                && (!view.isSubmitted() || dialogs.survivesSubmission()));
     }
 }

@@ -170,7 +170,7 @@ final class LabSearchIndex {
                     case TextBlock.Html html -> find(CODE, html.html());
                     case TextBlock.Task task -> find(CODE, task.html());
                     case TextBlock.Note note -> find(CODE, note.html());
-                    case TextBlock.Panel _ -> Stream.empty();
+                    case TextBlock.Panel _, TextBlock.Outcome _, TextBlock.Wait _ -> Stream.empty();
                 })
                 .flatMap(code -> find(CMDLET, code))
                 .distinct()

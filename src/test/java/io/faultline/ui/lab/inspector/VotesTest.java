@@ -6,7 +6,6 @@ import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.state.FabricState;
-import io.faultline.grading.Grader;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
@@ -17,8 +16,8 @@ import io.faultline.testing.QuorumLab;
 import io.faultline.testing.Screens;
 import io.faultline.testing.Story;
 import io.faultline.testing.VmPlan;
-import io.faultline.ui.lab.pane.Foresight;
 import io.faultline.ui.lab.pane.Glances;
+import io.faultline.workbench.view.Aid;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -50,10 +49,8 @@ class VotesTest {
         PlayedLab before = QuorumLab.beforeWitness();
         PlayedLab after = QuorumLab.withWitness();
 
-        assertThat(Foresight.lastAskingStep(before.lab(), before.sheet(), List.of("quorum.")))
-                .isEqualTo(4);
-        assertThat(Foresight.lastAskingStep(after.lab(), after.sheet(), List.of("quorum.")))
-                .isZero();
+        assertThat(before.view().lastStepPredicting("quorum.")).isEqualTo(4);
+        assertThat(after.view().lastStepPredicting("quorum.")).isZero();
     }
 
     @Test
@@ -154,21 +151,18 @@ class VotesTest {
     @Test
     void whatWouldHappenIsNotToldWhileItCanStillBePredicted() {
         Lab votes = LabLibrary.in(Path.of("labs")).lab("two-nodes-one-missing-vote");
-        assertThat(Foresight.isAsked(
-                        votes, Grader.of(votes, votes.variant(1), Mode.GUIDED).sheet(), List.of("quorum.")))
-                .isTrue();
+        assertThat(PlayedLab.of(votes, Mode.GUIDED).view().lastStepPredicting("quorum."))
+                .isPositive();
         PlayedLab outage = PlayedLab.in(Mode.GUIDED).throughThePause();
-        assertThat(Foresight.isAsked(outage.lab(), outage.sheet(), List.of("quorum.")))
+        assertThat(outage.view().lastStepPredicting("quorum."))
                 .as("its prediction is not about votes")
-                .isFalse();
+                .isZero();
     }
 
     @Test
     void whatAPoolMayLoseIsNotToldWhileItIsAsked() {
         Lab pool = LabLibrary.in(Path.of("labs")).lab("how-many-may-die");
-        assertThat(Foresight.isAsked(
-                        pool, Grader.of(pool, pool.variant(1), Mode.GUIDED).sheet(), List.of()))
-                .isTrue();
+        assertThat(PlayedLab.of(pool, Mode.GUIDED).view().allows(Aid.FORECASTS)).isFalse();
     }
 
     private String lostVotes() {

@@ -4,6 +4,7 @@ import io.faultline.fabric.VmId;
 import io.faultline.lab.Step;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.time.ExpectedReturns;
+import io.faultline.workbench.view.LearnerView;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,12 @@ public final class QuietBench implements Bench {
     public Consumer<Consumer<Boolean>> commit = stored -> stored.accept(true);
     public Optional<String> locked = Optional.empty();
     public Optional<Thing> selected = Optional.empty();
+    public LearnerView view = LearnerView.SANDBOX;
+
+    @Override
+    public LearnerView view() {
+        return view;
+    }
 
     @Override
     public void type(String line) {

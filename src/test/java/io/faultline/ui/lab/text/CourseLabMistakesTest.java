@@ -10,6 +10,7 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.QuorumLab;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,11 +23,13 @@ class CourseLabMistakesTest {
     @Test
     void aCommandOfAnEarlierStepDoesNotCountAsRun() {
         PlayedLab played = QuorumLab.withWitness();
-        List<SimTime> times = List.of(new SimTime(0), played.now());
+        List<CommandLog.Line> times = Stream.of(SimTime.ZERO, played.now())
+                .map(at -> new CommandLog.Line("Get-VM", at, false))
+                .toList();
 
-        assertThat(CommandHistory.countBefore(played.step("either"), played.lab(), played.sheet(), times))
+        assertThat(CommandHistory.countBefore(played.step("either"), played.view(), times))
                 .isEqualTo(1);
-        assertThat(CommandHistory.countBefore(played.step("toss"), played.lab(), played.sheet(), times))
+        assertThat(CommandHistory.countBefore(played.step("toss"), played.view(), times))
                 .isZero();
     }
 

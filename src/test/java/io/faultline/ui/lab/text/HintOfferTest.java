@@ -7,6 +7,7 @@ import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HintOfferTest {
@@ -51,7 +52,7 @@ class HintOfferTest {
     void anExamAndAStepWithoutHintsOfferNothing() {
         assertThat(offer(PlayedLab.in(Mode.EXAM), Mode.EXAM).isThere()).isFalse();
         PlayedLab played = PlayedLab.in(Mode.ASSISTED);
-        assertThat(HintOffer.of(played.lab(), played.step("back"), Mode.ASSISTED, played.sheet(), Duration.ZERO)
+        assertThat(HintOffer.of(played.view(Mode.ASSISTED), played.step("back"), List.of(), Duration.ZERO)
                         .isThere())
                 .isFalse();
     }
@@ -60,7 +61,7 @@ class HintOfferTest {
     void aLaterStepSaysWhyItOffersNoHintYet() {
         PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("access-denied-0x8009030e"), Mode.GUIDED);
 
-        HintOffer offer = HintOffer.of(played.lab(), played.step("back"), Mode.GUIDED, played.sheet(), Duration.ZERO);
+        HintOffer offer = HintOffer.of(played.view(Mode.GUIDED), played.step("back"), List.of("home"), Duration.ZERO);
 
         assertThat(offer.ready()).isEmpty();
         assertThat(offer.note()).contains("earlier steps");
@@ -71,6 +72,6 @@ class HintOfferTest {
     }
 
     private static HintOffer offer(PlayedLab played, Mode mode, Duration spent) {
-        return HintOffer.of(played.lab(), played.step("pause"), mode, played.sheet(), spent);
+        return HintOffer.of(played.view(mode), played.step("pause"), List.of(), spent);
     }
 }

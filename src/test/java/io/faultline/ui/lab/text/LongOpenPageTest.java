@@ -6,11 +6,10 @@ import com.vaadin.browserless.BrowserlessTest;
 import com.vaadin.browserless.ViewPackages;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
-import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
 import io.faultline.testing.PlayedLab;
 import io.faultline.ui.lab.pane.QuietBench;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.view.LearnerView;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +29,7 @@ class LongOpenPageTest extends BrowserlessTest {
         List<QuestionCard> cards = new ArrayList<>();
         for (String id : List.of("guess", "why", "essay")) {
             var check = played.check(id);
-            var card = new QuestionCard(
-                    check, check.question().orElseThrow(), MarkingRules.SECOND, new QuietBench(), LocalTime.of(10, 0));
+            var card = new QuestionCard(check, check.question().orElseThrow(), new QuietBench(), LocalTime.of(10, 0));
             cards.add(card);
             turnedAway.add(card);
         }
@@ -46,7 +44,8 @@ class LongOpenPageTest extends BrowserlessTest {
     }
 
     private void show(List<QuestionCard> cards) {
-        cards.forEach(card -> card.show(played.sheet(), Telling.of(Mode.ASSISTED, false)));
+        LearnerView view = played.view();
+        cards.forEach(card -> card.show(view));
     }
 
     /// What the browser is told to run now.

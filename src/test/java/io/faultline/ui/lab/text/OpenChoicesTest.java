@@ -10,7 +10,6 @@ import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.lab.pane.QuietBench;
-import io.faultline.ui.verdict.Telling;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,15 +25,15 @@ class OpenChoicesTest {
         PlayedLab played = PlayedLab.of(LabLibrary.shipped().lab("team-the-uplinks"), Mode.GUIDED);
         var text = new StepText(
                 played.step(step).inMode(Mode.GUIDED), played.lab(), Mode.GUIDED, new QuietBench(), LocalTime.NOON);
-        text.show(played.sheet(), List.of(), Telling.ALL, false);
+        text.show(played.view(), List.of(), WaitOffer.Activity.IDLE);
         while (text.hasNextTask()) {
             text.lookPast();
-            text.show(played.sheet(), List.of(), Telling.ALL, false);
+            text.show(played.view(), List.of(), WaitOffer.Activity.IDLE);
         }
         assertThat(visibleText(text)).contains("Some commands appear").doesNotContain(command);
 
         played.answer(check, answer);
-        text.show(played.sheet(), List.of(), Telling.ALL, false);
+        text.show(played.view(), List.of(), WaitOffer.Activity.IDLE);
         assertThat(visibleText(text)).contains(command).doesNotContain("Some commands appear");
     }
 

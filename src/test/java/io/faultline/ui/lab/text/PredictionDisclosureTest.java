@@ -73,12 +73,12 @@ class PredictionDisclosureTest extends BrowserlessTest {
             show(text, attempt);
 
             assertThat(Screens.text(text)).contains("Move-ClusterVirtualMachineRole");
-            assertThat(Screens.text(text)).contains("Read ahead: Step 2");
+            assertThat(Screens.text(text)).contains("Skip this task");
         }
     }
 
     @Test
-    void theNextStepIsOfferedBelowTheTextAndNotBesideSkip() {
+    void anOpenTaskOffersOnlySkipAndAFinishedStepTheNextOne() {
         try (ModeSeat seat = new ModeSeat(LAB, Mode.GUIDED)) {
             Attempt attempt = seat.learner(Purpose.PRACTICE);
             var _ = attempt.skip(PREDICTION);
@@ -86,12 +86,10 @@ class PredictionDisclosureTest extends BrowserlessTest {
             TaskActions actions = Screens.all(text, TaskActions.class).getFirst();
             assertThat(Screens.text(actions)).contains("Skip this task");
             assertThat(nextButton(text).isVisible()).isFalse();
-            assertThat(actions.readAheadRow().isVisible()).isTrue();
 
             var _ = attempt.skip("moved-live");
             show(text, attempt);
 
-            assertThat(actions.readAheadRow().isVisible()).isFalse();
             assertThat(Screens.text(actions)).contains("Continue to step 2");
         }
     }
@@ -119,6 +117,7 @@ class PredictionDisclosureTest extends BrowserlessTest {
             press(text, "Next step");
             assertThat(steps(attempt).getLast().hidden()).isTrue();
             press(text, "Continue without predicting");
+            show(text, attempt);
             press(text, "Next task");
 
             assertThat(Screens.text(text)).contains("Task 2 of 4");
@@ -143,14 +142,18 @@ class PredictionDisclosureTest extends BrowserlessTest {
     }
 
     private LabText open(Attempt attempt) {
+        attempt.look().join();
+        bench.view = attempt.view();
         LabText text = new LabText(bench, attempt);
         UI.getCurrent().add(text);
         show(text, attempt);
         return text;
     }
 
-    private static void show(LabText text, Attempt attempt) {
-        text.show(Glance.after(null, attempt.look().join()));
+    private void show(LabText text, Attempt attempt) {
+        Glance glance = Glance.after(null, attempt.look().join());
+        bench.view = attempt.view();
+        text.show(glance);
     }
 
     private static NativeButton nextButton(LabText text) {

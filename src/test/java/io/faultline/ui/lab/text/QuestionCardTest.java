@@ -9,23 +9,25 @@ import com.vaadin.flow.component.textfield.TextArea;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
-import io.faultline.lab.MarkingRules;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Question;
 import io.faultline.lab.TextBlock;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.DraftLab;
 import io.faultline.testing.PlayedLab;
 import io.faultline.testing.Screens;
 import io.faultline.ui.glossary.TermMarker;
 import io.faultline.ui.lab.pane.QuietBench;
-import io.faultline.ui.verdict.Telling;
 import io.faultline.workbench.Attempt;
+import io.faultline.workbench.Disclosure;
 import io.faultline.workbench.ModeSeat;
 import io.faultline.workbench.model.Purpose;
+import io.faultline.workbench.view.LearnerView;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +77,7 @@ class QuestionCardTest {
         show(card);
         assertThat(Screens.text(card))
                 .contains("locked 10:01:", "You predicted", "200 s")
-                .doesNotContain("What happened");
+                .doesNotContain("Correct answer");
     }
 
     @Test
@@ -94,7 +96,7 @@ class QuestionCardTest {
     void aPredictionThatWasJudgedShowsBothOnOneScale() {
         played.throughThePause().answer("guess", "200").settle().answer("why", "hope");
         QuestionCard card = shown("guess");
-        assertThat(Screens.text(card)).contains("You predicted", "200 s", "What happened", "and it was");
+        assertThat(Screens.text(card)).contains("You predicted", "200 s", "Correct answer", "and it was");
         assertThat(Screens.all(card, com.vaadin.flow.component.html.Div.class))
                 .filteredOn(bar -> bar.hasClassName("said-bar"))
                 .hasSize(2);
@@ -107,11 +109,12 @@ class QuestionCardTest {
                 .answer("guess", "200")
                 .settle()
                 .answer("why", "hope");
-        assertThat(Screens.text(shown("guess", Telling.of(Mode.EXAM, false))))
+        assertThat(Screens.text(shown("guess", new Disclosure(Mode.EXAM, false))))
                 .contains("You predicted")
-                .doesNotContain("What happened", "and it was");
+                .doesNotContain("Correct answer", "and it was");
         played.handIn();
-        assertThat(Screens.text(shown("guess", Telling.of(Mode.EXAM, true)))).contains("What happened");
+        assertThat(Screens.text(shown("guess", new Disclosure(Mode.EXAM, true))))
+                .contains("Correct answer");
     }
 
     @Test
@@ -127,10 +130,10 @@ class QuestionCardTest {
         played.answer("why", "load");
         assertThat(Screens.text(shown("why")))
                 .contains("You said: The other hosts are busy.", "One try is left, worth at most 8 of 15 points.");
-        assertThat(Screens.text(shown("why", Telling.of(Mode.CHALLENGE, false))))
+        assertThat(Screens.text(shown("why", new Disclosure(Mode.CHALLENGE, false))))
                 .contains("Incorrect.", "8 of 15 points")
                 .doesNotContain("You said: The other");
-        assertThat(Screens.text(shown("why", Telling.of(Mode.EXAM, false))))
+        assertThat(Screens.text(shown("why", new Disclosure(Mode.EXAM, false))))
                 .contains("Saved. You can change your answer")
                 .doesNotContain("Incorrect", "left");
     }
@@ -251,50 +254,49 @@ class QuestionCardTest {
                 bench,
                 LocalTime.NOON,
                 () -> {});
-        Telling telling = Telling.of(Mode.ASSISTED, false);
 
         try (ModeSeat seat = new ModeSeat(lab, Mode.ASSISTED, 1)) {
             Attempt attempt = seat.learner(Purpose.PRACTICE);
             var _ = attempt.answer("nodes", "9");
-            task.show(attempt.look().join().sheet().orElseThrow(), telling, TaskSequence.Display.CURRENT);
+            attempt.look().join();
+            task.show(attempt.view(), TaskSequence.Display.CURRENT);
             assertThat(Screens.text(task)).contains("One try is left").doesNotContain("There are 4");
 
             var _ = attempt.answer("nodes", "8");
-            task.show(attempt.look().join().sheet().orElseThrow(), telling, TaskSequence.Display.CURRENT);
+            attempt.look().join();
+            task.show(attempt.view(), TaskSequence.Display.CURRENT);
             assertThat(Screens.text(task)).contains("There are 4 nodes.");
         }
     }
 
     @Test
     void theThirdRulesTakeAPredictionBeforeItsStepIsOpen() {
-        PlayedLab fresh = PlayedLab.in(Mode.GUIDED);
-        Check guess = fresh.check("guess");
-        assertThat(List.of(MarkingRules.SECOND, MarkingRules.THIRD))
-                .extracting(rules -> QuestionState.of(
-                                guess,
-                                guess.question().orElseThrow(),
-                                rules,
-                                fresh.sheet(),
-                                Telling.ALL,
-                                java.util.Optional.empty())
+        LearnerView older = PlayedLab.in(Mode.GUIDED).view();
+        LearnerView newer = PlayedLab.of(LabLibrary.shipped().lab("two-nodes-one-missing-vote"), Mode.GUIDED)
+                .view();
+
+        assertThat(QuestionState.of(older.check("guess"), older, Optional.empty())
                         .phase())
-                .containsExactly(QuestionState.Phase.WAITS, QuestionState.Phase.ASKS);
+                .isEqualTo(QuestionState.Phase.WAITS);
+        assertThat(QuestionState.of(newer.check("worst"), newer, Optional.empty())
+                        .phase())
+                .isEqualTo(QuestionState.Phase.ASKS);
     }
 
     private QuestionCard shown(String id) {
-        return shown(id, Telling.of(Mode.ASSISTED, false));
+        return shown(id, new Disclosure(Mode.ASSISTED, false));
     }
 
-    private QuestionCard shown(String id, Telling telling) {
+    private QuestionCard shown(String id, Disclosure disclosure) {
         Check check = played.check(id);
         Question question = check.question().orElseThrow();
-        QuestionCard card = new QuestionCard(check, question, MarkingRules.SECOND, bench, LocalTime.of(10, 0));
-        card.show(played.sheet(), telling);
+        QuestionCard card = new QuestionCard(check, question, bench, LocalTime.of(10, 0));
+        card.show(played.view(disclosure));
         return card;
     }
 
     private void show(QuestionCard card) {
-        card.show(played.sheet(), Telling.of(Mode.ASSISTED, false));
+        card.show(played.view(Mode.ASSISTED));
     }
 
     private static NativeButton button(QuestionCard card) {

@@ -7,8 +7,10 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Variant;
 import io.faultline.lab.reader.LabLibrary;
-import io.faultline.ui.verdict.Telling;
+import io.faultline.workbench.Disclosure;
+import io.faultline.workbench.ViewPolicy;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,15 +47,19 @@ class SituationChoiceTest {
     void aGradeThatIsWithheldTellsNothingEvenThen() {
         Grader grader = Grader.of(LAB, VARIANT, Mode.EXAM);
         grader.handIn();
-        SituationChoice choice =
-                SituationChoice.of(LAB, LAB.steps().getFirst(), grader.sheet(), Telling.of(Mode.EXAM, false));
+        SituationChoice choice = choice(grader, new Disclosure(Mode.EXAM, false));
         assertThat(choice.told()).isFalse();
         assertThat(choice.later()).contains("releases the grades");
     }
 
     private static SituationChoice choice(Grader grader, Mode mode) {
-        Telling telling = Telling.of(mode, grader.isHandedIn());
-        return SituationChoice.of(LAB, LAB.steps().getFirst(), grader.sheet(), telling);
+        return choice(grader, new Disclosure(mode, grader.isHandedIn()));
+    }
+
+    private static SituationChoice choice(Grader grader, Disclosure disclosure) {
+        return SituationChoice.of(
+                ViewPolicy.view(disclosure, LAB, LAB, Optional.of(grader.sheet())),
+                LAB.steps().getFirst());
     }
 
     private static String wrong() {

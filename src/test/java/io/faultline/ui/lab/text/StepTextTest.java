@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeDetails;
-import io.faultline.grading.Sheet;
-import io.faultline.grading.task.TaskList;
 import io.faultline.grading.task.TaskProgress;
+import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
@@ -21,7 +20,6 @@ import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.pane.NoteBlock;
 import io.faultline.ui.lab.pane.Prose;
 import io.faultline.ui.lab.pane.QuietBench;
-import io.faultline.ui.verdict.Telling;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -123,7 +121,8 @@ class StepTextTest {
         show(text, played, Mode.GUIDED);
         assertThat(runs.get(0).hasClassName("next")).isTrue();
 
-        text.show(played.sheet(), List.of("Suspend-ClusterNode -Name HV04"), Telling.ALL, false);
+        text.show(played.view(), lines(List.of("Suspend-ClusterNode -Name HV04")), WaitOffer.Activity.UNAVAILABLE);
+
         assertThat(runs.get(0).hasClassName("ran")).isTrue();
         assertThat(runs.get(0).hasClassName("next")).isFalse();
         assertThat(runs.get(1).hasClassName("next")).isTrue();
@@ -137,7 +136,7 @@ class StepTextTest {
 
         show(text, played, Mode.GUIDED);
         assertThat(runs).extracting(line -> line.hasClassName("next")).containsExactly(true);
-        text.show(played.sheet(), List.of("Get-ClusterNode"), Telling.ALL, false);
+        text.show(played.view(), lines(List.of("Get-ClusterNode")), WaitOffer.Activity.IDLE);
         assertThat(runs).extracting(line -> line.hasClassName("next")).containsExactly(false);
     }
 
@@ -148,9 +147,9 @@ class StepTextTest {
         passage.append(new TextBlock.Run("Suspend-ClusterNode HV04", TextBlock.Run.USUAL), 1);
         passage.append(new TextBlock.Html("<p>It keeps its vote.</p>"), 0);
         PlayedLab played = PlayedLab.in(Mode.GUIDED);
-        OpenChoices none = OpenChoices.of(played.lab(), List.of(), played.sheet());
+        OpenChoices none = OpenChoices.of(played.view(), List.of());
 
-        passage.follow(new CommandHistory(List.of("Get-ClusterNode"), 0), none);
+        passage.follow(new CommandHistory(lines(List.of("Get-ClusterNode")), 0), none, true);
         passage.showInstructions();
         assertThat(Screens.all(passage, Prose.class))
                 .singleElement()
@@ -158,7 +157,7 @@ class StepTextTest {
                 .asString()
                 .contains("Pause the node.");
 
-        passage.follow(new CommandHistory(List.of("Suspend-ClusterNode HV04"), 0), none);
+        passage.follow(new CommandHistory(lines(List.of("Suspend-ClusterNode HV04")), 0), none, true);
         passage.showInstructions();
         assertThat(Screens.all(passage, Prose.class).getLast().getInnerHtml()).contains("It keeps its vote.");
     }
@@ -179,13 +178,12 @@ class StepTextTest {
         show(text, played, Mode.GUIDED);
         RunLine again = Screens.all(text, RunLine.class).getLast();
 
-        text.show(played.sheet(), List.of("Suspend-ClusterNode -Name HV04"), Telling.ALL, false);
+        text.show(played.view(), lines(List.of("Suspend-ClusterNode -Name HV04")), WaitOffer.Activity.IDLE);
         assertThat(again.hasClassName("ran")).isFalse();
         text.show(
-                played.sheet(),
-                List.of("Suspend-ClusterNode -Name HV04", "Get-VM", "Suspend-ClusterNode -Name HV04"),
-                Telling.ALL,
-                false);
+                played.view(),
+                lines(List.of("Suspend-ClusterNode -Name HV04", "Get-VM", "Suspend-ClusterNode -Name HV04")),
+                WaitOffer.Activity.IDLE);
         assertThat(again.hasClassName("ran")).isTrue();
     }
 
@@ -197,11 +195,11 @@ class StepTextTest {
         RunLine line = Screens.all(outage, RunLine.class).getFirst();
         List<String> given = List.of(line.getElement().getChild(2).getTextRecursively());
 
-        outage.show(played.sheet(), given, Telling.ALL, false);
+        outage.show(played.view(), lines(given), WaitOffer.Activity.IDLE);
         played.throughThePause();
-        outage.show(played.sheet(), given, Telling.ALL, false);
+        outage.show(played.view(), lines(given), WaitOffer.Activity.IDLE);
         assertThat(line.hasClassName("ran")).isFalse();
-        outage.show(played.sheet(), List.of(given.getFirst(), given.getFirst()), Telling.ALL, false);
+        outage.show(played.view(), lines(List.of(given.getFirst(), given.getFirst())), WaitOffer.Activity.IDLE);
         assertThat(line.hasClassName("ran")).isTrue();
     }
 
@@ -246,7 +244,7 @@ class StepTextTest {
         StepText text =
                 belowPrediction(played, "Measure-VMReplication", "Get-VM | Stop-VM", "Invoke-Fault -PowerLoss HV01");
 
-        text.show(played.sheet(), List.of("Measure-VMReplication"), Telling.ALL, false);
+        text.show(played.view(), lines(List.of("Measure-VMReplication")), WaitOffer.Activity.IDLE);
 
         assertThat(Screens.all(text, RunLine.class))
                 .extracting(run -> run.hasClassName("latest"))
@@ -265,7 +263,7 @@ class StepTextTest {
 
     private static String firstRowLabel(PlayedLab played) {
         StepList steps = new StepList(_ -> {});
-        steps.show(new TaskList(played.lab(), played.sheet(), true), 1, false);
+        steps.show(played.view(), 1, false);
         return steps.getComponentAt(0).getElement().getAttribute("aria-label");
     }
 
@@ -304,28 +302,20 @@ class StepTextTest {
         show(text, played, Mode.GUIDED);
         assertThat(bench.opened).containsExactly(Step.Panel.QUORUM);
 
-        text.show(played.type(command).sheet(), List.of(command), Telling.ALL, false);
-        text.show(played.sheet(), List.of(command), Telling.ALL, false);
+        text.show(played.type(command).view(), lines(List.of(command)), WaitOffer.Activity.IDLE);
+        text.show(played.view(), lines(List.of(command)), WaitOffer.Activity.IDLE);
         assertThat(bench.opened).containsExactly(Step.Panel.QUORUM, Step.Panel.EVENTS);
     }
 
     @Test
-    void aWaitCanBeSkippedOnlyWhenNoCommandIsLeftAndAnEventIsDue() {
+    void waitingComesFirstOnlyAfterACommandOfTheTask() {
         PlayedLab played = PlayedLab.in(Mode.GUIDED);
         StepText text = text(played, "pause", Mode.GUIDED);
-        List<String> typed = List.of("Suspend-ClusterNode -Name HV04");
 
-        text.show(played.sheet(), List.of(), Telling.ALL, true);
-        assertThat(offersWait(text)).isFalse();
-        text.show(played.sheet(), typed, Telling.ALL, true);
-        assertThat(offersWait(text)).isTrue();
-        text.show(played.sheet(), typed, Telling.ALL, false);
-        assertThat(offersWait(text)).isFalse();
-    }
-
-    private static boolean offersWait(StepText text) {
-        return Screens.all(text, NativeButton.class).stream()
-                .anyMatch(button -> button.hasClassName("skip-wait") && button.isVisible());
+        text.show(played.view(), List.of(), WaitOffer.Activity.IDLE);
+        assertThat(text.waitOffer()).isEqualTo(WaitOffer.NONE);
+        text.show(played.view(), List.of(), WaitOffer.Activity.UNDER_WAY);
+        assertThat(text.waitOffer()).isEqualTo(new WaitOffer(true, false, false));
     }
 
     @Test
@@ -390,17 +380,12 @@ class StepTextTest {
     @Test
     void theFirstStepThatIsNotDoneIsShownAfterAReload() {
         PlayedLab played = PlayedLab.in(Mode.GUIDED);
-        Lab lab = played.lab();
-
-        assertThat(LabColumn.first(lab, played.sheet())).isZero();
-        Sheet second = played.throughThePause().sheet();
-        assertThat(LabColumn.first(lab, second)).isEqualTo(1);
-        assertThat(LabColumn.first(
-                        lab,
-                        PlayedLab.in(Mode.GUIDED)
-                                .throughEverything()
-                                .answer("essay", "Long enough to be read.")
-                                .sheet()))
+        assertThat(LabColumn.first(played.view())).isZero();
+        assertThat(LabColumn.first(played.throughThePause().view())).isEqualTo(1);
+        assertThat(LabColumn.first(PlayedLab.in(Mode.GUIDED)
+                        .throughEverything()
+                        .answer("essay", "Long enough to be read.")
+                        .view()))
                 .isEqualTo(2);
     }
 
@@ -439,7 +424,13 @@ class StepTextTest {
     }
 
     private static void show(StepText text, PlayedLab played, Mode mode) {
-        text.show(played.sheet(), List.of(), Telling.of(mode, played.sheet().handedIn()), false);
+        text.show(played.view(mode), List.of(), WaitOffer.Activity.IDLE);
+    }
+
+    private static List<CommandLog.Line> lines(List<String> typed) {
+        return typed.stream()
+                .map(line -> new CommandLog.Line(line, SimTime.ZERO, false))
+                .toList();
     }
 
     private static List<String> inSight(StepText text) {

@@ -27,7 +27,7 @@ class FastForwardTest {
 
         BenchView after = skip();
 
-        assertThat(FastForward.isScriptBusy(after)).isFalse();
+        assertThat(after.isScriptBusy()).isFalse();
         assertThat(after.now()).isBetween(SimTime.ofSeconds(600), SimTime.ofSeconds(602));
         assertThat(after.pace().running()).isTrue();
     }

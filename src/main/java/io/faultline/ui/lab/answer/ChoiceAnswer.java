@@ -1,4 +1,4 @@
-package io.faultline.ui.lab.text;
+package io.faultline.ui.lab.answer;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.radiobutton.RadioButtonGroup;

@@ -1,4 +1,4 @@
-package io.faultline.console;
+package io.faultline.console.budget;
 
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs code that can be suspended at any depth, on its own thread. Either the caller or the coroutine runs, never
 /// both, so the result does not depend on scheduling and each side sees the other's writes.
-final class Coroutine {
+public final class Coroutine {
 
     /// Several times what the deepest permitted recursion needs. A virtual thread has only the default of 1 MB.
     private static final long STACK_BYTES = 4 << 20;
@@ -37,12 +37,12 @@ final class Coroutine {
     private boolean cancelled;
     private @Nullable Throwable thrown;
 
-    Coroutine(Runnable body) {
+    public Coroutine(Runnable body) {
         this.body = body;
     }
 
     /// Runs the body until it suspends or ends, and rethrows what it throws.
-    void resume() {
+    public void resume() {
         if (finished) {
             return;
         }
@@ -75,7 +75,7 @@ final class Coroutine {
     /// Returns control to the caller of [#resume]. Only the body may call this.
     ///
     /// @throws CancellationException if the coroutine is cancelled instead of resumed
-    void suspend() {
+    public void suspend() {
         if (!cancelled) {
             callerTurn.release();
             bodyTurn.acquireUninterruptibly();
@@ -86,14 +86,14 @@ final class Coroutine {
     }
 
     /// Unwinds a suspended body and so releases its thread.
-    void cancel() {
+    public void cancel() {
         cancelled = true;
         if (started) {
             resume();
         }
     }
 
-    boolean isFinished() {
+    public boolean isFinished() {
         return finished;
     }
 }

@@ -1,4 +1,4 @@
-package io.faultline.rehearsal;
+package io.faultline.rehearsal.progress;
 
 import io.faultline.blueprint.Script;
 import io.faultline.kernel.SimTime;

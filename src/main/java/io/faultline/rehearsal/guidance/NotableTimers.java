@@ -1,4 +1,4 @@
-package io.faultline.workbench.model;
+package io.faultline.rehearsal.guidance;
 
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.ReplicationEvent;

@@ -1,9 +1,11 @@
-package io.faultline.rehearsal;
+package io.faultline.rehearsal.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.blueprint.Script;
+import io.faultline.rehearsal.Rehearsal;
+import io.faultline.rehearsal.Run;
 import io.faultline.rehearsal.json.Outcomes;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;

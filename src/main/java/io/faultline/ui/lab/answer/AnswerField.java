@@ -1,4 +1,4 @@
-package io.faultline.ui.lab.text;
+package io.faultline.ui.lab.answer;
 
 import com.vaadin.flow.component.Component;
 import io.faultline.lab.Question;
@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Where an answer is given.
-sealed interface AnswerField permits NumberAnswer, ChoiceAnswer, TextAnswer {
+public sealed interface AnswerField permits NumberAnswer, ChoiceAnswer, TextAnswer {
 
     /// @param label id of the element that asks
     /// @param give  called when it shall be given without a press of the button

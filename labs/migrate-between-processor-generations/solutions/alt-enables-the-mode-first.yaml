@@ -1,0 +1,15 @@
+# Enables compatibility mode before the first move to HV01, which then succeeds.
+- Move-ClusterVirtualMachineRole -Name APP01 -Node HV03 -MigrationType Live -Cluster CLU1
+- settle
+- answer: { to-older-guess: stays }
+- Stop-VM -Name WEB01 -ComputerName HV03
+- settle
+- Set-VMProcessor -VMName WEB01 -ComputerName HV03 -CompatibilityForMigrationEnabled $true
+- Start-ClusterGroup -Name WEB01 -Cluster CLU1
+- settle
+- Move-ClusterVirtualMachineRole -Name WEB01 -Node HV01 -MigrationType Live -Cluster CLU1
+- settle
+- answer: { blocked-vm: "{{stuck.answer}}" }
+- Connect-VMNetworkAdapter -VMName {{stuck.vm}} -ComputerName HV03 -SwitchName Production
+- Move-ClusterVirtualMachineRole -Name {{stuck.vm}} -Node HV01 -MigrationType Live -Cluster CLU1
+- settle

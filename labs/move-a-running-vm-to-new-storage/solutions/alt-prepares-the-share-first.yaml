@@ -1,0 +1,13 @@
+# Frees the space and grants the permission before each move, so that neither fails.
+- answer: { downtime-guess: slower }
+- Move-VMStorage -VMName SQL01 -ComputerName HV01 -DestinationStoragePath C:\ClusterStorage\CSV2\SQL01
+- settle
+- answer: { local-disk: "{{local.answer}}" }
+- Move-VMStorage -VMName {{local.vm}} -ComputerName HV01 -DestinationStoragePath C:\ClusterStorage\CSV2\{{local.vm}}
+- settle
+- Remove-Item \\FS2\VMStore\{{unused.vm}}.vhdx
+- Move-VMStorage -VMName FILE01 -ComputerName HV01 -DestinationStoragePath \\FS2\VMStore\FILE01
+- settle
+- Grant-SmbShareAccess -Name VMStore -AccountName 'CONTOSO\HV02$' -AccessRight Full -CimSession FS2 -Force
+- Move-VMStorage -VMName WEB01 -ComputerName HV02 -DestinationStoragePath \\FS2\VMStore\WEB01
+- settle

@@ -1,0 +1,17 @@
+# Ejects the ISO file before the drain, which then succeeds at once.
+- answer: { stand-still: blink }
+- Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Live -Cluster CLU1
+- settle
+- Suspend-ClusterNode -Name {{plan.patched}} -Drain -Cluster CLU1
+- settle
+- Install-HostUpdate -Name {{plan.patched}}
+- settle
+- Resume-ClusterNode -Name {{plan.patched}} -Failback Immediate -Cluster CLU1
+- settle
+- Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.patched}} -MigrationType Live -Cluster CLU1
+- settle
+- Set-VMDvdDrive -VMName {{stuck.vm}} -ComputerName {{plan.third}} -Path $null
+- Suspend-ClusterNode -Name {{plan.third}} -Drain -Cluster CLU1
+- settle
+- Resume-ClusterNode -Name {{plan.third}} -Failback Immediate -Cluster CLU1
+- settle

@@ -1,0 +1,136 @@
+package io.faultline.ui.lab.text;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.lab.Check;
+import io.faultline.lab.Step;
+import io.faultline.ui.lab.pane.Bench;
+import io.faultline.ui.lab.words.Moments;
+import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.LearnerView;
+import io.faultline.workbench.view.TaskView;
+import java.time.LocalTime;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Says that the instructions of a guided lab no longer lead to the goal of the current task, or that a task of the
+/// step has failed, and offers Undo. It blocks nothing.
+@NullMarked
+final class DeadEndNotice extends Div {
+    private final Bench bench;
+    private final LocalTime startsAt;
+    private final Set<String> reportedFailures = new HashSet<>();
+    private final Set<String> dismissed = new HashSet<>();
+    private Optional<String> action = Optional.empty();
+    private Optional<String> subject = Optional.empty();
+    private Supplier<List<String>> remaining = List::of;
+    private String stepId = "";
+    private @Nullable FabricState state;
+    private @Nullable FabricState searchedAfterError;
+    private long searches;
+
+    DeadEndNotice(Bench bench, LocalTime startsAt) {
+        this.bench = bench;
+        this.startsAt = startsAt;
+        addClassNames("told", "dead-end");
+        getElement().setAttribute("role", "status");
+        setVisible(false);
+    }
+
+    /// Follows the step that is shown.
+    void show(LearnerView view, Step step, StepText text, FabricState now) {
+        state = now;
+        remaining = text::remainingChanges;
+        Optional<String> open = text.current().map(task -> task.state(view)).filter(TaskView::isOpenAction).stream()
+                .flatMap(task -> task.skippable().isEmpty()
+                        ? task.checks().stream().map(CheckView::check)
+                        : task.skippable().stream())
+                .filter(check -> check.tense().isDeed() && view.step(step.id()).open())
+                .map(Check::id)
+                .findFirst();
+        if (bench.isReadOnly() || !step.id().equals(stepId) || (subject.equals(action) && !open.equals(action))) {
+            withdraw();
+        }
+        stepId = step.id();
+        action = open;
+        view.lab().checksOf(step).stream()
+                .map(check -> view.check(check.id()))
+                .filter(check -> check.hasFailed()
+                        && check.question().isEmpty()
+                        && !check.hidden()
+                        && !check.progress().undone())
+                .map(check -> check.check().id())
+                .filter(reportedFailures::add)
+                .reduce((first, _) -> first)
+                .ifPresent(check -> search(
+                        check,
+                        "A task of this step has failed.",
+                        "You can return to a moment before that, and do it again."));
+    }
+
+    /// A new command may have opened a way on. An error that changed nothing needs no second search.
+    @SuppressWarnings("ReferenceEquality")
+    void follow(CommandLog.News news) {
+        if (news.change() && subject.equals(action)) {
+            withdraw();
+        }
+        if (news.error() && state != searchedAfterError) {
+            searchedAfterError = state;
+            action.filter(check -> !dismissed.contains(check)).ifPresent(_ -> check());
+        }
+    }
+
+    /// Looks whether the current task can still be done.
+    void check() {
+        if (!isVisible()) {
+            action.ifPresent(check -> search(
+                    check,
+                    "These instructions no longer reach the goal.",
+                    "You can return to a moment at which they still did."));
+        }
+    }
+
+    private void search(String check, String headline, String offer) {
+        if (bench.isReadOnly()) {
+            return;
+        }
+        long search = ++searches;
+        subject = Optional.of(check);
+        bench.findWayBack(check, remaining.get(), point -> {
+            if (search == searches) {
+                offer(check, point, headline, offer);
+            }
+        });
+    }
+
+    private void offer(String check, UndoPoint point, String headline, String offer) {
+        var undo = new NativeButton("Undo to " + Moments.timeOfDay(point.at(), startsAt), _ -> bench.undoTo(point));
+        undo.addClassNames("btn", "primary");
+        var goOn = new NativeButton("Find my own way", _ -> {
+            getElement().executeJs(ColumnScripts.KEEP_FOCUS);
+            dismissed.add(check);
+            withdraw();
+        });
+        goOn.addClassNames("btn", "quiet");
+        var buttons = new Div(undo, goOn);
+        buttons.addClassName("act");
+        removeAll();
+        add(new Paragraph(headline), new Paragraph(offer), buttons);
+        setVisible(true);
+    }
+
+    private void withdraw() {
+        searches++;
+        subject = Optional.empty();
+        searchedAfterError = null;
+        setVisible(false);
+    }
+}

@@ -1,0 +1,127 @@
+package io.faultline.ui.lab.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.vaadin.flow.component.html.NativeButton;
+import io.faultline.console.CommandTraits;
+import io.faultline.grading.HintBought;
+import io.faultline.testing.Screens;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/// The page stays true for a learner who departs from the instructions of the course.
+@NullMarked
+class CourseDetoursTest {
+    private static final String PATCHING = "patch-a-host-without-downtime";
+    private static final String QUORUM = "two-nodes-one-missing-vote";
+    private static final String DEAD_END = "These instructions no longer reach the goal.";
+
+    @Test
+    void aQuickMigrationLeadsToUndoButATypingErrorDoesNot() {
+        try (var page = new GuidedPage(PATCHING, 1)) {
+            String command = goTo(page, "moved-live").nextCommand().orElseThrow();
+            page.run(command.replace("SQL01", "SQL1"));
+            assertThat(page.text()).doesNotContain(DEAD_END);
+
+            page.run(command.replace("Live", "Quick"));
+            page.click(page.button("skip-wait").orElseThrow());
+            page.run(command);
+
+            assertThat(page.text()).contains(DEAD_END, "Undo to").doesNotContain("shorter and shorter passes");
+            page.click(page.visible(NativeButton.class)
+                    .filter(button -> button.getText().equals("Find my own way"))
+                    .findFirst()
+                    .orElseThrow());
+            page.run(command);
+            assertThat(page.text()).doesNotContain(DEAD_END);
+        }
+    }
+
+    @Test
+    void theOutcomeAppearsWithTheResultAndTheWaitThenDisappears() {
+        try (var page = new GuidedPage(PATCHING, 1)) {
+            page.run(goTo(page, "moved-live").nextCommand().orElseThrow());
+            assertThat(page.text()).doesNotContain("shorter and shorter passes");
+
+            page.click(page.button("skip-wait", "next").orElseThrow());
+
+            assertThat(page.text()).contains("shorter and shorter passes");
+            assertThat(page.button("skip-wait")).isEmpty();
+        }
+    }
+
+    @Test
+    void twoHostsWithoutPowerDoNotPassForTheLossOfOneVote() {
+        try (var page = new GuidedPage(QUORUM, 1)) {
+            String command = goTo(page, "hit").nextCommand().orElseThrow();
+            page.run("Invoke-Fault -PowerLoss (Get-ClusterNode -Cluster CLU1 | Where-Object DynamicWeight -eq 0).Name");
+            page.click(page.button("skip-wait").orElseThrow());
+            page.run(command);
+            page.click(page.button("skip-wait").orElseThrow());
+
+            assertThat(page.text()).contains(DEAD_END).doesNotContain("is now <code>", "Which event explains");
+        }
+    }
+
+    @Test
+    void aLostQuorumIsNotDescribedAsKept() {
+        try (var page = new GuidedPage(QUORUM, 1)) {
+            goTo(page, "each-lost");
+            Stream.of("Invoke-Fault -PowerLoss HV01", "Repair-Fault -PowerLoss HV01", "Invoke-Fault -PowerLoss HV02")
+                    .forEach(page::run);
+            page.click(page.button("skip-wait").orElseThrow());
+
+            assertThat(page.text())
+                    .contains("the cluster lost quorum", "Undo to")
+                    .doesNotContain("so the cluster keeps quorum");
+        }
+    }
+
+    @Test
+    void aQuestionAboutAnErrorIsAskedOnlyAfterThatError() {
+        try (var skipped = new GuidedPage(PATCHING, 1);
+                var avoided = new GuidedPage(PATCHING, 1)) {
+            String drain = goTo(skipped, "drain-failed").nextCommand().orElseThrow();
+            skipped.skip("drain-failed");
+            skipped.update();
+            assertThat(skipped.text()).contains("a task that you skipped").doesNotContain("What does event 21502");
+            skipped.run(drain);
+            skipped.click(skipped.button("skip-wait").orElseThrow());
+            assertThat(skipped.text()).contains("What does event 21502");
+
+            goTo(avoided, "drain-failed");
+            avoided.run(avoided.play()
+                    .variant()
+                    .text("Set-VMDvdDrive -VMName {{stuck.vm}} -ComputerName {{plan.third}} -Path $null"));
+            avoided.run(drain);
+            avoided.click(avoided.button("skip-wait", "next").orElseThrow());
+            assertThat(avoided.text()).contains("not needed").doesNotContain("What does event 21502", "A failed drain");
+            assertThat(avoided.view().check("cause").points()).isEqualTo(6);
+        }
+    }
+
+    @Test
+    void aHintIsAboutTheCurrentTask() {
+        try (var page = new GuidedPage("no-san", 1)) {
+            goTo(page, "made");
+
+            page.click(Screens.all(page.visible(HintBar.class).findFirst().orElseThrow(), NativeButton.class)
+                    .getFirst());
+
+            assertThat(page.view().hintsRead()).extracting(HintBought::number).containsExactly(2);
+        }
+    }
+
+    private static ScreenLearner goTo(GuidedPage page, String check) {
+        var learner = new ScreenLearner(page);
+        assertThat(learner.goOnUntil(() -> page.currentTask().stream()
+                                .flatMap(task -> task.checks().stream())
+                                .anyMatch(current -> current.id().equals(check))
+                        && learner.nextCommand()
+                                .filter(CommandTraits::isReadOnly)
+                                .isEmpty()))
+                .isTrue();
+        return learner;
+    }
+}
