@@ -98,6 +98,8 @@ public final class Bench {
                         bench learners [--pages N]         a class of 1,000 open lab pages compared with one of 20
                         bench learners --costly N          200 pages, with and without N of them running costly scripts
                         bench learners --join              200 learners join a new server at once and start an exam
+                        bench learners --mistakes          a class in which one command in five is mistyped
+                        bench learners --undo              Undo compared with opening the lab
                         bench learners --overload          an exam of 200 while 3,000 more pages and 20 assessments are requested
                         bench learners --postgresql        the same on H2 and on PostgreSQL, and the database load per learner
                         bench learners --baseline DIR      the same on this and on another built checkout

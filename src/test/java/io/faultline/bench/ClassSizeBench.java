@@ -28,6 +28,9 @@ final class ClassSizeBench {
     private static final int FEW = 20;
     private static final double MIB = 1024 * 1024;
 
+    private static final double LIMIT_WITH_MISTAKES = 1.3;
+
+    private final boolean mistakes;
     private final int many;
     private final Duration length;
     /// So that the few are not slow because everything is new to the server.
@@ -58,6 +61,7 @@ final class ClassSizeBench {
     }
 
     private ClassSizeBench(Options options) {
+        mistakes = options.has("--mistakes");
         many = Math.clamp(options.number("--pages", 1_000), FEW + 1, CourseClass.MOST_MEMBERS);
         length = Duration.ofSeconds(Math.clamp(options.number("--seconds", 90), 10, 600));
         warming = Duration.ofSeconds(Math.clamp(options.number("--warm", 180), 0, 600));
@@ -108,10 +112,10 @@ final class ClassSizeBench {
         Goal.report("heap of a page, MiB", h2.heapPerPageMib());
         Goal.atMost("lines without an answer, pages cut off", h2.failures(), 0);
         before.ifPresent(old -> {
-            Goal.noRegression("p95 beside the baseline", h2.p95() / old.p95());
+            checkLoad("p95 beside the baseline", h2.p95() / old.p95());
             Goal.noRegression("heap of a page beside the baseline", h2.heapPerPageMib() / old.heapPerPageMib());
             Goal.noRegression("CPU to open a lab page beside the baseline", opening / openingBefore);
-            Goal.noRegression(
+            checkLoad(
                     "server CPU on H2 beside the baseline",
                     h2.all().serverCores() / old.all().serverCores());
         });
@@ -121,6 +125,14 @@ final class ClassSizeBench {
             Goal.report("p95 on PostgreSQL beside H2, " + many + " pages", other.p95() / h2.p95());
             Goal.atMost("lines without an answer, pages cut off, on PostgreSQL", other.failures(), 0);
         });
+    }
+
+    private void checkLoad(String what, double ratioToBaseline) {
+        if (mistakes) {
+            Goal.atMost(what, ratioToBaseline, LIMIT_WITH_MISTAKES);
+        } else {
+            Goal.noRegression(what, ratioToBaseline);
+        }
     }
 
     /// Uses a server of its own, because its learner would take a place in the class that the others fill.
@@ -156,6 +168,9 @@ final class ClassSizeBench {
 
     private Result measure(String name, FaultlineServer server, Optional<DatabaseLoad> database) throws Exception {
         try (Lesson lesson = new Lesson(server, 0)) {
+            if (mistakes) {
+                lesson.makeMistakes();
+            }
             Footprint footprint = new Footprint(server.process());
             lesson.fill(FEW);
             lesson.observe(warming);

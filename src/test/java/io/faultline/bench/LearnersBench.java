@@ -29,6 +29,8 @@ final class LearnersBench {
             compareCostlyScripts(options);
         } else if (options.has("--join")) {
             JoinBench.run(options);
+        } else if (options.has("--undo")) {
+            UndoBench.run();
         } else if (options.has("--overload")) {
             OverloadBench.run(options);
         } else {

@@ -103,6 +103,20 @@ public final class Learner {
         }
     }
 
+    void predict(String option) throws IOException, InterruptedException {
+        page.choose(option);
+        page.click("Save prediction");
+    }
+
+    /// Presses Undo, and returns the time until the page has moved to the new try.
+    Duration undo() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        CompletableFuture<Answer> shown = new CompletableFuture<>();
+        awaited = new Awaited("bench/", shown);
+        long start = System.nanoTime();
+        page.click("Undo");
+        return Duration.ofNanos(shown.get(PATIENCE_SECONDS, TimeUnit.SECONDS).nanos() - start);
+    }
+
     /// Presses Ctrl+C in the console.
     void interrupt() throws IOException, InterruptedException {
         page.event(console, "fl-stop", JsonMapper.shared().createObjectNode());

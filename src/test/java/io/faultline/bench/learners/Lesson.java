@@ -50,6 +50,10 @@ public final class Lesson implements AutoCloseable {
             "$a = 1..5000 | % { ,(1..90000) }",
             "Checkpoint-VM SQL01 -SnapshotName ('x' * 100000)");
 
+    /// It fails, which makes a guided lab search for a dead end.
+    private static final String MISTAKE = "Move-ClusterVirtualMachineRole -Name SQL1 -Node HV02 -MigrationType Live";
+
+    private static final int LINES_PER_MISTAKE = 5;
     private static final long COSTLY_PATIENCE_SECONDS = 600;
 
     private final FaultlineServer server;
@@ -58,6 +62,7 @@ public final class Lesson implements AutoCloseable {
     private final int scripterSeats;
     private final AtomicInteger costlyScripts = new AtomicInteger();
     private volatile boolean costly;
+    private volatile boolean mistakes;
     private final List<Learner> learners = new ArrayList<>();
     private final ExecutorService typists = Executors.newVirtualThreadPerTaskExecutor();
     private final ConcurrentLinkedQueue<Duration> answers = new ConcurrentLinkedQueue<>();
@@ -70,6 +75,12 @@ public final class Lesson implements AutoCloseable {
         this.server = server;
 
         this.scripterSeats = scripterSeats;
+    }
+
+    /// Makes those who join from now on answer the first question, and then mistype one line in five. No dead end is
+    /// searched for while a question is open.
+    public void makeMistakes() {
+        mistakes = true;
     }
 
     /// Makes the scripters run costly scripts without a pause, or stops them with Ctrl+C.
@@ -106,6 +117,9 @@ public final class Lesson implements AutoCloseable {
                 String code = server.classCode();
                 coming.add(doors.submit(() -> {
                     Learner learner = Learner.join(URI.create(server.url()), code, name, LAB);
+                    if (mistakes) {
+                        learner.predict("Less than a second");
+                    }
                     long phase;
                     synchronized (phases) {
                         phase = phases.nextLong(EVERY_MILLIS);
@@ -151,7 +165,8 @@ public final class Lesson implements AutoCloseable {
         for (int line = seat; ; line++) {
             long start = System.nanoTime();
             try {
-                answers.add(learner.type(LINES.get(line % LINES.size())));
+                boolean wrong = mistakes && line % LINES_PER_MISTAKE == 0;
+                answers.add(learner.type(wrong ? MISTAKE : LINES.get(line % LINES.size())));
             } catch (TimeoutException never) {
                 unanswered.incrementAndGet();
             }
