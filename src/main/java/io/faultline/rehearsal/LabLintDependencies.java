@@ -49,8 +49,47 @@ final class LabLintDependencies {
         lab.checks().forEach(lint::compare);
     }
 
+    /// Reports each task that its own commands leave open, and that the commands of the next task complete.
+    static void checkOrder(Play play, LabSolution golden, Findings findings) {
+        TaskRoute text = TaskRoute.ofText(play);
+        TaskRoute solution = TaskRoute.ofSolution(text, golden);
+        for (int i = 0; i + 1 < text.legs().size(); i++) {
+            TaskRoute.Leg leg = text.legs().get(i);
+            if (leg.moves().isEmpty()) {
+                continue;
+            }
+            LabRun run = LabRun.start(play).answering(golden.implied());
+            solution.legs().subList(0, i).forEach(earlier -> earlier.moves().forEach(run::attempt));
+            text.follow(run.stage(), i, i, _ -> true, true);
+            boolean leftOpen = text.isOpen(leg, run.stage());
+            if (leftOpen && text.follow(run.stage(), i + 1, i + 1, _ -> true, true) && !text.isOpen(leg, run.stage())) {
+                Check check = play.lab().check(leg.task().checks().getFirst()).orElseThrow();
+                new LabLintDependencies(play.lab(), findings)
+                        .report(
+                                "W031",
+                                check,
+                                "The task with '" + check.id() + "' passes only after the commands of the next task.",
+                                "Join the two tasks, or check what its own commands achieve.");
+            }
+        }
+    }
+
     private boolean hasUnconfirmedNeeds() {
-        return lab.checks().stream().anyMatch(check -> !causesOf(check.id()).containsAll(check.needs()));
+        return lab.checks().stream().anyMatch(check -> !unconfirmedNeeds(check).isEmpty());
+    }
+
+    /// The `needs` of a question also decide when it is asked and when it lapses, which costs no points.
+    private List<String> unconfirmedNeeds(Check check) {
+        return check.needs().stream()
+                .filter(need -> !causesOf(check.id()).contains(need))
+                .filter(need -> check.question().isEmpty()
+                        || (check.isPrediction()
+                                && lab.check(need)
+                                        .orElseThrow()
+                                        .evidence()
+                                        .lapsesIf()
+                                        .isEmpty()))
+                .toList();
     }
 
     private void play(Play play, LabSolution golden, boolean thorough) {
@@ -86,14 +125,12 @@ final class LabLintDependencies {
                             + "', and the result does not say why.",
                     "Make the check independent, or add 'needs: [" + String.join(", ", directCauses(check)) + "]'.");
         }
-        for (String need : check.needs()) {
-            if (!causes.contains(need)) {
-                report(
-                        "W029",
-                        check,
-                        "The check '" + check.id() + "' passes without '" + need + "'.",
-                        "Remove '" + need + "' from its 'needs'.");
-            }
+        for (String need : unconfirmedNeeds(check)) {
+            report(
+                    "W029",
+                    check,
+                    "The check '" + check.id() + "' passes without '" + need + "'.",
+                    "Remove '" + need + "' from its 'needs'.");
         }
     }
 

@@ -77,6 +77,7 @@ final class LabLintRuns {
                 if (lab.hasFabric()) {
                     LabLintCareless.check(lab, golden, seeds.size(), findings);
                     LabLintDependencies.check(lab, golden, seeds, findings);
+                    LabLintDependencies.checkOrder(goldenRuns.getFirst().play(), golden, findings);
                 }
                 for (int i = 0; i < goldenRuns.size(); i++) {
                     progress.accept(60 + 40 * i / goldenRuns.size());

@@ -379,6 +379,35 @@ class SkippedTaskTest {
         assertThat(lint()).singleElement().asString().contains("L094", "'resumed'");
     }
 
+    @ParameterizedTest
+    @CsvSource({"NodePaused, 0", "NodeResumed, 1"})
+    void lintReportsATaskThatOnlyTheNextOneCompletes(String event, int warnings) {
+        draft.with("lab.yaml", "event: NodePaused", "event: " + event)
+                .with("lab.yaml", "needs: [after]", "needs: [move]")
+                .with("lab.yaml", "now: \"!nodes['HV03'].paused\"", "happened: { event: NodeResumed }")
+                .with("text/after.md", "count}\n", "count}\n\n::run[" + PAUSE + "]\n")
+                .with("text/last.md", "resumed}\n", "resumed}\n\n::run[" + RESUME + "]\n");
+        Lab lab = draft.library().lab(DraftLab.ID);
+        var folder = draft.library().folder(DraftLab.ID);
+        var findings = new Findings(folder);
+
+        LabLintDependencies.checkOrder(
+                Play.of(lab, 1, Mode.ASSISTED), LabSolution.read(folder, "golden.yaml", lab), findings);
+
+        assertThat(findings.all())
+                .hasSize(warnings)
+                .allSatisfy(finding -> assertThat(finding).asString().contains("W031", "'paused'"));
+    }
+
+    @Test
+    void onlyAnActionCanLapse() {
+        draft.with("lab.yaml", "points: 25", "points: 25\n    lapsesIf: cluster.up");
+        start();
+
+        draft.with("lab.yaml", "points: 12", "points: 12\n    lapsesIf: cluster.up");
+        assertThatThrownBy(this::start).hasMessageContaining("'lapsesIf' applies only to a required action.");
+    }
+
     private List<Finding> lint() {
         Lab lab = draft.library().lab(DraftLab.ID);
         var folder = draft.library().folder(DraftLab.ID);

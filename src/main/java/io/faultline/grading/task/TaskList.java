@@ -42,7 +42,9 @@ public record TaskList(Lab lab, Sheet sheet, boolean graded) {
                 .flatMap(step -> tasksOf(step).stream())
                 .filter(TaskProgress::isCounted)
                 .toList();
-        int finished = (int) tasks.stream().filter(TaskProgress::isFinished).count();
+        int finished = (int) tasks.stream()
+                .filter(task -> task.isFinished() && !hasFailedEarly(task))
+                .count();
         // A full bar would mislead while the build is still ahead.
         boolean buildAhead = !tasks.isEmpty()
                 && finished == tasks.size()
@@ -53,6 +55,16 @@ public record TaskList(Lab lab, Sheet sheet, boolean graded) {
         return tasks.isEmpty()
                 ? new Count(sheet.done().size(), lab.steps().size(), true)
                 : new Count(finished, tasks.size(), false);
+    }
+
+    /// A mistake that fails a task of a later step is no progress.
+    private boolean hasFailedEarly(TaskProgress task) {
+        return task.result() == Verdict.State.FAILED
+                && !task.isStepDone()
+                && lab.steps().stream()
+                        .takeWhile(step -> !step.id()
+                                .equals(task.checks().getFirst().check().step()))
+                        .anyMatch(earlier -> !sheet.done().contains(earlier.id()));
     }
 
     private static boolean areAcceptanceTests(List<Check> checks) {

@@ -10,6 +10,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
+import io.faultline.lab.TextBlock;
 import io.faultline.source.ProblemException;
 import io.faultline.testing.DraftLab;
 import java.io.IOException;
@@ -99,6 +100,16 @@ class LabReaderTest {
             assertThat(draft.library().lab(DraftLab.ID).hints().getFirst().task())
                     .contains(check);
         }
+    }
+
+    @Test
+    void theWaitDirectiveHasNoAttributes() {
+        DraftLab draft = DraftLab.in(folder).with("text/move.md", "-Node HV02]", "-Node HV02]\n\n::wait[Wait for it.]");
+        assertThat(draft.library().lab(DraftLab.ID).steps().getFirst().text()).contains(new TextBlock.Wait());
+
+        draft.with("text/move.md", "it.]", "it.]{for=5s}");
+        assertThatThrownBy(() -> draft.library().lab(DraftLab.ID))
+                .hasMessageContaining("move.md:8: The wait directive has no attributes.");
     }
 
     @Test

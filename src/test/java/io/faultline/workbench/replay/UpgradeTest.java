@@ -117,6 +117,22 @@ class UpgradeTest {
     }
 
     @Test
+    void undoStopsAtAnUpgrade() {
+        move();
+        upgrade(NONE, NONE);
+        look();
+        assertThat(bench.attempt(id).canUndo()).isTrue();
+
+        upgrade(MoveVirtualMachineRole.class::isInstance, NONE);
+        look();
+        assertThat(bench.attempt(id).canUndo()).isFalse();
+
+        bench.attempt(id).submit("Stop-VM -Name WEB01");
+        bench.commit();
+        assertThat(bench.attempt(id).canUndo()).isTrue();
+    }
+
+    @Test
     void theNewStretchHasItsParentAndTheLogThatWasKept() {
         SimTime before = move();
         upgrade(MoveVirtualMachineRole.class::isInstance, NONE);

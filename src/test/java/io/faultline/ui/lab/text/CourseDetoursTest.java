@@ -6,6 +6,12 @@ import com.vaadin.flow.component.html.NativeButton;
 import io.faultline.console.CommandTraits;
 import io.faultline.grading.HintBought;
 import io.faultline.testing.Screens;
+import io.faultline.ui.lab.map.MapViews;
+import io.faultline.ui.lab.pane.Glance;
+import io.faultline.workbench.model.CommandLine;
+import java.time.LocalTime;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -36,6 +42,39 @@ class CourseDetoursTest {
             page.run(command);
             assertThat(page.text()).doesNotContain(DEAD_END);
         }
+    }
+
+    @Test
+    void aMistakeThatFailsALaterTaskIsNoProgress() {
+        try (var page = new GuidedPage(PATCHING, 1)) {
+            String command = goTo(page, "moved-live").nextCommand().orElseThrow();
+            var before = page.view().progress();
+
+            page.run(command.replace("Live", "Quick"));
+
+            assertThat(page.view().progress()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void theLearnersOwnFaultIsDrawnBeforeTheClusterDetectsIt() {
+        try (var page = new GuidedPage(PATCHING, 1)) {
+            page.run("Invoke-Fault -PowerLoss HV04");
+            Glance glance = Glance.after(null, page.latest());
+            var byLab = new TreeMap<>(glance.given());
+            byLab.replaceAll((_, line) -> new CommandLine(line.number(), line.at(), line.text(), true));
+
+            assertThat(stateOfHv04(glance)).isEqualTo("No power, seen as Up");
+            assertThat(stateOfHv04(new Glance(glance.view(), glance.events(), byLab)))
+                    .isEqualTo("Up");
+        }
+    }
+
+    private static String stateOfHv04(Glance glance) {
+        return Objects.requireNonNull(
+                        MapViews.of(glance, LocalTime.NOON).hosts().get("HV04"))
+                .belief()
+                .word();
     }
 
     @Test

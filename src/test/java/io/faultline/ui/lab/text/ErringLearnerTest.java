@@ -97,10 +97,6 @@ class ErringLearnerTest {
             int step = learner.stepIndex();
 
             assertThat(learner.finish()).as(learner::trail).isTrue();
-            System.out.println("STAT " + lab + " " + command + " " + mistake + " undos="
-                    + learner.undoneToSteps().size() + " lost="
-                    + lostActions(page.view()).size() + " viol="
-                    + page.view().totals().violations().size()); // TMP
             assertThat(learner.undoneToSteps()).as(learner::trail).allMatch(undoneTo -> undoneTo >= step);
             if (!learner.undoneToSteps().isEmpty()) {
                 assertThat(lostActions(page.view())).as(learner::trail).isEmpty();
