@@ -244,7 +244,7 @@ final class ClassLeading {
     }
 
     private static void answer(Page learner, String option) {
-        learner.getByText("Skip this task").click();
+        JoinIT.button(learner, "Next task").click();
         learner.getByLabel(option).check();
         JoinIT.button(learner, "Submit answer").click();
     }

@@ -237,7 +237,7 @@ final class Hands {
             } else if (step.count() == 0 && fold.isVisible()) {
                 change(fold);
             } else {
-                change(page.locator(".go-on:visible"));
+                change(page.locator(".go-on:visible, .task-skip > button:visible"));
             }
         }
         throw new IllegalStateException("The text does not lead to " + check.id());

@@ -65,11 +65,18 @@ class RetryIT extends Journey {
         for (String host : List.of("HV01", "HV02")) {
             page.getByLabel("Command line").fill("Invoke-Fault -PowerLoss " + host);
             page.keyboard().press("Enter");
-            assertThat(map.locator("[data-key='host:" + host + "']")).containsText("No power");
+            assertThat(map.locator("[data-key='host:" + host + "'][aria-label*='No power']"))
+                    .isVisible();
         }
+
+        Page otherTab = page.context().newPage();
+        otherTab.navigate(page.url());
+        assertThat(otherTab.locator("command-line")).containsText("-PowerLoss HV02");
 
         JoinIT.button(page, "Undo").press("Enter");
         assertThat(console).not().containsText("-PowerLoss HV02");
+        assertThat(otherTab.locator("command-line")).not().containsText("-PowerLoss HV02");
+        otherTab.close();
         assertThat(JoinIT.button(page, "Undo")).isFocused();
         page.reload();
         assertThat(console).containsText("-PowerLoss HV01");

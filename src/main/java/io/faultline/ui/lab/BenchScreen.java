@@ -306,8 +306,8 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
             if (visit != visits) {
                 return;
             }
-            if (view.isReplaced() && undo != null && undo.isWorking()) {
-                return; // the next try is about to appear
+            if (view.isReplaced() && followUndo(ui, bench.attempt().id())) {
+                return;
             }
             bench.show(view);
             if (above != null) {
@@ -315,6 +315,18 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
                 cover(bench, above.isPaused());
             }
         });
+    }
+
+    /// Returns whether Undo has replaced a try, here or on another page. The next try is then shown, or about to be.
+    private boolean followUndo(UI ui, AttemptId replaced) {
+        if (undo != null && undo.isWorking()) {
+            return true;
+        }
+        AttemptId next = workbench.storedTries(replaced).visibleFor(replaced);
+        if (!next.equals(replaced)) {
+            replaceWith(ui, next);
+        }
+        return !next.equals(replaced);
     }
 
     /// A paused exam cannot be read either, because that would be free time.

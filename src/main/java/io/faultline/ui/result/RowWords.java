@@ -40,7 +40,7 @@ final class RowWords extends Div {
         }
         row.grade().flatMap(CheckGrade::feedback).ifPresent(this::add);
         if (row.isFromEarlierTry()) {
-            say("row-seen", "This answer is from an earlier try.");
+            say("row-seen", "This answer was given before an undo or retry.");
         }
         Paragraph why = lost && !row.why().isEmpty() ? labeled("Why it matters", row.why()) : new Paragraph(row.why());
         why.addClassName("row-why");

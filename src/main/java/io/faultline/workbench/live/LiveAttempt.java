@@ -247,9 +247,10 @@ public final class LiveAttempt {
         }));
     }
 
-    /// Records that the retry after [#replace] has been stored.
+    /// Records that the retry after [#replace] has been stored, and tells the pages, which can now follow it.
     public void confirmReplaced() {
         retryStored = true;
+        runner.postToWriter(turns -> turns.setReplaced(true));
     }
 
     /// Undoes [#replace] after the retry has failed.

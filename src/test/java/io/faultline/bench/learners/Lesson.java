@@ -28,31 +28,6 @@ public final class Lesson implements AutoCloseable {
     /// So many come in at once.
     private static final int DOORS = 3;
 
-    static final List<String> LINES = List.of(
-            "Move-ClusterVirtualMachineRole -Name SQL01 -Node HV02 -MigrationType Live",
-            "Get-ClusterNode",
-            "Suspend-ClusterNode -Name HV03 -Drain",
-            "Get-VM",
-            "Stop-VM -Name WEB02",
-            "Resume-ClusterNode -Name HV03",
-            "Get-ClusterGroup",
-            "Start-VM -Name WEB02",
-            "Move-ClusterVirtualMachineRole -Name SQL01 -Node HV01 -MigrationType Live",
-            "Get-ClusterNetwork",
-            "Move-ClusterVirtualMachineRole -Name APP01 -Node HV03 -MigrationType Live",
-            "Get-ClusterSharedVolume");
-
-    /// Scripts that use up the operations, the stack or the memory of a console, and a command too long to store.
-    private static final List<String> COSTLY = List.of(
-            "$a=1..90000; @($a | ? { $a -contains -1 }).Count",
-            "('ab'*5000) -match '^(a|b)*$'",
-            "$a = 1..20000 | % { ('x'*90000)+$_ }",
-            "$a = 1..5000 | % { ,(1..90000) }",
-            "Checkpoint-VM SQL01 -SnapshotName ('x' * 100000)");
-
-    /// It fails, which makes a guided lab search for a dead end.
-    private static final String MISTAKE = "Move-ClusterVirtualMachineRole -Name SQL1 -Node HV02 -MigrationType Live";
-
     private static final int LINES_PER_MISTAKE = 5;
     private static final long COSTLY_PATIENCE_SECONDS = 600;
 
@@ -102,7 +77,7 @@ public final class Lesson implements AutoCloseable {
                 .collect(Collectors.toMap(
                         Learner::name,
                         learner -> learner.acknowledged().stream()
-                                .filter(line -> LINES.contains(line) && !line.startsWith("Get-"))
+                                .filter(line -> LessonCommands.LINES.contains(line) && !line.startsWith("Get-"))
                                 .toList()));
     }
 
@@ -150,10 +125,11 @@ public final class Lesson implements AutoCloseable {
             }
             try {
                 if (costly) {
-                    learner.type(COSTLY.get(line % COSTLY.size()), COSTLY_PATIENCE_SECONDS);
+                    learner.type(
+                            LessonCommands.COSTLY.get(line % LessonCommands.COSTLY.size()), COSTLY_PATIENCE_SECONDS);
                     costlyScripts.incrementAndGet();
                 }
-                learner.type(LINES.get(line % LINES.size()));
+                learner.type(LessonCommands.LINES.get(line % LessonCommands.LINES.size()));
             } catch (TimeoutException never) {
                 unanswered.incrementAndGet();
             }
@@ -166,7 +142,8 @@ public final class Lesson implements AutoCloseable {
             long start = System.nanoTime();
             try {
                 boolean wrong = mistakes && line % LINES_PER_MISTAKE == 0;
-                answers.add(learner.type(wrong ? MISTAKE : LINES.get(line % LINES.size())));
+                answers.add(learner.type(
+                        wrong ? LessonCommands.MISTAKE : LessonCommands.LINES.get(line % LessonCommands.LINES.size())));
             } catch (TimeoutException never) {
                 unanswered.incrementAndGet();
             }

@@ -35,7 +35,7 @@ final class Typists implements AutoCloseable {
                 long pause = new SplittableRandom(seat).nextLong(Lesson.EVERY_MILLIS);
                 for (int line = seat; !stopped.await(pause, TimeUnit.MILLISECONDS); line++) {
                     learner = before.prepare(learner);
-                    Duration answer = learner.type(Lesson.LINES.get(line % Lesson.LINES.size()));
+                    Duration answer = learner.type(LessonCommands.LINES.get(line % LessonCommands.LINES.size()));
                     answers.add(answer);
                     pause = Lesson.EVERY_MILLIS - answer.toMillis();
                 }

@@ -17,7 +17,7 @@ public record UndoTiming(double openingMillis, double undoMillis) {
         var learner = new Learner(browser, name, "", "lab=" + Lesson.LAB);
         double opening = (System.nanoTime() - start) / 1e6;
         try {
-            for (String line : Lesson.LINES) {
+            for (String line : LessonCommands.LINES) {
                 learner.type(line.startsWith("Move-") ? line + " -Wait 0" : line);
             }
             return new UndoTiming(opening, learner.undo().toNanos() / 1e6);

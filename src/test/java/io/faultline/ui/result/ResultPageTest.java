@@ -111,8 +111,8 @@ class ResultPageTest {
         assertThat(carried.points()).isEqualTo(original.points()).isPositive();
         assertThat(carried.moment()).isEmpty();
         assertThat(original.moment()).isPresent();
-        assertThat(Screens.text(new RowWords(carried))).contains("This answer is from an earlier try.");
-        assertThat(Screens.text(new RowWords(original))).doesNotContain("earlier try");
+        assertThat(Screens.text(new RowWords(carried))).contains("This answer was given before an undo or retry.");
+        assertThat(Screens.text(new RowWords(original))).doesNotContain("undo or retry");
     }
 
     @Test

@@ -76,7 +76,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
                                 : before(check, question, answered.triesLeft(), graded);
             case KEPT ->
                 (answered.isCarried(answered.at())
-                                ? "Saved in an earlier try. "
+                                ? "Saved before an undo or retry. "
                                 : "Saved" + at(time(answered.at(), startsAt)) + ". ")
                         + until(question);
             case AGAIN -> again(check, question, answered, graded, seen);
@@ -88,7 +88,7 @@ record QuestionState(Phase phase, Answered answered, boolean judged, String note
     /// Returns the label beside the lock; empty while the answer can be changed.
     String lockLabel() {
         if (answered.isCarried(answered.locked())) {
-            return "from an earlier try";
+            return "kept after an undo or retry";
         }
         return lockedAt.isEmpty() ? "" : "locked " + lockedAt;
     }

@@ -84,12 +84,14 @@ class QuestionCardTest {
     void anAnswerFromAnEarlierTryHasNoTimeUntilItIsChanged() {
         PlayedLab saved = PlayedLab.in(Mode.ASSISTED).throughThePause().answer("guess", "200");
         played.throughThePause().carryOver(saved);
-        assertThat(Screens.text(shown("guess"))).contains("Saved in an earlier try.");
+        assertThat(Screens.text(shown("guess"))).contains("Saved before an undo or retry.");
         played.answer("guess", "250");
         assertThat(Screens.text(shown("guess"))).contains("Saved at 10:00:10");
 
         played = PlayedLab.in(Mode.ASSISTED).throughThePause().carryOver(saved.settle());
-        assertThat(Screens.text(shown("guess"))).contains("from an earlier try").doesNotContain("locked");
+        assertThat(Screens.text(shown("guess")))
+                .contains("kept after an undo or retry")
+                .doesNotContain("locked");
     }
 
     @Test
