@@ -138,7 +138,7 @@ checks:
         - { id: file-switch, text: "FILE01 uses a virtual switch that HV01 does not have" }
       tries: 2
     truth: "stuck.answer"
-    pass: "{{stuck.vm}} is connected to the switch Setup, which only HV03 has."
+    pass: "{{stuck.vm}} was set up on the switch Setup, which only HV03 has."
     fail: "You answered “{{answer}}”. Read the Incompatibilities in the reports of both VMs."
     why: "Compare-VM finds what would block a migration, without moving the VM."
     read: https://learn.microsoft.com/powershell/module/hyper-v/compare-vm

@@ -75,7 +75,7 @@ checks:
     points: 10
     answer:
       kind: choice
-      ask: "Which VM has a virtual hard disk that only HV01 can open?"
+      ask: "Which VM was set up with a virtual hard disk that only HV01 can open?"
       options:
         - { id: app01, text: APP01 }
         - { id: app02, text: APP02 }
@@ -114,7 +114,7 @@ checks:
     needs: [full-tried]
     answer:
       kind: choice
-      ask: "Which file on the share belongs to no VM?"
+      ask: "Which file was left on the share without a VM?"
       options:
         - { id: shop01, text: SHOP01.vhdx }
         - { id: shop02, text: SHOP02.vhdx }

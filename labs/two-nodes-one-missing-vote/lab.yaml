@@ -41,10 +41,10 @@ checks:
     step: votes
     points: 3
     answer: { kind: number, unit: votes, ask: "How many quorum votes does this cluster currently have?", tries: 3 }
-    truth: "1.0"
+    truth: "double(cluster.votes.total)"
     tolerance: 0.5
-    pass: "{{value}} vote. The DynamicWeight of the other node is 0."
-    fail: "You answered {{answer}}. Add up the DynamicWeight column, not NodeWeight."
+    pass: "{{value == 1.0 ? 'One vote. The DynamicWeight of the other node is 0.' : 'Each node with a DynamicWeight of 1 has a vote, and so does a witness.'}}"
+    fail: "You answered {{answer}}. Add up the DynamicWeight column, not NodeWeight{{cluster.witness.kind == 'None' ? '' : ', and the vote of the witness'}}."
     why: "NodeWeight is the assigned vote. DynamicWeight is the current vote, which counts toward quorum."
     read: https://learn.microsoft.com/windows-server/failover-clustering/manage-cluster-quorum
     ledger: [quorum.node-majority, quorum.dynamic]
@@ -52,7 +52,7 @@ checks:
   - id: chance
     step: votes
     points: 8
-    answer: { kind: number, unit: clusters, ask: "A company has {{many}} clusters like this one. In each of them, one of the two hosts fails at random. About how many clusters keep running?", tries: 2 }
+    answer: { kind: number, unit: clusters, ask: "A company has {{many}} two-node clusters without a witness. In each of them, one of the two hosts fails at random. About how many clusters keep running?", tries: 2 }
     truth: "double(many) / 2.0"
     tolerance: 5
     pass: "About {{value}}: in half of the clusters, the failed host is the one with the vote."
@@ -87,7 +87,11 @@ checks:
     happened: { event: QuorumLost, where: "votes == 0" }
     while: "hosts.exists(name, hosts[name].power == 'Running')"
     pass: "At {{seen.at}} the cluster lost quorum (votes available: {{seen.votes}}, required: {{seen.needed}}). VMs stopped on the other host: {{seen.stopped}}."
-    fail: "The cluster has not lost quorum. It has {{cluster.votes.held}} of {{cluster.votes.total}} votes. The power state of HV01 is {{hosts['HV01'].power}}, and the power state of HV02 is {{hosts['HV02'].power}}.{{hosts.exists(name, hosts[name].power == 'NoPower' && nodes[name].vote == 0) ? ' The failed node had no vote. Restore its power with Repair-Fault, wait until it is Up, and check DynamicWeight again.' : ''}}"
+    fail: >-
+      {{!hosts.exists(name, hosts[name].running) ? 'Both hosts are down, but this test needs one that keeps running.'
+      : !cluster.up ? 'The cluster is down, but not because a running node was left without a vote.'
+      : 'The cluster has not lost quorum.' + (hosts.exists(name, hosts[name].power == 'NoPower' && nodes[name].vote == 0)
+      ? ' The failed node had no vote. Restore its power with Repair-Fault, wait until it is Up, and check DynamicWeight again.' : '')}}
     why: "The failed node had the only vote, so the remaining node cannot form a quorum."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.node-majority, quorum.lost]
@@ -173,7 +177,7 @@ checks:
     needs: [each-lost]
     answer:
       kind: choice
-      ask: "The cluster now has a witness. Which node can fail without loss of quorum?"
+      ask: "With a witness, which node can fail without loss of quorum?"
       options:
         - { id: voteless, text: "Only the node that had no vote before" }
         - { id: either, text: "Either of them, but not both at once" }

@@ -22,6 +22,15 @@ public final class DeadEndSearch {
     private final TaskRoute text;
     private final Supplier<Stage> here;
 
+    /// How the learner can go on.
+    public sealed interface Advice {
+        /// The commands of the task reach its goal if they are all run again.
+        record Repeat() implements Advice {}
+
+        /// The instructions reach the goal from the moment with this index.
+        record GoBack(int moment) implements Advice {}
+    }
+
     /// Creates a search.
     ///
     /// @param folder of the lab, with its solutions
@@ -38,35 +47,45 @@ public final class DeadEndSearch {
         return text.legs().stream().filter(leg -> !text.isOpen(leg, stage)).count();
     }
 
-    /// Returns the index of the latest moment from which the instructions reach a task's goal. It is empty if they
-    /// do from the present, or if that is undecided.
+    /// Returns how to reach a task's goal. It is empty if the remaining instructions do, or if that is undecided.
     ///
     /// @param check a check of the task; one that has failed stands for all actions of its step
     /// @param remaining the commands of its step that the page does not show as run
     /// @param moments replay the attempt up to earlier moments, oldest first
-    public OptionalInt findWayBack(Check check, List<String> remaining, Supplier<List<Supplier<Stage>>> moments) {
+    public Optional<Advice> findWayBack(Check check, List<String> remaining, Supplier<List<Supplier<Stage>>> moments) {
         Stage now = here.get();
         boolean failed = hasFailed(now, check::equals);
         int goal = goalOf(check, failed);
         Optional<LabSolution> reference = WayOn.read(folder, "golden.yaml", play);
         if (goal < 0 || reference.isEmpty() || (!failed && textLeadsOn(goal, remaining, now))) {
-            return OptionalInt.empty();
+            return Optional.empty();
         }
         if (!failed
                 && WayOn.followsASolution(
                         folder, play, here, stage -> !text.isOpen(text.legs().get(goal), stage))) {
-            return OptionalInt.empty();
+            return Optional.empty();
+        }
+        if (!failed && repetitionLeadsOn(goal, check)) {
+            return Optional.of(new Advice.Repeat());
         }
         List<Supplier<Stage>> earlier = moments.get();
         OptionalInt found = searchBack(text, goal, check, failed, earlier);
-        if (found.isPresent()) {
-            return found;
+        if (found.isEmpty()) {
+            // The text may leave commands to the learner.
+            TaskRoute solution = TaskRoute.ofSolution(text, reference.get());
+            if (failed || !solutionLeadsOn(solution, goal)) {
+                found = searchBack(solution, goal, check, failed, earlier);
+            }
         }
-        // The text may leave commands to the learner.
-        TaskRoute solution = TaskRoute.ofSolution(text, reference.get());
-        return !failed && solutionLeadsOn(solution, goal)
-                ? OptionalInt.empty()
-                : searchBack(solution, goal, check, failed, earlier);
+        return found.stream().<Advice>mapToObj(Advice.GoBack::new).findFirst();
+    }
+
+    private boolean repetitionLeadsOn(int goal, Check check) {
+        TaskRoute.Leg leg = text.legs().get(goal);
+        Stage stage = here.get();
+        return leg.firstOwn() < leg.moves().size()
+                && text.follow(stage, goal, goal, i -> i >= leg.firstOwn(), false)
+                && !hasFailed(stage, other -> other.step().equals(check.step()));
     }
 
     private int goalOf(Check check, boolean failed) {

@@ -65,6 +65,11 @@ final class LabRun {
         return this;
     }
 
+    /// Takes over the variables of another run, which must not be used afterward. A replay of a journal has none.
+    void adoptVariablesOf(LabRun other) {
+        rehearsal.adoptVariablesOf(other.rehearsal);
+    }
+
     /// Answers the questions of [#answering] that have become due.
     void answerImplied() {
         answerImplied.run();

@@ -6,6 +6,7 @@ import io.faultline.blueprint.ScriptLine;
 import io.faultline.blueprint.Wait;
 import io.faultline.console.Reply;
 import io.faultline.console.Rows;
+import io.faultline.console.SavedVariables;
 import io.faultline.console.ScriptRun;
 import io.faultline.console.ScriptStep;
 import io.faultline.console.ShellError;
@@ -87,6 +88,11 @@ public final class Rehearsal {
     /// Goes on where a stage stands.
     public static Rehearsal on(Stage stage, long seed) {
         return new Rehearsal(stage.typing(), seed);
+    }
+
+    /// Takes over the variables of another run, which must not be used afterward.
+    void adoptVariablesOf(Rehearsal other) {
+        SavedVariables.of(other.variables).ifPresent(saved -> saved.restoreInto(variables));
     }
 
     /// Opens the console of an acceptance test. The learner's scheduled tasks do not run in it.

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -30,18 +31,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record TaskRoute(Play play, List<Leg> legs) {
     private static final int MAX_INSTANTS = 20_000;
+    private static final Pattern VARIABLE = Pattern.compile("\\$(?!true|false|null)\\p{L}");
 
     /// A task with an action, and the commands since the previous such task.
     ///
     /// @param waitsBefore the indexes of the commands before which the text says to wait
-    record Leg(TextBlock.Task task, List<Move.Typed> moves, Set<Integer> waitsBefore) {}
+    /// @param firstOwn the index of the first command that stands below the task itself
+    record Leg(TextBlock.Task task, List<Move.Typed> moves, Set<Integer> waitsBefore, int firstOwn) {}
 
     static TaskRoute ofText(Play play) {
         List<Leg> legs = new ArrayList<>();
         List<Move.Typed> moves = new ArrayList<>();
         Set<Integer> waits = new HashSet<>();
+        int[] firstOwn = {0};
         Consumer<TextBlock.Task> endLeg = task -> {
-            legs.add(new Leg(task, List.copyOf(moves), Set.copyOf(waits)));
+            legs.add(new Leg(task, List.copyOf(moves), Set.copyOf(waits), firstOwn[0]));
             moves.clear();
             waits.clear();
         };
@@ -50,6 +54,7 @@ record TaskRoute(Play play, List<Leg> legs) {
             for (TextBlock block : step.inMode(Mode.GUIDED).text()) {
                 if (block instanceof TextBlock.Task task) {
                     open.ifPresent(endLeg);
+                    firstOwn[0] = moves.size();
                     open = Optional.of(task).filter(_ -> hasAction(play.lab(), task));
                 } else if (block instanceof TextBlock.Wait) {
                     waits.add(moves.size());
@@ -78,7 +83,7 @@ record TaskRoute(Play play, List<Leg> legs) {
                     moves.add(typed);
                 }
             }
-            legs.add(new Leg(leg.task(), moves, Set.of()));
+            legs.add(new Leg(leg.task(), moves, Set.of(), 0));
         }
         return new TaskRoute(text.play, legs);
     }
@@ -95,10 +100,33 @@ record TaskRoute(Play play, List<Leg> legs) {
     /// @param due selects the commands of a leg that are still to be run, by their index
     /// @param patient whether each command first waits for what is under way, even if the text does not say so
     boolean follow(Stage stage, int first, int last, IntPredicate due, boolean patient) {
-        LabRun run = LabRun.on(play, stage)
-                .answering(play.lab().checks().stream()
-                        .filter(check -> check.question().isPresent())
-                        .toList());
+        LabRun run = LabRun.on(play, stage);
+        IntStream.rangeClosed(first, last)
+                .filter(i -> isOpen(legs.get(i), stage))
+                .limit(1)
+                .filter(i -> legs.subList(i, last + 1).stream()
+                        .flatMap(leg -> leg.moves().stream())
+                        .anyMatch(move -> VARIABLE.matcher(move.text()).find()))
+                .forEach(i -> run.adoptVariablesOf(playUpTo(i, due)));
+        return follow(run, first, last, due, patient);
+    }
+
+    /// Plays the route from the start of the lab, and stops before the first due command of a leg.
+    private LabRun playUpTo(int leg, IntPredicate due) {
+        LabRun run = LabRun.start(play);
+        if (leg > 0) {
+            follow(run, 0, leg - 1, _ -> true, true);
+        }
+        List<Move.Typed> moves = legs.get(leg).moves();
+        IntStream.range(0, moves.size()).takeWhile(due.negate()).forEach(i -> run.attempt(moves.get(i)));
+        return run;
+    }
+
+    private boolean follow(LabRun run, int first, int last, IntPredicate due, boolean patient) {
+        Stage stage = run.stage();
+        run.answering(play.lab().checks().stream()
+                .filter(check -> check.question().isPresent())
+                .toList());
         for (Leg leg : legs.subList(first, last + 1)) {
             if (!isOpen(leg, stage)) {
                 continue;

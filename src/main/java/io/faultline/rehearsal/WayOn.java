@@ -71,6 +71,9 @@ public final class WayOn {
     }
 
     private static boolean reaches(LabRun run, LabSolution solution, int next, Predicate<Stage> goal) {
+        LabRun before = LabRun.start(run.play()).answering(solution.implied());
+        solution.moves().subList(0, next).forEach(before::make);
+        run.adoptVariablesOf(before);
         run.answering(solution.implied());
         for (Move move : solution.moves().subList(next, solution.moves().size())) {
             make(run, move);

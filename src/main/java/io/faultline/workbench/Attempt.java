@@ -32,7 +32,7 @@ import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
-import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.tries.DeadEndAdvice;
 import io.faultline.workbench.view.LearnerView;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -380,7 +380,7 @@ public final class Attempt {
     /// @param remaining the commands of its step that the page does not show as run
     /// @param checkpoint is called between replays, and throws if the work must stop
     /// @return empty if they do, if that is undecided, and outside guided labs
-    public Optional<UndoPoint> findWayBack(String check, List<String> remaining, Runnable checkpoint) {
+    public Optional<DeadEndAdvice> findWayBack(String check, List<String> remaining, Runnable checkpoint) {
         if (beginning.filter(Beginning::isGuidedLab).isEmpty()
                 || view().check(check).hidden()) {
             return Optional.empty();

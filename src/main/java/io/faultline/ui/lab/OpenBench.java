@@ -13,7 +13,7 @@ import io.faultline.ui.lab.time.TimeBar;
 import io.faultline.ui.work.PageTask;
 import io.faultline.ui.work.PageWork;
 import io.faultline.workbench.Attempt;
-import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.tries.DeadEndAdvice;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -85,7 +85,7 @@ final class OpenBench extends BenchPage {
 
     /// A search that is refused, or takes too long, is undecided.
     @Override
-    public void findWayBack(String check, List<String> remaining, Consumer<UndoPoint> found) {
+    public void findWayBack(String check, List<String> remaining, Consumer<DeadEndAdvice> found) {
         deadEndSearch.start(
                 () -> PageWork.gate()
                         .submit(

@@ -24,6 +24,7 @@ import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.replay.WayBack;
 import io.faultline.workbench.store.Journal;
 import io.faultline.workbench.tries.UndoStack;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,7 +161,20 @@ public final class Turns implements AttemptRole {
 
     void say(JournalLine.Kind kind, String text, Runnable committed) {
         act();
-        write(lab.say(run, kind, text), committed);
+        UndoRecorder.Position before = undo.position(run);
+        List<Write> writes = new ArrayList<>(lab.say(run, kind, text));
+        if (kind == JournalLine.Kind.SKIP && !writes.isEmpty() && isAction(text)) {
+            writes.addAll(undo.afterSkip(before));
+        }
+        write(writes, committed);
+    }
+
+    private boolean isAction(String check) {
+        return beginning
+                .play()
+                .flatMap(play -> play.lab().check(check))
+                .filter(found -> found.tense().isDeed())
+                .isPresent();
     }
 
     void handIn(Map<String, String> drafts, Consumer<Receipt> committed) {

@@ -29,6 +29,7 @@ final class UndoRecorder {
     private Optional<Action> promptLine = Optional.empty();
     private Optional<Action> currentWait = Optional.empty();
     private long lastNumber;
+    private long linesAfterSkip = -1;
     private boolean lineHasChanged;
     private volatile boolean canUndo;
 
@@ -118,6 +119,13 @@ final class UndoRecorder {
                 .filter(wait -> !wait.recorded)
                 .map(wait -> record(wait, before))
                 .orElse(List.of());
+    }
+
+    /// Returns the write of the point before a skipped action. Skips with nothing between them are one change.
+    List<Write> afterSkip(Position before) {
+        boolean continues = linesAfterSkip == before.lines();
+        linesAfterSkip = given.count();
+        return continues ? List.of() : record(new Action(), before);
     }
 
     /// Returns whether a line has begun to change something since the last call.

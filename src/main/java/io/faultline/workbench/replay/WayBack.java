@@ -10,10 +10,10 @@ import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.UndoPoint;
 import io.faultline.workbench.model.Written;
+import io.faultline.workbench.tries.DeadEndAdvice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -30,7 +30,7 @@ public record WayBack(AttemptId attempt, Beginning beginning, Written journal, S
     /// @param check a check of the task
     /// @param remaining the commands of its step that the page does not show as run
     /// @param checkpoint is called before each replay, and throws if the work must stop
-    public Optional<UndoPoint> find(
+    public Optional<DeadEndAdvice> find(
             String check, List<String> remaining, Replay replay, Tasks tasks, Runnable checkpoint) {
         Optional<LabFolder> folder = tasks.folder(beginning.task());
         Play play = beginning.play().orElseThrow();
@@ -46,14 +46,19 @@ public record WayBack(AttemptId attempt, Beginning beginning, Written journal, S
         var search = new DeadEndSearch(
                 folder.get(), play, () -> replayTo.apply(present).stage());
         List<UndoPoint> offered = new ArrayList<>();
-        OptionalInt found = search.findWayBack(play.lab().check(check).orElseThrow(), remaining, () -> {
-            offered.addAll(firstAfterEachTask(replayTo.apply(points.getFirst().toRetryPoint()), search));
-            return offered.stream()
-                    .<Supplier<Stage>>map(
-                            point -> () -> replayTo.apply(point.toRetryPoint()).stage())
-                    .toList();
+        Optional<DeadEndSearch.Advice> found =
+                search.findWayBack(play.lab().check(check).orElseThrow(), remaining, () -> {
+                    offered.addAll(
+                            firstAfterEachTask(replayTo.apply(points.getFirst().toRetryPoint()), search));
+                    return offered.stream()
+                            .<Supplier<Stage>>map(point ->
+                                    () -> replayTo.apply(point.toRetryPoint()).stage())
+                            .toList();
+                });
+        return found.map(advice -> switch (advice) {
+            case DeadEndSearch.Advice.Repeat _ -> new DeadEndAdvice.Repeat();
+            case DeadEndSearch.Advice.GoBack(int moment) -> new DeadEndAdvice.UndoTo(offered.get(moment));
         });
-        return found.stream().mapToObj(offered::get).findFirst();
     }
 
     /// @param run at the first point

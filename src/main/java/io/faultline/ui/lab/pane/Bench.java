@@ -6,6 +6,7 @@ import io.faultline.fabric.VmId;
 import io.faultline.lab.Step;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.tries.DeadEndAdvice;
 import io.faultline.workbench.view.Aid;
 import io.faultline.workbench.view.LearnerView;
 import java.util.List;
@@ -91,7 +92,7 @@ public interface Bench {
     ///
     /// @param remaining the commands of its step that are still to be run
     /// @param found receives, on the page's thread, the moment to undo to if they do not
-    default void findWayBack(String check, List<String> remaining, Consumer<UndoPoint> found) {}
+    default void findWayBack(String check, List<String> remaining, Consumer<DeadEndAdvice> found) {}
 
     default void undoTo(UndoPoint point) {}
 

@@ -4,8 +4,10 @@ import io.faultline.console.CommandTraits;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.Outcome;
+import io.faultline.workbench.model.UndoPoint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The lines that the learner has run, from the text, a menu or the console, and which of them have failed.
@@ -14,7 +16,7 @@ final class CommandLog {
     private final List<Line> lines = new ArrayList<>();
     private long lastEntry = -1;
 
-    record Line(String typed, SimTime at, boolean failed) {}
+    record Line(long entry, String typed, SimTime at, boolean failed) {}
 
     /// What a view has added.
     ///
@@ -32,15 +34,24 @@ final class CommandLog {
             lastEntry = entry.number();
             boolean failed = entry.outcome().filter(Outcome::hasError).isPresent();
             if (!entry.typed().isBlank()) {
-                lines.add(new Line(entry.typed().strip(), entry.at(), failed));
+                lines.add(new Line(entry.number(), entry.typed().strip(), entry.at(), failed));
                 change |= !failed && !CommandTraits.isReadOnly(entry.typed());
             } else if (failed && !lines.isEmpty()) {
                 Line last = lines.removeLast();
-                lines.add(new Line(last.typed(), last.at(), true));
+                lines.add(new Line(last.entry(), last.typed(), last.at(), true));
             }
             error |= failed;
         }
         return new News(change, error);
+    }
+
+    /// Returns the line at which an undo point was set; nothing if it was set at a wait.
+    Optional<Line> firstChangeAfter(UndoPoint point) {
+        return lines.stream()
+                .filter(line ->
+                        line.entry() > point.lastConsoleEntry() && line.at().equals(point.at()))
+                .filter(line -> !CommandTraits.isReadOnly(line.typed()))
+                .findFirst();
     }
 
     List<Line> lines() {

@@ -1,14 +1,17 @@
 package io.faultline.ui.lab.text;
 
+import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.lab.Check;
 import io.faultline.lab.Step;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.tries.DeadEndAdvice;
 import io.faultline.workbench.view.CheckView;
 import io.faultline.workbench.view.LearnerView;
 import io.faultline.workbench.view.TaskView;
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class DeadEndNotice extends Div {
     private final Bench bench;
     private final LocalTime startsAt;
+    private final CommandLog commands;
+    private final Runnable repeat;
     private final Set<String> reportedFailures = new HashSet<>();
     private final Set<String> dismissed = new HashSet<>();
     private Optional<String> action = Optional.empty();
@@ -37,7 +42,12 @@ final class DeadEndNotice extends Div {
     private @Nullable FabricState searchedAfterError;
     private long searches;
 
-    DeadEndNotice(Bench bench, LocalTime startsAt) {
+    /// Creates the hidden notice.
+    ///
+    /// @param repeat shows the commands of the current task as not run
+    DeadEndNotice(Bench bench, LocalTime startsAt, CommandLog commands, Runnable repeat) {
+        this.commands = commands;
+        this.repeat = repeat;
         this.bench = bench;
         this.startsAt = startsAt;
         addClassNames("told", "dead-end");
@@ -70,10 +80,7 @@ final class DeadEndNotice extends Div {
                 .map(check -> check.check().id())
                 .filter(reportedFailures::add)
                 .reduce((first, _) -> first)
-                .ifPresent(check -> search(
-                        check,
-                        "A task of this step has failed.",
-                        "You can return to a moment before that, and do it again."));
+                .ifPresent(check -> search(check, "A task of this step has failed."));
     }
 
     /// A new command may have opened a way on. An error that changed nothing needs no second search.
@@ -91,27 +98,34 @@ final class DeadEndNotice extends Div {
     /// Looks whether the current task can still be done.
     void check() {
         if (!isVisible()) {
-            action.ifPresent(check -> search(
-                    check,
-                    "These instructions no longer reach the goal.",
-                    "You can return to a moment at which they still did."));
+            action.ifPresent(check -> search(check, "The commands of this task no longer reach its goal."));
         }
     }
 
-    private void search(String check, String headline, String offer) {
+    private void search(String check, String headline) {
         if (bench.isReadOnly()) {
             return;
         }
         long search = ++searches;
         subject = Optional.of(check);
-        bench.findWayBack(check, remaining.get(), point -> {
+        bench.findWayBack(check, remaining.get(), advice -> {
             if (search == searches) {
-                offer(check, point, headline, offer);
+                removeAll();
+                switch (advice) {
+                    case DeadEndAdvice.Repeat _ -> askToRepeat();
+                    case DeadEndAdvice.UndoTo(UndoPoint point) -> offer(check, point, headline);
+                }
+                setVisible(true);
             }
         });
     }
 
-    private void offer(String check, UndoPoint point, String headline, String offer) {
+    private void askToRepeat() {
+        add(new Paragraph("Run the commands of this task again, from the first."));
+        repeat.run();
+    }
+
+    private void offer(String check, UndoPoint point, String headline) {
         var undo = new NativeButton("Undo to " + Moments.timeOfDay(point.at(), startsAt), _ -> bench.undoTo(point));
         undo.addClassNames("btn", "primary");
         var goOn = new NativeButton("Find my own way", _ -> {
@@ -122,9 +136,16 @@ final class DeadEndNotice extends Div {
         goOn.addClassNames("btn", "quiet");
         var buttons = new Div(undo, goOn);
         buttons.addClassName("act");
-        removeAll();
-        add(new Paragraph(headline), new Paragraph(offer), buttons);
-        setVisible(true);
+        add(new Paragraph(headline), describe(point), buttons);
+    }
+
+    /// Names the first command that Undo takes back.
+    private Paragraph describe(UndoPoint point) {
+        return commands.firstChangeAfter(point)
+                .map(line -> new Paragraph(
+                        new Span("Undo returns to before "),
+                        new Code(line.typed().lines().findFirst().orElseThrow())))
+                .orElseGet(() -> new Paragraph("Undo takes back your waits, skipped tasks and commands since then."));
     }
 
     private void withdraw() {

@@ -9,12 +9,10 @@ import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
-import io.faultline.ui.lab.words.Moments;
 import io.faultline.ui.verdict.HealthRule;
 import io.faultline.ui.verdict.Points;
 import io.faultline.workbench.view.ConstraintViolation;
 import io.faultline.workbench.view.LearnerView;
-import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,14 +22,12 @@ import java.util.stream.Collectors;
 final class HouseRules extends NativeDetails {
     private final List<Guard> guards;
     private final Optional<String> damageCost;
-    private final LocalTime startsAt;
     private final UnorderedList list = new UnorderedList();
     private List<ConstraintViolation> shown = List.of();
 
-    HouseRules(Lab lab, LocalTime startsAt) {
+    HouseRules(Lab lab) {
         this.guards = lab.guards();
         this.damageCost = Optional.of(lab).filter(HealthRule::appliesTo).map(HealthRule::cost);
-        this.startsAt = startsAt;
         addClassName("house-rules");
         Span rules = new Span(guards.stream().map(Guard::rule).collect(Collectors.joining(" ")));
         rules.addClassName("constraint-rules");
@@ -74,12 +70,7 @@ final class HouseRules extends NativeDetails {
         says.addClassName("faint");
         words.add(says);
         if (broken) {
-            String when = violation
-                    .get()
-                    .at()
-                    .map(at -> Moments.timeOfDay(at, startsAt) + ": ")
-                    .orElse("");
-            Div seen = new Div(when + violation.get().observed());
+            Div seen = new Div(violation.get().observed());
             seen.addClassNames("down", "xs");
             words.add(seen);
         }

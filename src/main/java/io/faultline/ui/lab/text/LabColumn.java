@@ -47,10 +47,12 @@ final class LabColumn {
         this.bench = bench;
         this.attempt = attempt;
         boolean guided = attempt.mode() == Mode.GUIDED && lab.hasFabric() && bench.allows(Aid.MAP_PAGE);
-        deadEnd = guided ? Optional.of(new DeadEndNotice(bench, attempt.startsAt())) : Optional.empty();
+        deadEnd = guided
+                ? Optional.of(new DeadEndNotice(bench, attempt.startsAt(), commands, this::repeatTask))
+                : Optional.empty();
         actions = new TaskActions(lab, attempt, bench, this::refresh, this::endWaitInVain);
         actions.onHint(() -> deadEnd.ifPresent(DeadEndNotice::check));
-        constraints = new HouseRules(lab, attempt.startsAt());
+        constraints = new HouseRules(lab);
         article.getElement().setAttribute("tabindex", "0").setAttribute("aria-labelledby", "step-title");
         article.add(steps);
         links.addClassName("text-links");
@@ -89,6 +91,11 @@ final class LabColumn {
         }
     }
 
+    private void repeatTask() {
+        text(shown).repeatCurrent(commands.lines().size());
+        refresh();
+    }
+
     private void endWaitInVain() {
         awaitedInVain = text(shown).currentChecks();
         refresh();
@@ -102,7 +109,9 @@ final class LabColumn {
         WaitOffer.Activity activity = WaitOffer.Activity.of(now);
         boolean inVain =
                 !awaitedInVain.isEmpty() && awaitedInVain.equals(text(shown).currentChecks());
-        return inVain && activity == WaitOffer.Activity.IDLE ? WaitOffer.Activity.UNAVAILABLE : activity;
+        return inVain && (activity == WaitOffer.Activity.IDLE || activity == WaitOffer.Activity.DUE_LATER)
+                ? WaitOffer.Activity.AWAITED_IN_VAIN
+                : activity;
     }
 
     private void refresh() {

@@ -22,7 +22,9 @@ import io.faultline.workbench.view.StepView;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,6 +52,10 @@ final class StepText extends Div {
     private Runnable showAgain = () -> {};
     private boolean started;
     private int earlyCommands;
+
+    /// For each task that is to be repeated, how many commands were run before that was decided.
+    private final Map<TaskLine, Integer> repeatedAfter = new HashMap<>();
+
     private WaitOffer wait = WaitOffer.NONE;
 
     /// Creates the text of a step.
@@ -202,7 +208,8 @@ final class StepText extends Div {
         situation.follow(history, choices, false);
         for (TaskLine task : tasks) {
             boolean open = task.state(view).isOpenAction();
-            task.passage().follow(open ? history.forOpenTask(task.state(view), view) : history, choices, open);
+            var own = new CommandHistory(typed, Math.max(earlyCommands, repeatedAfter.getOrDefault(task, 0)));
+            task.passage().follow(open ? own.forOpenTask(task.state(view), view) : history, choices, open);
         }
         hiddenCommands.setVisible(passages().flatMap(Passage::commands).anyMatch(Passage.Part::isWithheld));
         situation.showAll();
@@ -218,6 +225,11 @@ final class StepText extends Div {
         if (more.isVisible()) {
             tasks.getLast().addBelowText(more);
         }
+    }
+
+    /// Lets the commands so far no longer count for the current task.
+    void repeatCurrent(int commandCount) {
+        current().ifPresent(task -> repeatedAfter.put(task, commandCount));
     }
 
     WaitOffer waitOffer() {

@@ -16,8 +16,10 @@ record WaitOffer(boolean shown, boolean first, boolean untilResult) {
 
     /// What is going on in the simulation.
     enum Activity {
-        /// The page has no wait button, a command waits for its confirmation, or waiting has already been in vain.
+        /// The page has no wait button, or a command waits for its confirmation.
         UNAVAILABLE,
+        /// A wait has not finished the task, but a longer one still may.
+        AWAITED_IN_VAIN,
         IDLE,
         /// A change is due, but only after a long pause.
         DUE_LATER,
@@ -55,7 +57,8 @@ record WaitOffer(boolean shown, boolean first, boolean untilResult) {
                 untilResult
                         || action.filter(text -> text.saysToWait() || text.hasFailedChange())
                                 .isPresent();
-            case DUE_LATER -> untilResult && !action.orElseThrow().hasFailedChange();
+            case DUE_LATER -> untilResult;
+            case AWAITED_IN_VAIN -> false;
             // A task without commands may leave them to the learner.
             case IDLE, UNAVAILABLE ->
                 action.filter(text -> text.hasChanges() && !text.hasChangeToRun())

@@ -3,7 +3,6 @@ package io.faultline.ui.lab.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.html.NativeButton;
-import io.faultline.console.CommandTraits;
 import io.faultline.grading.HintBought;
 import io.faultline.testing.Screens;
 import io.faultline.ui.lab.map.MapViews;
@@ -21,33 +20,22 @@ import org.junit.jupiter.api.Test;
 class CourseDetoursTest {
     private static final String PATCHING = "patch-a-host-without-downtime";
     private static final String QUORUM = "two-nodes-one-missing-vote";
-    private static final String DEAD_END = "These instructions no longer reach the goal.";
 
     @Test
-    void aQuickMigrationLeadsToUndoButATypingErrorDoesNot() {
-        try (var page = new GuidedPage(PATCHING, 1)) {
-            String command = goTo(page, "moved-live").nextCommand().orElseThrow();
-            page.run(command.replace("SQL01", "SQL1"));
-            assertThat(page.text()).doesNotContain(DEAD_END);
+    void aQuestionAboutThePresentIsGradedByThePresent() {
+        try (var page = new GuidedPage(QUORUM, 1)) {
+            page.run("Set-ClusterQuorum -Cluster CLU1 -DiskWitness 'Cluster Disk 1'");
+            page.answer("total", "3", _ -> {});
+            page.update();
 
-            page.run(command.replace("Live", "Quick"));
-            page.click(page.button("skip-wait").orElseThrow());
-            page.run(command);
-
-            assertThat(page.text()).contains(DEAD_END, "Undo to").doesNotContain("shorter and shorter passes");
-            page.click(page.visible(NativeButton.class)
-                    .filter(button -> button.getText().equals("Find my own way"))
-                    .findFirst()
-                    .orElseThrow());
-            page.run(command);
-            assertThat(page.text()).doesNotContain(DEAD_END);
+            assertThat(page.view().check("total").hasPassed()).isTrue();
         }
     }
 
     @Test
     void aMistakeThatFailsALaterTaskIsNoProgress() {
         try (var page = new GuidedPage(PATCHING, 1)) {
-            String command = goTo(page, "moved-live").nextCommand().orElseThrow();
+            String command = page.goTo("moved-live").nextCommand().orElseThrow();
             var before = page.view().progress();
 
             page.run(command.replace("Live", "Quick"));
@@ -80,7 +68,7 @@ class CourseDetoursTest {
     @Test
     void theOutcomeAppearsWithTheResultAndTheWaitThenDisappears() {
         try (var page = new GuidedPage(PATCHING, 1)) {
-            page.run(goTo(page, "moved-live").nextCommand().orElseThrow());
+            page.run(page.goTo("moved-live").nextCommand().orElseThrow());
             assertThat(page.text()).doesNotContain("shorter and shorter passes");
 
             page.click(page.button("skip-wait", "next").orElseThrow());
@@ -91,22 +79,9 @@ class CourseDetoursTest {
     }
 
     @Test
-    void twoHostsWithoutPowerDoNotPassForTheLossOfOneVote() {
-        try (var page = new GuidedPage(QUORUM, 1)) {
-            String command = goTo(page, "hit").nextCommand().orElseThrow();
-            page.run("Invoke-Fault -PowerLoss (Get-ClusterNode -Cluster CLU1 | Where-Object DynamicWeight -eq 0).Name");
-            page.click(page.button("skip-wait").orElseThrow());
-            page.run(command);
-            page.click(page.button("skip-wait").orElseThrow());
-
-            assertThat(page.text()).contains(DEAD_END).doesNotContain("is now <code>", "Which event explains");
-        }
-    }
-
-    @Test
     void aLostQuorumIsNotDescribedAsKept() {
         try (var page = new GuidedPage(QUORUM, 1)) {
-            goTo(page, "each-lost");
+            page.goTo("each-lost");
             Stream.of("Invoke-Fault -PowerLoss HV01", "Repair-Fault -PowerLoss HV01", "Invoke-Fault -PowerLoss HV02")
                     .forEach(page::run);
             page.click(page.button("skip-wait").orElseThrow());
@@ -121,7 +96,7 @@ class CourseDetoursTest {
     void aQuestionAboutAnErrorIsAskedOnlyAfterThatError() {
         try (var skipped = new GuidedPage(PATCHING, 1);
                 var avoided = new GuidedPage(PATCHING, 1)) {
-            String drain = goTo(skipped, "drain-failed").nextCommand().orElseThrow();
+            String drain = skipped.goTo("drain-failed").nextCommand().orElseThrow();
             skipped.skip("drain-failed");
             skipped.update();
             assertThat(skipped.text()).contains("a task that you skipped").doesNotContain("What does event 21502");
@@ -129,7 +104,7 @@ class CourseDetoursTest {
             skipped.click(skipped.button("skip-wait").orElseThrow());
             assertThat(skipped.text()).contains("What does event 21502");
 
-            goTo(avoided, "drain-failed");
+            avoided.goTo("drain-failed");
             avoided.run(avoided.play()
                     .variant()
                     .text("Set-VMDvdDrive -VMName {{stuck.vm}} -ComputerName {{plan.third}} -Path $null"));
@@ -143,24 +118,12 @@ class CourseDetoursTest {
     @Test
     void aHintIsAboutTheCurrentTask() {
         try (var page = new GuidedPage("no-san", 1)) {
-            goTo(page, "made");
+            page.goTo("made");
 
             page.click(Screens.all(page.visible(HintBar.class).findFirst().orElseThrow(), NativeButton.class)
                     .getFirst());
 
             assertThat(page.view().hintsRead()).extracting(HintBought::number).containsExactly(2);
         }
-    }
-
-    private static ScreenLearner goTo(GuidedPage page, String check) {
-        var learner = new ScreenLearner(page);
-        assertThat(learner.goOnUntil(() -> page.currentTask().stream()
-                                .flatMap(task -> task.checks().stream())
-                                .anyMatch(current -> current.id().equals(check))
-                        && learner.nextCommand()
-                                .filter(CommandTraits::isReadOnly)
-                                .isEmpty()))
-                .isTrue();
-        return learner;
     }
 }

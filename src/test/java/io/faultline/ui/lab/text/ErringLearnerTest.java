@@ -38,7 +38,8 @@ class ErringLearnerTest {
         TWICE,
         NO_WAIT,
         LONG_WAIT,
-        OTHER_KIND
+        OTHER_KIND,
+        NEXT_COMMAND_FIRST
     }
 
     static List<String> labs() {
@@ -112,10 +113,12 @@ class ErringLearnerTest {
                         .limit(1)
                         .toList();
             case TWICE -> List.of(line, line);
-            case NO_WAIT ->
-                page.visible(RunLine.class)
-                        .map(button -> button.getElement().getChild(2).getTextRecursively())
-                        .dropWhile(other -> !other.equals(line))
+            case NO_WAIT -> commandsFrom(line, page).toList();
+            case NEXT_COMMAND_FIRST ->
+                commandsFrom(line, page)
+                        .skip(1)
+                        .filter(other -> !CommandTraits.isReadOnly(other))
+                        .limit(1)
                         .toList();
             case LONG_WAIT -> List.of(line, "Start-Sleep -Seconds 10800");
             case OTHER_KIND ->
@@ -128,6 +131,12 @@ class ErringLearnerTest {
         };
         lines.forEach(learner::run);
         return !lines.isEmpty();
+    }
+
+    private static Stream<String> commandsFrom(String line, GuidedPage page) {
+        return page.visible(RunLine.class)
+                .map(button -> button.getElement().getChild(2).getTextRecursively())
+                .dropWhile(other -> !other.equals(line));
     }
 
     private static List<String> lostActions(LearnerView view) {

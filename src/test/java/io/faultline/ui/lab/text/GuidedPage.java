@@ -1,7 +1,10 @@
 package io.faultline.ui.lab.text;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.NativeButton;
+import io.faultline.console.CommandTraits;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.rehearsal.Play;
@@ -18,6 +21,7 @@ import io.faultline.workbench.model.Notice;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.UndoPoint;
+import io.faultline.workbench.tries.DeadEndAdvice;
 import io.faultline.workbench.view.LearnerView;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -109,6 +113,19 @@ final class GuidedPage implements Bench, AutoCloseable {
                 .collect(Collectors.joining(" "));
     }
 
+    /// Follows the page up to the task with this check, and past its first queries.
+    ScreenLearner goTo(String check) {
+        var learner = new ScreenLearner(this);
+        assertThat(learner.goOnUntil(() -> currentTask().stream()
+                                .flatMap(task -> task.checks().stream())
+                                .anyMatch(current -> current.id().equals(check))
+                        && learner.nextCommand()
+                                .filter(CommandTraits::isReadOnly)
+                                .isEmpty()))
+                .isTrue();
+        return learner;
+    }
+
     void click(NativeButton button) {
         Screens.click(button);
         update();
@@ -147,7 +164,7 @@ final class GuidedPage implements Bench, AutoCloseable {
     }
 
     @Override
-    public void findWayBack(String check, List<String> remaining, Consumer<UndoPoint> found) {
+    public void findWayBack(String check, List<String> remaining, Consumer<DeadEndAdvice> found) {
         background.add(() -> attempt.findWayBack(check, remaining, () -> {}).ifPresent(found));
     }
 
