@@ -46,8 +46,7 @@ public sealed interface TextBlock {
     record Panel(Step.Panel panel) implements TextBlock {}
 
     /// The beginning or end of an explanation below the last changing command or wait of a task, which describes the
-    /// outcome of
-    /// that task. It has no text.
+    /// outcome of that task. It has no text.
     record Outcome(boolean begins) implements TextBlock {}
 
     /// The place at which the learner waits until the commands above it have taken effect. It has no text.

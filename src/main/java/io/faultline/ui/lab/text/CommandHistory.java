@@ -66,6 +66,12 @@ record CommandHistory(List<CommandLog.Line> lines, int early) {
                 .anyMatch(line -> !line.failed());
     }
 
+    /// Returns whether a command was last run before a position in the history, and had no effect there.
+    boolean wasPremature(String command, int position) {
+        int last = lastIndexOf(command);
+        return last >= 0 && last < position && !lines.get(last).hadEffect();
+    }
+
     int lastIndexOf(String command) {
         return lines.stream().map(CommandLog.Line::typed).toList().lastIndexOf(command);
     }

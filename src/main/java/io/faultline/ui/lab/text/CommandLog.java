@@ -16,14 +16,21 @@ final class CommandLog {
     private final List<Line> lines = new ArrayList<>();
     private long lastEntry = -1;
 
-    record Line(long entry, String typed, SimTime at, boolean failed) {}
+    /// One line.
+    ///
+    /// @param reachedSimulator false if it is known to have given no command, as with an empty pipeline
+    record Line(long entry, String typed, SimTime at, boolean failed, boolean reachedSimulator) {
+        boolean hadEffect() {
+            return reachedSimulator && !failed;
+        }
+    }
 
     /// What a view has added.
     ///
     /// @param change whether a line was run that may change something
     record News(boolean change, boolean error) {}
 
-    /// Adds the entries that it has not seen. An error belongs to the last line before it.
+    /// Adds the entries that it has not seen. Later output belongs to the last line before it.
     News add(List<ConsoleEntry> entries) {
         boolean change = false;
         boolean error = false;
@@ -33,12 +40,20 @@ final class CommandLog {
             }
             lastEntry = entry.number();
             boolean failed = entry.outcome().filter(Outcome::hasError).isPresent();
+            boolean reached = entry.outcome()
+                    .map(outcome -> outcome.all().stream().anyMatch(Outcome.Accepted.class::isInstance))
+                    .orElse(true);
             if (!entry.typed().isBlank()) {
-                lines.add(new Line(entry.number(), entry.typed().strip(), entry.at(), failed));
+                lines.add(new Line(entry.number(), entry.typed().strip(), entry.at(), failed, reached));
                 change |= !failed && !CommandTraits.isReadOnly(entry.typed());
-            } else if (failed && !lines.isEmpty()) {
+            } else if (!lines.isEmpty()) {
                 Line last = lines.removeLast();
-                lines.add(new Line(last.entry(), last.typed(), last.at(), true));
+                lines.add(new Line(
+                        last.entry(),
+                        last.typed(),
+                        last.at(),
+                        failed || last.failed(),
+                        reached || last.reachedSimulator()));
             }
             error |= failed;
         }

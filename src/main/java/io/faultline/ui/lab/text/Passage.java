@@ -99,17 +99,23 @@ final class Passage extends Div {
         return parts.stream().filter(part -> part.block instanceof TextBlock.Run);
     }
 
-    /// Notes which commands have been run, and which would give away an answer.
+    /// Notes which commands have been run, and which would give away an answer. In an open action, a change is
+    /// still to be run if it has failed, or if it was run in vain before a change above it.
     ///
-    /// @param mustSucceed whether a change that has failed is still to be run, as it is for an open action
+    /// @param mustSucceed whether this is the text of an open action
     void follow(CommandHistory history, OpenChoices choices, boolean mustSucceed) {
-        commands().forEach(part -> {
-            boolean tried = history.contains(part.command(), part.occurrence);
+        int previousChange = -1;
+        for (Part part : commands().toList()) {
+            boolean tried = history.contains(part.command(), part.occurrence)
+                    && !(mustSucceed && part.changes && history.wasPremature(part.command(), previousChange));
             part.run =
                     tried && (!mustSucceed || !part.changes || history.hasSucceeded(part.command(), part.occurrence));
             part.failedAt = tried && !part.run ? history.lastIndexOf(part.command()) : -1;
             part.withheld = part.changes && choices.areNamedIn(part.command());
-        });
+            if (part.changes && part.run) {
+                previousChange = Math.max(previousChange, history.lastIndexOf(part.command()));
+            }
+        }
     }
 
     /// Sets whether the explanations of its outcome are true, and so may be shown.

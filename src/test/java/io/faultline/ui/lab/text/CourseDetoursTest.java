@@ -33,6 +33,19 @@ class CourseDetoursTest {
     }
 
     @Test
+    void aCommandThatWasRunInVainBeforeItsTurnIsStillNextInItsTurn() {
+        try (var page = new GuidedPage(QUORUM, 1)) {
+            ScreenLearner learner = page.goTo("each-lost");
+
+            page.run("Repair-Fault -PowerLoss HV01");
+            page.run("Invoke-Fault -PowerLoss HV01");
+            page.click(page.button("skip-wait", "next").orElseThrow());
+
+            assertThat(learner.nextCommand()).contains("Repair-Fault -PowerLoss HV01");
+        }
+    }
+
+    @Test
     void aMistakeThatFailsALaterTaskIsNoProgress() {
         try (var page = new GuidedPage(PATCHING, 1)) {
             String command = page.goTo("moved-live").nextCommand().orElseThrow();

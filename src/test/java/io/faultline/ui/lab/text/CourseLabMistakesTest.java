@@ -24,7 +24,7 @@ class CourseLabMistakesTest {
     void aCommandOfAnEarlierStepDoesNotCountAsRun() {
         PlayedLab played = QuorumLab.withWitness();
         List<CommandLog.Line> times = Stream.of(SimTime.ZERO, played.now())
-                .map(at -> new CommandLog.Line(0, "Get-VM", at, false))
+                .map(at -> new CommandLog.Line(0, "Get-VM", at, false, true))
                 .toList();
 
         assertThat(CommandHistory.countBefore(played.step("either"), played.view(), times))

@@ -429,7 +429,7 @@ class StepTextTest {
 
     private static List<CommandLog.Line> lines(List<String> typed) {
         return typed.stream()
-                .map(line -> new CommandLog.Line(0, line, SimTime.ZERO, false))
+                .map(line -> new CommandLog.Line(0, line, SimTime.ZERO, false, true))
                 .toList();
     }
 
