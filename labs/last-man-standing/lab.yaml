@@ -62,10 +62,10 @@ checks:
   - id: lost-first
     step: first
     points: 5
-    now: "nodes[fall.first].state == 'Down' && cluster.up && since('NodeUp', fall.first) <= since('NodeStopBegan', fall.first)"
+    now: "nodes[fall.first].state == 'Down' && cluster.up && cluster.members.size() == 3 && since('NodeUp', fall.first) <= since('NodeStopBegan', fall.first)"
     lasts: false
     pass: "{{fall.first}} is Down. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
-    fail: "{{fall.first}} is {{nodes[fall.first].state}}. Its power state is {{hosts[fall.first].power}}. A node that you stopped first has not failed."
+    fail: "{{fall.first}} is {{nodes[fall.first].state}}. Active nodes: {{cluster.members}}. This test needs three. A node that you stopped first has not failed."
     why: "Dynamic quorum adjusts the votes after each failure, so quorum is based on a smaller total when the next node fails."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.dynamic]
@@ -73,10 +73,10 @@ checks:
   - id: lost-second
     step: second
     points: 5
-    now: "nodes[fall.second].state == 'Down' && cluster.up && since('NodeUp', fall.second) <= since('NodeStopBegan', fall.second)"
+    now: "nodes[fall.second].state == 'Down' && cluster.up && cluster.members.size() == 2 && since('NodeUp', fall.second) <= since('NodeStopBegan', fall.second)"
     lasts: false
     pass: "{{fall.second}} is Down. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."
-    fail: "{{fall.second}} is {{nodes[fall.second].state}}. Cluster running: {{cluster.up}}. A node that you stopped first has not failed."
+    fail: "{{fall.second}} is {{nodes[fall.second].state}}. Active nodes: {{cluster.members}}. This test needs two. A node that you stopped first has not failed."
     why: "Without dynamic quorum, two of four votes are not a majority, and the cluster would stop here."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.dynamic]

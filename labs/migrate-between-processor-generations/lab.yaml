@@ -65,17 +65,17 @@ checks:
         - { event: CommandRefused, where: "'ProcessorNotCompatible' in refusals" }
         - { event: VmShutdownBegan, where: "vm == 'WEB01'" }
     truth: "'stays'"
-    pass: "The live migration failed, and WEB01 kept running on HV03."
-    fail: "You answered “{{answer}}”. The live migration failed, and WEB01 kept running on HV03."
+    pass: "The migration failed, and WEB01 kept running on HV03."
+    fail: "You answered “{{answer}}”. The migration failed, and WEB01 kept running on HV03."
     why: "Hyper-V compares the processors before it copies any memory."
     ledger: [cpu.features]
 
   - id: to-older-tried
     step: try
     points: 5
-    happened: { event: CommandRefused, where: "'ProcessorNotCompatible' in refusals" }
+    happened: { event: CommandRefused, where: "subject == 'WEB01' && 'ProcessorNotCompatible' in refusals" }
     lapsesIf: "vms['WEB01'].compatibility != 'Off'"
-    pass: "The live migration of {{seen.subject}} failed with event 21502."
+    pass: "The migration of WEB01 failed with event 21502."
     fail: "WEB01 is {{vms['WEB01'].state}} on {{vms['WEB01'].owner}}. Try to live migrate it to HV01."
     why: "A running VM can move only to a host that has all the processor features that it uses."
     read: https://learn.microsoft.com/troubleshoot/windows-server/virtualization/troubleshoot-live-migration-issues
@@ -87,12 +87,12 @@ checks:
     needs: [to-older-tried]
     answer:
       kind: choice
-      ask: "According to event 21502, why did the live migration of WEB01 fail?"
+      ask: "According to event 21502, why did the migration of WEB01 fail?"
       options:
-        - { id: memory, text: "HV01 has too little free memory" }
-        - { id: count, text: "HV01 has too few processor cores" }
-        - { id: features, text: "WEB01 uses processor features that HV01 does not have" }
-        - { id: file, text: "WEB01 uses a file that HV01 cannot open" }
+        - { id: memory, text: "The older host has too little free memory" }
+        - { id: count, text: "The older host has too few processor cores" }
+        - { id: features, text: "WEB01 uses processor features that the older host does not have" }
+        - { id: file, text: "WEB01 uses a file that the older host cannot open" }
       tries: 2
     truth: "'features'"
     pass: "WEB01 was started on HV03, so it uses the features of the newer processor."
@@ -132,9 +132,9 @@ checks:
       kind: choice
       ask: "What does Compare-VM report for a move to HV01?"
       options:
-        - { id: crm-processor, text: "CRM01 uses processor features that HV01 does not have" }
+        - { id: crm-processor, text: "CRM01 uses processor features that the older host does not have" }
         - { id: crm-switch, text: "CRM01 uses a virtual switch that HV01 does not have" }
-        - { id: file-processor, text: "FILE01 uses processor features that HV01 does not have" }
+        - { id: file-processor, text: "FILE01 uses processor features that the older host does not have" }
         - { id: file-switch, text: "FILE01 uses a virtual switch that HV01 does not have" }
       tries: 2
     truth: "stuck.answer"

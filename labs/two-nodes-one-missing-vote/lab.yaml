@@ -91,8 +91,8 @@ checks:
       {{!hosts.exists(name, hosts[name].running) ? 'Both hosts are down, but this test needs one that keeps running.'
       : !cluster.up ? 'The cluster is down, but not because a running node was left without a vote.'
       : 'The cluster has not lost quorum.' + (hosts.exists(name, hosts[name].power == 'NoPower' && nodes[name].vote == 0)
-      ? ' The failed node had no vote. Restore its power with Repair-Fault, wait until it is Up, and check DynamicWeight again.' : '')}}
-    why: "The failed node had the only vote, so the remaining node cannot form a quorum."
+      ? ' The failed node had no vote. Restore its power with Repair-Fault -PowerLoss and its name, wait until it is Up, and check DynamicWeight again.' : '')}}
+    why: "If the node with the only vote fails, the remaining node cannot form a quorum."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.node-majority, quorum.lost]
 
@@ -208,7 +208,7 @@ checks:
     never: { event: QuorumLost }
     pass: "The cluster kept quorum."
     fail: "At {{seen.at}} the cluster lost quorum (votes available: {{seen.votes}}, required: {{seen.needed}})."
-    why: "The remaining node and the witness have two of three votes."
+    why: "If only one node is down, the other node and the witness have two of three votes."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/quorum
     ledger: [quorum.witness, quorum.node-majority]
 

@@ -95,8 +95,7 @@ public final class WindowsErrors {
             return error.parts().message() + ".";
         }
         return switch (error.reason()) {
-            case "NothingToRepair" ->
-                "The technician found nothing wrong with this part. This counts as a wrong guess.";
+            case "NothingToRepair" -> "The technician found nothing wrong with this part.";
             case "SpaceDegraded" ->
                 "A clustered space is in a degraded condition and the requested action cannot be completed at this time.";
             case "PausedCritical" -> systemMessage(error.code()).orElse(WRONG_STATE);

@@ -49,7 +49,7 @@ public final class DeadEndSearch {
 
     /// Returns how to reach a task's goal. It is empty if the remaining instructions do, or if that is undecided.
     ///
-    /// @param check a check of the task; one that has failed stands for all actions of its step
+    /// @param check a check of the task; a failed one stands for its step, and a passed one for all later tasks
     /// @param remaining the commands of its step that the page does not show as run
     /// @param moments replay the attempt up to earlier moments, oldest first
     public Optional<Advice> findWayBack(Check check, List<String> remaining, Supplier<List<Supplier<Stage>>> moments) {
@@ -57,6 +57,12 @@ public final class DeadEndSearch {
         boolean failed = hasFailed(now, check::equals);
         int goal = goalOf(check, failed);
         Optional<LabSolution> reference = WayOn.read(folder, "golden.yaml", play);
+        if (goal >= 0
+                && reference.isPresent()
+                && !failed
+                && !text.isOpen(text.legs().get(goal), now)) {
+            return lookAhead(countFinished(now), moments.get());
+        }
         if (goal < 0 || reference.isEmpty() || (!failed && textLeadsOn(goal, remaining, now))) {
             return Optional.empty();
         }
@@ -78,6 +84,33 @@ public final class DeadEndSearch {
             }
         }
         return found.stream().<Advice>mapToObj(Advice.GoBack::new).findFirst();
+    }
+
+    /// Offers the start of the task that was just finished, if the instructions got further from there.
+    private Optional<Advice> lookAhead(long finished, List<Supplier<Stage>> moments) {
+        int start = moments.size() - 1;
+        Supplier<Stage> end = here;
+        while (start >= 0 && countFinished(moments.get(start).get()) >= finished) {
+            end = moments.get(start--);
+        }
+        long missed = start < 0 ? 0 : countMissed(end);
+        boolean worse = missed > 0
+                && countMissed(moments.get(start)) < missed
+                && !WayOn.followsASolution(folder, play, here, _ -> true);
+        return worse ? Optional.of(new Advice.GoBack(start)) : Optional.empty();
+    }
+
+    /// Returns how many tasks stay open when the instructions are followed to the end.
+    private long countMissed(Supplier<Stage> from) {
+        long missed = text.legs().size();
+        for (boolean patient : List.of(false, true)) {
+            if (missed > 0) {
+                Stage stage = from.get();
+                text.follow(stage, 0, text.legs().size() - 1, _ -> true, patient);
+                missed = Math.min(missed, text.legs().size() - countFinished(stage));
+            }
+        }
+        return missed;
     }
 
     private boolean repetitionLeadsOn(int goal, Check check) {

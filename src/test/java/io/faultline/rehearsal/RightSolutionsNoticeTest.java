@@ -51,7 +51,11 @@ class RightSolutionsNoticeTest {
             List<Supplier<Stage>> earlier =
                     IntStream.range(0, moves).mapToObj(after).toList();
             var search = new DeadEndSearch(folder, play, after.apply(moves));
-            text.legs().stream().filter(leg -> text.isOpen(leg, stage)).limit(1).forEach(leg -> {
+            // The last finished task stands for the look at the later ones.
+            int open = (int) text.legs().stream()
+                    .takeWhile(leg -> !text.isOpen(leg, stage))
+                    .count();
+            text.legs().stream().limit(open + 1L).skip(Math.max(0, open - 1)).forEach(leg -> {
                 Check check = play.lab().check(leg.task().checks().getFirst()).orElseThrow();
                 List<String> commands = leg.moves().stream().map(Move::text).toList();
                 assertThat(search.findWayBack(check, commands, () -> earlier))

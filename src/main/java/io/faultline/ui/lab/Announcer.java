@@ -99,11 +99,10 @@ final class Announcer extends Div implements Pane {
     }
 
     private String words(Decision decision) {
-        return CheckState.of(decision.state()).word() + ": "
-                + attempt.lab()
-                        .map(lab -> TaskWords.plain(TaskWords.html(lab, decision.check()))
-                                + TaskWords.part(lab, decision.check()))
-                        .orElse("");
+        var view = attempt.view();
+        String title = TaskWords.resultTitle(
+                view.lab(), decision.check(), id -> view.check(id).hasPassed());
+        return CheckState.of(decision.state()).word() + ": " + TaskWords.plain(title);
     }
 
     private static boolean isNews(ReplicationEvent event) {

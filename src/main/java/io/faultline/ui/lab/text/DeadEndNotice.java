@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Span;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.lab.Check;
 import io.faultline.lab.Step;
+import io.faultline.lab.TextBlock;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.words.Moments;
 import io.faultline.workbench.model.UndoPoint;
@@ -24,8 +25,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Says that the instructions of a guided lab no longer lead to the goal of the current task, or that a task of the
-/// step has failed, and offers Undo. It blocks nothing.
+/// Says that the instructions of a guided lab no longer lead to the goal of the current or a later task, or that a
+/// task of the step has failed, and offers Undo. It blocks nothing.
 @NullMarked
 final class DeadEndNotice extends Div {
     private final Bench bench;
@@ -41,6 +42,9 @@ final class DeadEndNotice extends Div {
     private @Nullable FabricState state;
     private @Nullable FabricState searchedAfterError;
     private long searches;
+    private boolean aboutLaterTask;
+    private int linesSeen;
+    private boolean departed;
 
     /// Creates the hidden notice.
     ///
@@ -66,9 +70,17 @@ final class DeadEndNotice extends Div {
                 .filter(check -> check.tense().isDeed() && view.step(step.id()).open())
                 .map(Check::id)
                 .findFirst();
-        if (bench.isReadOnly() || !step.id().equals(stepId) || (subject.equals(action) && !open.equals(action))) {
+        boolean departs = hasNewOwnChange(step);
+        boolean outdated = aboutLaterTask
+                ? departs || view.areAllStepsDone()
+                : !step.id().equals(stepId) || (subject.equals(action) && !open.equals(action));
+        if (bench.isReadOnly() || outdated) {
             withdraw();
         }
+        departed |= departs;
+        action.filter(check ->
+                        departed && !open.equals(action) && view.check(check).hasPassed())
+                .ifPresent(this::lookAhead);
         stepId = step.id();
         action = open;
         view.lab().checksOf(step).stream()
@@ -77,10 +89,31 @@ final class DeadEndNotice extends Div {
                         && check.question().isEmpty()
                         && !check.hidden()
                         && !check.progress().undone())
-                .map(check -> check.check().id())
-                .filter(reportedFailures::add)
+                .filter(check -> reportedFailures.add(check.check().id()))
                 .reduce((first, _) -> first)
-                .ifPresent(check -> search(check, "A task of this step has failed."));
+                .ifPresent(check -> search(check.check().id(), "A task of this step has failed. " + check.feedback()));
+    }
+
+    /// Returns whether a change was made since the last call that is not a command of the step.
+    private boolean hasNewOwnChange(Step step) {
+        List<CommandLog.Line> lines = commands.lines();
+        boolean found = lines.stream()
+                .skip(linesSeen)
+                .filter(CommandLog.Line::hadEffect)
+                .anyMatch(line -> step.text().stream()
+                        .noneMatch(block ->
+                                block instanceof TextBlock.Run run && run.line().equals(line.typed())));
+        linesSeen = lines.size();
+        return found;
+    }
+
+    /// A task that was finished in the learner's own way can leave a state that the later instructions do not fit.
+    private void lookAhead(String passed) {
+        departed = false;
+        if (!isVisible()) {
+            search(passed, "After your last task, the commands of a later task no longer reach its goal.");
+            aboutLaterTask = true;
+        }
     }
 
     /// A new command may have opened a way on. An error that changed nothing needs no second search.
@@ -108,6 +141,7 @@ final class DeadEndNotice extends Div {
         }
         long search = ++searches;
         subject = Optional.of(check);
+        aboutLaterTask = false;
         bench.findWayBack(check, remaining.get(), advice -> {
             if (search == searches) {
                 removeAll();
@@ -151,6 +185,7 @@ final class DeadEndNotice extends Div {
     private void withdraw() {
         searches++;
         subject = Optional.empty();
+        aboutLaterTask = false;
         searchedAfterError = null;
         setVisible(false);
     }

@@ -6,6 +6,8 @@ import com.vaadin.flow.component.html.NativeButton;
 import io.faultline.console.CommandTraits;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the page offers when a detour has left the commands of a task without effect.
 @NullMarked
@@ -32,6 +34,24 @@ class DeadEndNoticeTest {
                     .orElseThrow());
             page.run(command);
             assertThat(page.text()).doesNotContain(DEAD_END);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HV01, true", "HV03, false"})
+    void aTaskThatIsFinishedInAWayThatBlocksALaterOneIsReportedAtOnce(String node, boolean blocks) {
+        try (var page = new GuidedPage("migrate-between-processor-generations", 1)) {
+            ScreenLearner learner = page.goTo("mode-on");
+            page.run(learner.nextCommand().orElseThrow());
+            page.click(page.button("skip-wait").orElseThrow());
+            page.run("Set-VMProcessor WEB01 -ComputerName HV03 -CompatibilityForMigrationEnabled $true");
+            page.run("Move-ClusterGroup -Name WEB01 -Node " + node + " -Cluster CLU1");
+            page.run("Start-ClusterGroup -Name WEB01 -Cluster CLU1");
+            page.click(page.button("skip-wait").orElseThrow());
+
+            assertThat(page.view().check("mode-on").hasPassed()).isTrue();
+            assertThat(page.text().contains("the commands of a later task")).isEqualTo(blocks);
+            assertThat(learner.finish()).isTrue();
         }
     }
 
