@@ -60,6 +60,7 @@ class SkipTaskFlowTest extends BrowserlessFlow {
         }
 
         assertThat(learner.texts(".step-wait")).isEmpty();
+        assertThat(learner.text()).contains("This step assumes work that you skipped: “Cut power to the node whose");
         skipQuestion(learner, "Choose a location for a file share witness.");
         learner.await(() -> {
             assertThat(learner.texts(".now")).singleElement().asString().contains("Configure a witness");

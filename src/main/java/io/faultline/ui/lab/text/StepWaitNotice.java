@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Says what a step that has not opened is waiting for, and offers to skip the open actions before it.
+/// Says what a step that has not opened is waiting for, and offers to skip the open actions before it. Afterward,
+/// it names the skipped ones.
 @NullMarked
 final class StepWaitNotice extends Div {
     private final Step step;
@@ -29,7 +30,7 @@ final class StepWaitNotice extends Div {
         this.step = step;
 
         this.bench = bench;
-        addClassNames("told", "ours", "step-wait");
+        addClassNames("told", "ours", "step-notice");
         setVisible(false);
     }
 
@@ -52,13 +53,24 @@ final class StepWaitNotice extends Div {
         workIsLost = view.allows(Aid.POINTS)
                 && !actions.isEmpty()
                 && step.countsFrom().isEmpty();
-        String now = blocking.isEmpty() || view.isSubmitted() ? "" : describe(blocking, next, actions, view);
+        String now =
+                view.isSubmitted() ? "" : blocking.isEmpty() ? assumed(view) : describe(blocking, next, actions, view);
+        setClassName("step-wait", !blocking.isEmpty());
         List<Check> offered = next && !bench.isReadOnly() ? actions : List.of();
         if (!now.equals(text) || !offered.equals(skippable)) {
             text = now;
             skippable = offered;
             render();
         }
+    }
+
+    /// The text of a step starts from the outcome of the steps that it needs.
+    private String assumed(LearnerView view) {
+        List<String> skipped = view.openWork().skipped().stream()
+                .filter(check -> step.needs().contains(check.step()) && view.allows(Aid.POINTS))
+                .map(check -> view.lab().taskText(check).replaceFirst("\\.$", ""))
+                .toList();
+        return skipped.isEmpty() ? "" : "This step assumes work that you skipped: " + quoted(skipped.stream()) + ".";
     }
 
     private String describe(List<Step> blocking, boolean next, List<Check> actions, LearnerView view) {
