@@ -65,7 +65,7 @@ public final class HardwareRules {
                 : Optional.of(new Refusal(
                         "33012",
                         "SwitchMissing",
-                        "Live migration of '" + vm.id() + "' failed (21502): could not find Ethernet switch '" + name
+                        "The migration of '" + vm.id() + "' failed (21502): could not find Ethernet switch '" + name
                                 + "' on " + to + "."));
     }
 

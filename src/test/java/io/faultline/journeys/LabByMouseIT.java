@@ -23,7 +23,7 @@ class LabByMouseIT extends Journey {
 
         String refuge = Told.refuge();
         liveMigrateTo(refuge);
-        assertThat(page.locator(".notices")).containsText("a prediction that you have not entered");
+        assertThat(page.locator(".notices")).containsText("a question that you have not answered");
         liveMigrateTo(refuge);
         assertThat(page.locator("command-line"))
                 .containsText("Move-ClusterVirtualMachineRole -Name SQL01 -Node " + refuge + " -MigrationType Live");

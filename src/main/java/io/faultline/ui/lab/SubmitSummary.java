@@ -17,6 +17,7 @@ import io.faultline.ui.verdict.Points;
 import io.faultline.ui.verdict.TaskWords;
 import io.faultline.workbench.view.Aid;
 import io.faultline.workbench.view.CheckView;
+import io.faultline.workbench.view.ConstraintViolation;
 import io.faultline.workbench.view.LearnerView;
 import io.faultline.workbench.view.OpenWork;
 import java.util.LinkedHashMap;
@@ -58,6 +59,12 @@ final class SubmitSummary extends Div {
         addList("This task is not complete", "These tasks are not complete", incomplete);
         List<String> failed = titles(tasks.failed());
         addList("This task has lost points", "These tasks have lost points", failed);
+        addList(
+                "This constraint was violated",
+                "These constraints were violated",
+                view.totals().violations().stream()
+                        .map(ConstraintViolation::rule)
+                        .toList());
         List<String> skipped = titles(tasks.skipped());
         addList(
                 "You skipped this task, and can still do it",

@@ -37,9 +37,9 @@ final class PredictionGuard {
         warned.addAll(forfeited);
         return forfeited.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The command was not run, because it would show the outcome of "
-                        + (forfeited.size() == 1 ? "a prediction" : forfeited.size() + " predictions")
-                        + " that you have not entered. Answer first, or run the command again.");
+                : Optional.of("The command was not run, because it would give away "
+                        + (forfeited.size() == 1 ? "a question" : forfeited.size() + " questions")
+                        + " that you have not answered. Answer first, or run the command again.");
     }
 
     private static List<String> forfeited(Run run, Grader grader, List<Command> commands, List<Check> predictions) {

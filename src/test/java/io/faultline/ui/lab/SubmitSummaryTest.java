@@ -35,6 +35,18 @@ class SubmitSummaryTest {
     }
 
     @Test
+    void aViolatedConstraintIsNamedExceptInAnExam() {
+        PlayedLab quorum = QuorumLab.withWitness();
+        assertThat(text(quorum, Mode.GUIDED, HealthResult.NONE)).doesNotContain("violated");
+
+        quorum.type("Stop-VM SQL01 -TurnOff -Force").settle();
+
+        assertThat(text(quorum, Mode.GUIDED, HealthResult.NONE))
+                .containsSubsequence("This constraint was violated", "Do not turn off");
+        assertThat(text(quorum, Mode.EXAM, HealthResult.NONE)).doesNotContain("violated");
+    }
+
+    @Test
     void openTasksAreNamedAsFarAsTheModeRevealsThem() {
         assertThat(text(Mode.GUIDED, HealthResult.NONE)).contains(TASK + " Now: " + REASON);
         assertThat(text(Mode.CHALLENGE, HealthResult.NONE)).contains(TASK).doesNotContain(REASON);

@@ -111,7 +111,7 @@ final class DeadEndNotice extends Div {
     private void lookAhead(String passed) {
         departed = false;
         if (!isVisible()) {
-            search(passed, "After your last task, the commands of a later task no longer reach its goal.");
+            search(passed, "From here, the remaining commands no longer complete this lab.");
             aboutLaterTask = true;
         }
     }

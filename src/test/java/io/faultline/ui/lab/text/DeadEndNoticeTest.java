@@ -50,7 +50,7 @@ class DeadEndNoticeTest {
             page.click(page.button("skip-wait").orElseThrow());
 
             assertThat(page.view().check("mode-on").hasPassed()).isTrue();
-            assertThat(page.text().contains("the commands of a later task")).isEqualTo(blocks);
+            assertThat(page.text().contains("no longer complete this lab")).isEqualTo(blocks);
             assertThat(learner.finish()).isTrue();
         }
     }
