@@ -18,7 +18,9 @@ public record UndoTiming(double openingMillis, double undoMillis) {
         double opening = (System.nanoTime() - start) / 1e6;
         try {
             for (String line : LessonCommands.LINES) {
-                learner.type(line.startsWith("Move-") ? line + " -Wait 0" : line);
+                // No command may hold the prompt in real time.
+                learner.type(
+                        line + (line.startsWith("Move-") ? " -Wait 0" : line.startsWith("Stop-") ? " -TurnOff" : ""));
             }
             return new UndoTiming(opening, learner.undo().toNanos() / 1e6);
         } catch (ExecutionException | TimeoutException unanswered) {
