@@ -84,7 +84,7 @@ final class Retries {
         Function<TryChain, Optional<String>> refusal = tries -> tries.current().equals(source.id())
                 ? rules.undoRefusal(tries)
                 : Optional.of("A later try has replaced this one.");
-        return replace(source, refusal, (tries, current, memory) -> {
+        var undone = replace(source, refusal, (tries, current, memory) -> {
             List<UndoPoint> points = memory.undo().points();
             UndoPoint point = target.or(() -> points.reversed().stream().findFirst())
                     .filter(points::contains)
@@ -109,6 +109,11 @@ final class Retries {
                     memory.wasRunning() && !beginning.isGuidedLab() ? Pace.START : Pace.START.paused());
             return store(retry, tries, source, current, OptionalLong.of(point.lines()));
         });
+        // Most of its time would be the wait for the next group commit, which stops the old try.
+        attempts.inMemory(source.id()).filter(_ -> !undone.isDone()).ifPresent(live -> {
+            var _ = live.afterQueuedRequests().thenRunAsync(around.journal()::commit, executor);
+        });
+        return undone;
     }
 
     private interface Successor {

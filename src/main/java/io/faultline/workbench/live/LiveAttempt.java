@@ -277,6 +277,11 @@ public final class LiveAttempt {
         return runner.read(_ -> runner.role() instanceof Turns turns ? Optional.of(turns.wayBack()) : Optional.empty());
     }
 
+    /// Completes when the requests made so far have been handled, which may be before they are stored.
+    public CompletableFuture<?> afterQueuedRequests() {
+        return runner.read(_ -> true);
+    }
+
     public boolean canUndo() {
         return runner.role() instanceof Turns turns && turns.undo().canUndo();
     }
