@@ -384,6 +384,11 @@ public final class Grader {
         return Sheet.of(lab, this, verdicts(true));
     }
 
+    /// Returns how many checks have a result. Unlike [#sheet], it words no feedback.
+    public long decidedChecks() {
+        return steps.monitors().filter(monitor -> !monitor.ruling().isOpen()).count();
+    }
+
     public Score score() {
         return score(verdicts());
     }

@@ -2,7 +2,7 @@ package io.faultline.workbench.live;
 
 import io.faultline.console.SavedVariables;
 import io.faultline.fabric.host.Session;
-import io.faultline.grading.Verdict;
+import io.faultline.grading.Grader;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.UndoPoint;
@@ -42,8 +42,7 @@ final class UndoRecorder {
     }
 
     /// What is compared after one step of an action.
-    record Position(
-            long lines, SimTime at, long changes, Session session, boolean sleeps, List<Verdict.State> results) {}
+    record Position(long lines, SimTime at, long changes, Session session, boolean sleeps, long decidedChecks) {}
 
     UndoRecorder(AttemptId attempt, GivenLines given, ConsoleLog log, UndoStack earlier) {
         this.attempt = attempt;
@@ -85,17 +84,13 @@ final class UndoRecorder {
     }
 
     Position position(Run run) {
-        List<Verdict.State> results = run.sheet().stream()
-                .flatMap(sheet -> sheet.verdicts().stream())
-                .map(Verdict::state)
-                .toList();
         return new Position(
                 given.count(),
                 run.now(),
                 given.changes(),
                 run.state().directory().session(),
                 given.wakesAt(run).isPresent(),
-                results);
+                run.stage().grader().map(Grader::decidedChecks).orElse(0L));
     }
 
     /// Returns the write of a line's point, if this step is the first to change something. A refused command counts
@@ -108,7 +103,7 @@ final class UndoRecorder {
         boolean changed = now.changes() != before.changes()
                 || !now.session().equals(before.session())
                 || (now.sleeps() && !before.sleeps())
-                || !now.results().equals(before.results());
+                || now.decidedChecks() != before.decidedChecks();
         lineHasChanged |= changed;
         return changed ? record(line, before) : List.of();
     }

@@ -37,6 +37,7 @@ final class TaskLine extends ListItem {
     private final String position;
     private final int number;
     private final List<Check> checks;
+    private final String title;
     private final Passage passage;
 
     private final Bench bench;
@@ -79,6 +80,7 @@ final class TaskLine extends ListItem {
             LocalTime startsAt,
             Runnable onToggle) {
         this.task = task;
+        this.title = TaskWords.plain(task.html());
         this.number = number;
         this.position = "Task " + number + " of " + total;
         this.checks =
@@ -113,7 +115,7 @@ final class TaskLine extends ListItem {
     }
 
     String title() {
-        return TaskWords.plain(task.html());
+        return title;
     }
 
     boolean onlyAsks() {
