@@ -103,9 +103,10 @@ public final class Learner {
         }
     }
 
-    void predict(String option) throws IOException, InterruptedException {
-        page.choose(option);
-        page.click("Save prediction");
+    void skipFirstQuestion() throws IOException, InterruptedException {
+        page.awaitText("Skip this task");
+        page.click("Skip this task");
+        page.click("Skip question");
     }
 
     /// Presses Undo, and returns the time until the page has moved to the new try.

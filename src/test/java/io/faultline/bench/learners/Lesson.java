@@ -52,7 +52,7 @@ public final class Lesson implements AutoCloseable {
         this.scripterSeats = scripterSeats;
     }
 
-    /// Makes those who join from now on answer the first question, and then mistype one line in five. No dead end is
+    /// Makes those who join from now on skip the first question, and then mistype one line in five. No dead end is
     /// searched for while a question is open.
     public void makeMistakes() {
         mistakes = true;
@@ -93,7 +93,7 @@ public final class Lesson implements AutoCloseable {
                 coming.add(doors.submit(() -> {
                     Learner learner = Learner.join(URI.create(server.url()), code, name, LAB);
                     if (mistakes) {
-                        learner.predict("Less than a second");
+                        learner.skipFirstQuestion();
                     }
                     long phase;
                     synchronized (phases) {

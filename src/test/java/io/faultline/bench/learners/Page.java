@@ -5,6 +5,9 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +26,7 @@ final class Page {
     private final Browser browser;
     private final Consumer<String> hears;
     private final Elements elements = new Elements();
+    private final BlockingQueue<String> firstPushed = new ArrayBlockingQueue<>(4);
     private final int ui;
     private final String key;
     private final String push;
@@ -52,7 +56,10 @@ final class Page {
 
     /// Opens the socket on which the server sends what happens by itself.
     PushSocket listen() throws IOException {
-        return PushSocket.open(browser, ui, push, this::take);
+        return PushSocket.open(browser, ui, push, message -> {
+            var _ = firstPushed.offer(message);
+            take(message);
+        });
     }
 
     Elements elements() {
@@ -79,6 +86,16 @@ final class Page {
 
     void choose(String option) throws IOException, InterruptedException {
         elements.read(JSON.readTree(event(elements.option(option), "change", JSON.createObjectNode())));
+    }
+
+    /// Waits for a text of a lab's first view, which may arrive by push.
+    void awaitText(String text) throws InterruptedException {
+        for (int read = 0; read < 4 && !elements.texts().contains(text); read++) {
+            String message = firstPushed.poll(30, TimeUnit.SECONDS);
+            if (message != null && message.contains("{")) {
+                elements.read(JSON.readTree(message.substring(message.indexOf('{'), message.lastIndexOf('}') + 1)));
+            }
+        }
     }
 
     void click(String text) throws IOException, InterruptedException {
