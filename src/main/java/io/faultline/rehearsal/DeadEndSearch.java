@@ -93,24 +93,19 @@ public final class DeadEndSearch {
         while (start >= 0 && countFinished(moments.get(start).get()) >= finished) {
             end = moments.get(start--);
         }
-        long missed = start < 0 ? 0 : countMissed(end);
-        boolean worse = missed > 0
-                && countMissed(moments.get(start)) < missed
+        long missed = start < 0 ? 0 : countMissed(end, false);
+        long missedBefore = missed == 0 ? 0 : countMissed(moments.get(start), false);
+        boolean worse = missedBefore < missed
+                && missedBefore < countMissed(end, true)
                 && !WayOn.followsASolution(folder, play, here, _ -> true);
         return worse ? Optional.of(new Advice.GoBack(start)) : Optional.empty();
     }
 
     /// Returns how many tasks stay open when the instructions are followed to the end.
-    private long countMissed(Supplier<Stage> from) {
-        long missed = text.legs().size();
-        for (boolean patient : List.of(false, true)) {
-            if (missed > 0) {
-                Stage stage = from.get();
-                text.follow(stage, 0, text.legs().size() - 1, _ -> true, patient);
-                missed = Math.min(missed, text.legs().size() - countFinished(stage));
-            }
-        }
-        return missed;
+    private long countMissed(Supplier<Stage> from, boolean patient) {
+        Stage stage = from.get();
+        text.follow(stage, 0, text.legs().size() - 1, _ -> true, patient);
+        return text.legs().size() - countFinished(stage);
     }
 
     private boolean repetitionLeadsOn(int goal, Check check) {
