@@ -73,6 +73,7 @@ checks:
   - id: lost-second
     step: second
     points: 5
+    needs: [lost-first]
     now: "nodes[fall.second].state == 'Down' && cluster.up && cluster.members.size() == 2 && since('NodeUp', fall.second) <= since('NodeStopBegan', fall.second)"
     lasts: false
     pass: "{{fall.second}} is Down. The cluster has {{cluster.votes.held}} of {{cluster.votes.total}} votes."

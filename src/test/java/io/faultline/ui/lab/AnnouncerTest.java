@@ -87,10 +87,8 @@ class AnnouncerTest {
             run(seat, "Resume-ClusterNode " + node, 5);
 
             assertThat(said)
-                    .filteredOn(text -> text.startsWith("Passed: Resume"))
-                    .singleElement()
-                    .asString()
-                    .endsWith("(part 1 of 2)");
+                    .noneMatch(text -> text.startsWith("Passed: Resume"))
+                    .contains("Passed: Task 1 (part 1 of 2)");
         }
     }
 
