@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.server.ErrorEvent;
 import com.vaadin.flow.server.ErrorHandler;
+import com.vaadin.flow.server.communication.MetadataWriter;
 import io.faultline.account.access.GuestLimitException;
 import io.faultline.coordination.gate.ServerBusyException;
 import io.faultline.course.classes.ClassPermissionException;
@@ -36,7 +37,9 @@ final class Faults implements ErrorHandler {
 
     @Override
     public void error(ErrorEvent event) {
-        if (isClientDisconnect(event.getThrowable()) || LostPushConnection.caused(event.getThrowable())) {
+        if (isClientDisconnect(event.getThrowable())
+                || LostPushConnection.caused(event.getThrowable())
+                || isResponseToClosedPage(event.getThrowable())) {
             LOG.debug("The client disconnected before the response was complete");
             return;
         }
@@ -79,6 +82,15 @@ final class Faults implements ErrorHandler {
         return Stream.iterate(fault, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .anyMatch(ClientAbortException.class::isInstance);
+    }
+
+    /// Vaadin cannot write the response for a page whose session has ended during the request, as it does when another
+    /// tab signs in as someone else.
+    static boolean isResponseToClosedPage(Throwable fault) {
+        StackTraceElement[] frames = fault.getStackTrace();
+        return fault instanceof NullPointerException
+                && frames.length > 0
+                && frames[0].getClassName().equals(MetadataWriter.class.getName());
     }
 
     /// Logs a fault under a short name, which the visitor can tell to whoever runs the server.
