@@ -1,7 +1,7 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import { colourOf, type Mark } from '../glyphs/glyphs.js';
 import { length } from '../live/clock.js';
-import type { FuseView, MeterView, StateView } from './view.js';
+import type { FuseView, StateView } from './view.js';
 
 const LEAN = 0.2736; // tan 15.3 degrees: how far the fault line goes sideways for each pixel down
 
@@ -45,7 +45,7 @@ export function fitEnd(name: string, room: number, font: string): string {
 }
 
 /** The longest of several ways to say it that has room. */
-export const firstThatFits = (ways: string[], room: number, font = condensed(12)): string =>
+export const firstThatFits = (ways: string[], room: number, font = condensed(13)): string =>
   ways.find((text) => textWidth(text, font) <= room) ?? fit(ways[ways.length - 1]!, room, font);
 
 /** A sentence on two lines at most, broken between words. */
@@ -66,16 +66,6 @@ export function coin(vote: number, x: number, y: number, r = 10.5): SVGTemplateR
         <text class="mid" x=${x} y=${y + r * 0.43} style="fill:var(--fl-ground);font-weight:600;font-size:${r * 1.24}px">${vote}</text></g>`
     : svg`<g class="coin"><circle cx=${x} cy=${y} r=${r - 0.5} fill="var(--fl-surface)" stroke="var(--fl-line-strong)" stroke-dasharray="2.5 2.5"/>
         <text class="mid" x=${x} y=${y + r * 0.43} style="fill:var(--fl-ink-3);font-weight:500;font-size:${r * 1.24}px">0</text></g>`;
-}
-
-export function meter(label: string, m: MeterView, x: number, y: number, w: number): SVGTemplateResult {
-  const bar = Math.max(24, w - 36 - Math.max(62, 7.5 * m.text.length + 4));
-  const share = Math.max(0, Math.min(1, m.share));
-  return svg`<text class="c" x=${x} y=${y}>${label}</text>
-    <rect x=${x + 36} y=${y - 6.5} width=${bar} height="5" fill="var(--fl-track)"/>
-    <rect class="level" x=${x + 36} y=${y - 6.5} width=${bar} height="5" style="transform:scaleX(${share});transform-origin:${x + 36}px 0"
-      fill=${share > 0.9 ? 'var(--fl-isolated-fill)' : 'var(--fl-ink-3)'}/>
-    <text class="m e" x=${x + w} y=${y}>${m.text}</text>`;
 }
 
 /** Colours of a host's frame; a healthy one is plain. */
@@ -114,7 +104,7 @@ export function frame(state: StateView, x: number, y: number, w: number, h: numb
   const top = x + w * 0.6;
   const foot = top - lean;
   const at = (dy: number) => top + 1.5 - LEAN * dy;
-  const [upper, lower] = h < 90 ? [3, h - 3] : [22, h - 36]; // on a small frame the words need the room between
+  const [upper, lower] = h < 90 ? [3, h - 3] : [6, h - 4]; // on a small frame the words need the room between
   return svg`
     <path style=${style} d="M${x + 4} ${y}H${top}L${foot} ${y + h}H${x + 4}a4 4 0 0 1-4-4V${y + 4}a4 4 0 0 1 4-4z"/>
     <path class=${closing ? 'slip back' : 'slip'} style=${style}
@@ -122,7 +112,7 @@ export function frame(state: StateView, x: number, y: number, w: number, h: numb
     ${closing ? nothing : svg`
       <path class="cut" d="M${at(-12)} ${y - 12}L${at(upper)} ${y + upper}"/>
       <path class="cut faint" d="M${at(upper)} ${y + upper}L${at(lower)} ${y + lower}"/>
-      <path class="cut" d="M${at(lower)} ${y + lower}L${at(h + 16)} ${y + h + 16}"/>`}`;
+      <path class="cut" d="M${at(lower)} ${y + lower}L${at(h + 9)} ${y + h + 9}"/>`}`;
 }
 
 export interface Place {
@@ -171,7 +161,7 @@ export function fuse(f: FuseView, now: number, x: number, y: number, w: number, 
     <path d="M${at} ${y - 5}v19" stroke="var(--fl-ink)" stroke-width="2"/>
     ${words ? parts.map((p, i) => {
       const side = i === 0 ? '' : i === parts.length - 1 ? 'e' : 'mid';
-      const free = [textWidth(parts[0]!.text, condensed(12, 400)), w - textWidth(parts[parts.length - 1]!.text, condensed(12, 400))];
+      const free = [textWidth(parts[0]!.text, condensed(13, 400)), w - textWidth(parts[parts.length - 1]!.text, condensed(13, 400))];
       const tx = i === 0 ? x : i === parts.length - 1 ? x + w : x + (free[0]! + free[1]!) / 2;
       return svg`<text class="c cd ${side}" x=${tx} y=${y + 25}>${p.text}</text>`;
     }) : nothing}</g>`;

@@ -7,11 +7,11 @@ svg { display: block; width: 100%; min-height: 100%; outline: none; user-select:
 text { font-family: var(--fl-sans); fill: var(--fl-ink); font-size: 13px; }
 .n1 { font-size: 17px; font-weight: 600; letter-spacing: -.01em; }
 .n2 { font-family: var(--fl-cond); font-size: 14px; font-weight: 500; }
-.c { font-size: 12px; fill: var(--fl-ink-2); }
+.c { font-size: 13px; fill: var(--fl-ink-2); }
 .f { fill: var(--fl-ink-3); }
 .dim { fill: var(--fl-ink-2); }
-.m { font-family: var(--fl-mono); font-size: 12px; letter-spacing: -.02em; fill: var(--fl-ink-2); }
-.cd { font-family: var(--fl-cond); font-size: 12px; fill: var(--fl-ink-2); }
+.m { font-family: var(--fl-mono); font-size: 13px; letter-spacing: -.02em; fill: var(--fl-ink-2); }
+.cd { font-family: var(--fl-cond); font-size: 13px; fill: var(--fl-ink-2); }
 .ink { fill: var(--fl-ink); font-weight: 500; }
 .e { text-anchor: end; }
 .mid { text-anchor: middle; }
@@ -19,7 +19,7 @@ text { font-family: var(--fl-sans); fill: var(--fl-ink); font-size: 13px; }
 .n2.w { font-weight: 600; }
 .io-mode { visibility: var(--fl-io-mode, visible); }
 text.amber { fill: var(--fl-isolated); }
-.halo { paint-order: stroke; stroke: var(--fl-ground); stroke-width: 5px; stroke-linejoin: round; }
+.halo { paint-order: stroke; stroke: var(--fl-ground); stroke-width: 3px; stroke-linejoin: round; }
 
 .frame { fill: var(--fl-surface); stroke: var(--fl-line); stroke-width: 1; transition: fill var(--fl-calm), stroke var(--fl-calm); }
 .chip { fill: var(--fl-raised); stroke: var(--fl-line); transition: fill var(--fl-calm), stroke var(--fl-calm); }
@@ -43,6 +43,10 @@ text.amber { fill: var(--fl-isolated); }
 .ground { fill: var(--ground); stroke: var(--fl-line); stroke-width: 1; stroke-linejoin: round; transition: fill var(--fl-calm); }
 .ground.held { stroke: var(--fl-line-strong); }
 .ground.lost { fill: none; stroke: var(--fl-line-strong); stroke-dasharray: 4 4; }
+
+.pool { fill: color-mix(in srgb, var(--fl-motion-fill) 9%, transparent); stroke: var(--fl-motion-fill); stroke-dasharray: 5 4; pointer-events: none; }
+.arrow { fill: none; stroke: currentColor; stroke-width: 2.5; }
+.arrow.broken { stroke-dasharray: 6 5; }
 
 .flow { fill: none; stroke: var(--fl-motion-fill); stroke-width: 7; }
 .pages { fill: none; stroke: var(--fl-surface); stroke-width: 3; stroke-dasharray: 3 5; animation: pages .8s linear infinite; }

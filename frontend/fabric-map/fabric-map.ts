@@ -9,7 +9,9 @@ import { sheet } from './fabric-map.sheet';
 import { dots, forgetWidths, hit, type Place } from './draw.js';
 import { drawGround, drawPartLabels } from './ground.js';
 import { drawHost, drawVm, remainder, type Brush } from './host.js';
-import { layOut, rowKey, type HostBox, type Layout, type Row } from './layout.js';
+import { lastLine, layOut, rowKey, type HostBox, type Layout, type Row } from './layout.js';
+import { drawPools, slotsOf } from './pool.js';
+import { drawReplicaArrows } from './replica-arrows.js';
 import { changedItem, reveal } from './reveal.js';
 import { drawNetworks, drawPlates, drawPlugs, drawRisers, drawTitle, drawWitness } from './strata.js';
 import { drawGlide, drawTraffic, way, type Glide } from './traffic.js';
@@ -123,12 +125,12 @@ export class FabricMap extends ThingElement<MapView> {
         ${drawTitle(b, l)}${drawGround(b, l)}${drawNetworks(b, l)}${drawPartLabels(b, l)}${drawRisers(b, l)}
         ${repeat(l.hosts, (box) => box.name, (box) => svg`<g>${drawHost(b, box)}
           ${repeat(box.rows, rowKey, (row) => svg`<g>${drawVm(b, box, row)}</g>`)}
-          ${box.level === 3 ? remainder(b, box, box.y + box.h - 28, 12) : nothing}</g>`)}
-        ${drawPlugs(b, l)}${drawPlates(b, l)}${drawWitness(b, l)}${drawTraffic(b, l)}
+          ${box.level === 3 ? remainder(b, box, lastLine(box), 12) : nothing}</g>`)}
+        ${drawPools(b, l)}${drawReplicaArrows(b, l)}${drawPlugs(b, l)}${drawPlates(b, l)}${drawWitness(b, l)}${drawTraffic(b, l)}
       </g>
       ${repeat(l.hosts, (box) => box.name, (box, i) => this.host(b, box, i, l))}
-      ${l.plates.map((p) => this.spot(`volume:${p.name}`, volumeWords(p.name, view.volumes[p.name]!, b.by), p, l.volumeTiles ? [p.x + p.w - 26, p.y + 5] : [p.x + p.w - 34, p.y + p.h - 26], 1, l.volumeTiles))}
-      ${view.witness ? this.spot(`witness:${view.witness.name}`, witnessWords(view.witness), { x: l.right - 180, y: l.top + 13, w: 180, h: 46 }) : nothing}
+      ${l.plates.map((p) => this.spot(`volume:${p.name}`, volumeWords(p.name, view.volumes[p.name]!, b.by, view.pooled?.[p.name]), p, l.volumeTiles ? [p.x + p.w - 26, p.y + 5] : [p.x + p.w - 34, p.y + p.h - 26], 1, l.volumeTiles))}
+      ${view.witness ? this.spot(`witness:${view.witness.name}`, witnessWords(view.witness), { x: l.right - 180, y: l.top + 2, w: 180, h: 39 }) : nothing}
       <g aria-hidden="true" class="over">${repeat(this.glides, (g) => g.vm, drawGlide)}</g>
     </svg>`;
   }
@@ -139,12 +141,15 @@ export class FabricMap extends ThingElement<MapView> {
     const key = `host:${box.name}`;
     const words = hostWords(b.view, box.name, box.host, b.by);
     const tile = box.level === 0.5;
+    const slots = slotsOf(b.view, box);
+    const expanded = box.rows.length + slots.length > 0;
     return svg`<g class="item" role="treeitem" aria-level="1" aria-posinset=${i + 1} aria-setsize=${l.hosts.length + l.plates.length + (b.view.witness ? 1 : 0)}
-        aria-expanded=${box.rows.length ? 'true' : 'false'} aria-selected=${this.selected === key} aria-haspopup="menu"
+        aria-expanded=${expanded ? 'true' : 'false'} aria-selected=${this.selected === key} aria-haspopup="menu"
         tabindex=${this.tabIndexOf(key, i === 0)} data-key=${key} aria-label=${words}>
-      ${hit(box, tile ? words : undefined)}${box.level === 3 ? dots(box.x + box.w - (box.host.vote === undefined ? 32 : 58), box.y + 13)
+      ${hit(box, tile ? words : undefined)}${box.level === 3 ? dots(box.x + box.w - (box.host.vote === undefined ? 32 : 58), box.y + 10)
         : tile ? dots(box.x + box.w - 25, box.y + box.h - 21) : nothing}
-      ${box.rows.length ? svg`<g role="group">${repeat(box.rows, rowKey, (row) => this.vm(b, box, row))}</g>` : nothing}</g>`;
+      ${expanded ? svg`<g role="group">${repeat(box.rows, rowKey, (row) => this.vm(b, box, row))}
+        ${slots.map((slot) => this.spot(`drive:${slot.name}`, `Drive ${slot.name}, ${slot.state.word}`, slot, undefined, 2, true))}</g>` : nothing}</g>`;
   }
 
   private vm(b: Brush, box: HostBox, row: Row): SVGTemplateResult {

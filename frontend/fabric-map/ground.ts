@@ -1,5 +1,5 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
-import { colourOf, glyphAt, type Mark } from '../glyphs/glyphs.js';
+import { colourOf, glyphAt } from '../glyphs/glyphs.js';
 import { length } from '../live/clock.js';
 import { condensed, firstThatFits, fit, sans, textWidth } from './draw.js';
 import type { Brush } from './host.js';
@@ -13,7 +13,7 @@ const EDGE = 10; // from a part's edge to its hosts
 /** The broken ground under the parts of a cut network: each stands by itself, the break between them runs in steps. */
 export function drawGround(b: Brush, l: Layout): SVGTemplateResult {
   return svg`${l.parts.map((p) => svg`<path class="ground ${look(b.view.parts?.[p.name])}" d=${outline(p, l)}/>`)}
-    ${l.parts.filter((p) => !p.last && !p.joins[1]).map((p) => svg`<path class="cut" d=${breakLine(p)}/>`)}`;
+    ${l.parts.filter((p) => !p.last && !p.joins[1] && p.gap < 100).map((p) => svg`<path class="cut" d=${breakLine(p)}/>`)}`;
 }
 
 const look = (part: PartView | undefined) => (part?.state.mark === 'down' ? 'lost' : part?.state.mark === 'up' ? 'held' : 'open');
@@ -66,14 +66,11 @@ function label(b: Brush, p: PartBox, part: PartView, x: number): SVGTemplateResu
   const beside = after + 18 + textWidth(word, sans(13, 500)) <= room;
   const narrow = textWidth(word, sans(13, 500)) > room - 17 ? part.state.word : word;
   const [wx, wy] = beside ? [x + after, y + 20] : [x, y + 36];
-  const ink = part.state.mark === 'up' ? 'var(--fl-up)' : colourOf(part.state.mark);
-  const rest = fit([part.votes, part.say].filter(Boolean).join(' · '), room, condensed(12, 400));
-  const short = textWidth(part.votes, condensed(12, 400)) <= room ? part.votes : fit(part.votes, room, condensed(12, 400));
+  const ink = colourOf(part.state.mark);
+  const rest = fit([part.votes, part.say].filter(Boolean).join(' · '), room, condensed(13, 400));
+  const short = textWidth(part.votes, condensed(13, 400)) <= room ? part.votes : fit(part.votes, room, condensed(13, 400));
   return svg`<text class="w" x=${x} y=${y + 20} style="font-weight:600">${fit(p.name, room, sans(13, 600))}</text>
-    ${mark(part.state.mark, wx, wy - 10)}
+    ${glyphAt(part.state.mark, wx, wy - 10, 12)}
     <text class=${beside ? 'w' : 'cd w'} x=${wx + (beside ? 17 : 15)} y=${wy} style="fill:${ink}">${firstThatFits([beside ? word : narrow], room - (wx - x) - 17)}</text>
     <text class="c cd" x=${x} y=${beside ? y + 38 : y + 51}>${rest.includes('…') && short ? short : rest}</text>`;
 }
-
-const mark = (m: Mark, x: number, y: number) =>
-  m === 'up' ? svg`<rect x=${x + 3} y=${y + 1} width="6" height="10" rx="1" fill="var(--fl-up)"/>` : glyphAt(m, x, y, 12);

@@ -1,7 +1,7 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import { glyphAt, toneOf, colourOf } from '../glyphs/glyphs.js';
-import { coin, condensed, firstThatFits, fit, fitEnd, frame, fuse, fuseLeft, meter, paint, sans, textWidth, wordColour } from './draw.js';
-import { rowKey, type HostBox, type Row } from './layout.js';
+import { coin, condensed, firstThatFits, fit, fitEnd, frame, fuse, fuseLeft, paint, sans, textWidth, wordColour } from './draw.js';
+import { lastLine, rowKey, type HostBox, type Row } from './layout.js';
 import { drawSwitches } from './switches.js';
 import { seen, type CountView, type MapView, type SeenBy } from './view.js';
 
@@ -34,7 +34,7 @@ function countRows(b: Brush, box: HostBox): SVGTemplateResult | typeof nothing {
   const pad = box.level === 3 ? 12 : 8;
   return svg`${counted(b, box).map(({ mark, word, count }, i) => {
     const y = box.y + box.head + i * 26;
-    if (y + 20 > box.y + box.h - 20) return nothing;
+    if (y + 20 > lastLine(box) + 9) return nothing;
     return svg`<rect class="chip" x=${box.x + pad} y=${y} width=${box.w - 2 * pad} height="22" rx="3"/>
       ${glyphAt(mark, box.x + pad + 7, y + 5.5, 11)}
       <text class="n2" x=${box.x + pad + 25} y=${y + 15.5} style="font-size:13px">${fit(word, box.w - 2 * pad - 41 - textWidth(String(count), condensed(13)), condensed(13))}</text>
@@ -59,7 +59,7 @@ function tile(b: Brush, box: HostBox): SVGTemplateResult {
     ${host.vote !== undefined ? coin(host.vote, x + w - 10, below ? y + h - 8 : y + 12, below ? 5.5 : 7) : nothing}
     ${calm ? nothing : svg`<text class="cd w" x=${x + 7} y=${y + 31} style="fill:${wordColour(state.mark)}">${firstThatFits([state.word + countdown, state.word + countdown.replace(' left', ''), state.word, state.word.split(', ').at(-1)!], w - 12)}</text>`}
     ${counts.map(({ mark, word, count }) => {
-      const width = 15 + textWidth(String(count), condensed(12)) + 8;
+      const width = 15 + textWidth(String(count), condensed(13)) + 8;
       if (at + width > x + w) return nothing;
       const left = at;
       at += width;
@@ -90,58 +90,58 @@ function full(b: Brush, box: HostBox): SVGTemplateResult {
   const vote = host.vote !== undefined;
   const countdown = host.fuse ? fuseLeft(host.fuse, b.now) : '';
   const outside = host.clustered ? '' : host.part ? 'standalone' : b.view.title ? `not in ${b.view.title}` : '';
-  const after = x + 33 + textWidth(name, sans(17, 600)) + 8; // where the name ends, its site begins
-  const site = host.site && host.site !== host.part ? firstThatFits([host.site], x + w - (vote ? 64 : 34) - after) : '';
+  const after = x + 34 + textWidth(name, sans(17, 600)) + 8; // where the name ends, its site begins
+  const place = [host.site !== host.part ? host.site : '', outside].filter(Boolean).join(', ');
+  const crowded = textWidth(state.word, sans(13, 500)) + countdown.length * 7.6 > w - 32;
+  const aside = (crowded ? countdown.replace(' left', '') : countdown) || host.memory?.text || '';
+  const asideWidth = aside.length * 7.6 + 8;
+  const showsAside = !!countdown || textWidth(state.word, sans(13, 500)) + asideWidth <= w - 24;
+  const share = Math.min(1, host.memory?.share ?? 0);
   return svg`
-    ${glyphAt(state.mark, x + 12.5, y + 14.5)}
-    <text class="n1" x=${x + 33} y=${y + 27}>${fit(name, w - 46 - (vote ? 42 : 12) - 22, sans(17, 600))}</text>
-    ${vote ? coin(host.vote!, x + w - 22, y + 22) : nothing}
-    <text class="c w" x=${x + 12} y=${y + 49} style="fill:${wordColour(state.mark)}">${fit(state.word, w - 24 - (countdown ? 72 : 0), sans(12, 500))}</text>
-    ${countdown ? svg`<text class="m e w" x=${x + w - 12} y=${y + 49} style="fill:${colourOf(state.mark)}">${countdown}</text>` : nothing}
-    ${site && site === host.site ? svg`<text class="c f" x=${after} y=${y + 27}>${site}</text>` : nothing}
-    ${outside ? svg`<text class="c f e" x=${x + w - 12} y=${y + 49}>${outside}</text>` : nothing}
-    ${host.fuse ? fuse(host.fuse, b.now, x + 12, y + 66, w - 24, true) : svg`
-      ${host.cpu ? meter('CPU', host.cpu, x + 12, y + 73, w - 24) : host.processor ? svg`
-        <text class="c" x=${x + 12} y=${y + 73}>CPU</text>
-        <text class="c cd e" x=${x + w - 12} y=${y + 73}>${fit(host.processor, w - 60, condensed(12))}</text>` : nothing}
-      ${host.memory ? meter('RAM', host.memory, x + 12, y + 91, w - 24) : nothing}`}
+    ${glyphAt(state.mark, x + 12, y + 10, 16)}
+    <text class="n1" x=${x + 34} y=${y + 24}>${fit(name, w - 46 - (vote ? 28 : 0), sans(17, 600))}</text>
+    ${vote ? coin(host.vote!, x + w - 22, y + 19) : nothing}
+    ${after + textWidth(place, sans(13)) <= x + w - (vote ? 38 : 10) ? svg`<text class="c f" x=${after} y=${y + 24}>${place}</text>` : nothing}
+    <text class="c w" x=${x + 12} y=${y + 43} style="fill:${wordColour(state.mark)}">${firstThatFits([state.word, state.word.split(', ')[0]!], w - 24 - (showsAside ? asideWidth : 0), sans(13, 500))}</text>
+    ${showsAside ? svg`<text class="m e" x=${x + w - 12} y=${y + 43} style=${countdown ? `fill:${colourOf(state.mark)}` : ''}>${aside}</text>` : nothing}
+    ${host.fuse ? fuse(host.fuse, b.now, x + 12, y + 55, w - 24, true) : svg`
+      ${host.memory ? svg`<rect x=${x + 12} y=${y + 48} width=${w - 24} height="3" fill="var(--fl-track)"/>
+        <rect class="level" x=${x + 12} y=${y + 48} width=${w - 24} height="3" style="transform:scaleX(${share});transform-origin:${x + 12}px 0"
+          fill=${share > 0.9 ? 'var(--fl-isolated-fill)' : 'var(--fl-ink-3)'}/>` : nothing}
+      ${host.processor ? svg`<text class="c" x=${x + 12} y=${y + 68}>CPU</text>
+        <text class="c cd e" x=${x + w - 12} y=${y + 68}>${fit(host.processor, w - 60, condensed(13))}</text>` : nothing}`}
     ${countRows(b, box)}
-    ${port(b, name, host.storage, x, y, w, h, !!state.cut)}`;
+    ${box.port ? port(b, name, host.storage, x, y + h - box.drives - 9, w) : nothing}`;
 }
 
-function port(b: Brush, name: string, local: string | undefined, x: number, y: number, w: number, h: number, cut: boolean) {
-  const paths = Object.entries(b.view.volumes).filter(([, v]) => v.paths[name]);
-  const foot = y + h - 12 + (cut ? 6 : 0);
-  if (!paths.length) return local ? svg`<text class="c f" x=${x + 12} y=${foot}>${local}</text>` : nothing;
+function port(b: Brush, name: string, local: string | undefined, x: number, foot: number, w: number) {
+  const paths = Object.entries(b.view.volumes).filter(([volume, v]) => v.paths[name] && !b.view.pooled?.[volume]);
+  if (!paths.length) return local ? svg`<text class="c f" x=${x + 12} y=${foot}>${fit(local, w - 24, sans(13))}</text>` : nothing;
   const worst = paths.find(([, v]) => v.paths[name] === 'none') ?? paths.find(([, v]) => v.paths[name] === 'redirected') ?? paths[0]!;
   const path = worst[1].paths[name];
   const affected = paths.filter(([, v]) => v.paths[name] === path).length;
-  const label = affected > 1 ? `${affected} volumes` : worst[0];
   const word = path === 'none' ? 'no path' : path === 'refs' ? 'redirected' : path;
-  if (cut) {
-    return svg`<text class="c e" x=${x + w - 12} y=${foot}>${label} <tspan class="f">${word}</tspan></text>`;
-  }
-  return svg`<text class="c" x=${x + 12} y=${foot}>${label}</text>
+  return svg`<text class="c" x=${x + 12} y=${foot}>${fit(affected > 1 ? `${affected} volumes` : worst[0], w - 32 - textWidth(word ?? '', sans(13)), sans(13))}</text>
     <text class="c e ${path === 'redirected' ? 'amber' : 'f'} ${path === 'none' ? '' : 'io-mode'}" x=${x + w - 12} y=${foot}>${word}</text>`;
 }
 
 function named(b: Brush, box: HostBox): SVGTemplateResult {
-  const { name, host, x, y, w, h } = box;
+  const { name, host, x, y, w } = box;
   const state = seen(host, b.by);
   // A narrow host leaves out the manufacturer before the generation.
-  const processor = [host.processor, host.processor?.replace(/^(?:AMD|Intel) /, '')].find((text) => text && textWidth(state.word + text, condensed(12)) < w - 22);
+  const processor = [host.processor, host.processor?.replace(/^(?:AMD|Intel) /, '')].find((text) => text && textWidth(state.word + text, condensed(13)) < w - 22);
   return svg`
     ${glyphAt(state.mark, x + 8, y + 11, 11)}
     <text class="n2 w" x=${x + 23} y=${y + 21}>${fit(name, w - 52, condensed(14, 600))}</text>
     ${host.vote !== undefined ? coin(host.vote, x + w - 15, y + 16, 8.5) : nothing}
     ${host.fuse ? svg`<text class="cd w" x=${x + 8} y=${y + 39} style="fill:${colourOf(state.mark)}">${firstThatFits([`${state.word}, ${fuseLeft(host.fuse, b.now)}`, `${state.word} ${fuseLeft(host.fuse, b.now).replace(' left', '')}`], w - 16)}</text>
         ${fuse(host.fuse, b.now, x + 8, y + 46, w - 16, false)}`
-      : svg`<text class="c cd" x=${x + 8} y=${y + 39} style="fill:${wordColour(state.mark)}">${fit(state.word, w - 16, condensed(12))}</text>
+      : svg`<text class="c cd" x=${x + 8} y=${y + 39} style="fill:${wordColour(state.mark)}">${fit(state.word, w - 16, condensed(13))}</text>
         ${processor ? svg`<text class="c cd e" x=${x + w - 8} y=${y + 39}>${processor}</text>` : nothing}
         ${host.memory ? svg`<rect x=${x + 8} y=${y + 46} width=${w - 16} height="4" fill="var(--fl-track)"/>
           <rect x=${x + 8} y=${y + 46} width=${(w - 16) * Math.min(1, host.memory.share)} height="4" fill="var(--fl-ink-3)"/>` : nothing}`}
     ${countRows(b, box)}
-    ${remainder(b, box, y + h - 9, 8)}`;
+    ${remainder(b, box, lastLine(box), 8)}`;
 }
 
 /** "+ 37 running": what has no row of its own. */
@@ -160,8 +160,8 @@ function narrow(b: Brush, box: HostBox): SVGTemplateResult {
   const fits = Math.floor((h - 74) / 8) * columns;
   return svg`
     ${glyphAt(state.mark, x + 6, y + 9, 10)}
-    <text class="cd ink" x=${x + 19} y=${y + 18}><title>${name}</title>${fitEnd(name, w - 21, condensed(12))}</text>
-    ${state.mark === 'up' ? nothing : svg`<text class="c cd" x=${x + 6} y=${y + 34} style="fill:${wordColour(state.mark)}">${fit(state.word, w - 12, condensed(12))}</text>`}
+    <text class="cd ink" x=${x + 19} y=${y + 18}><title>${name}</title>${fitEnd(name, w - 21, condensed(13))}</text>
+    ${state.mark === 'up' ? nothing : svg`<text class="c cd" x=${x + 6} y=${y + 34} style="fill:${wordColour(state.mark)}">${fit(state.word, w - 12, condensed(13))}</text>`}
     ${more.slice(0, fits).map(([, vm], i) => {
       const mark = seen(vm, b.by).mark;
       const plain = mark === 'running';
@@ -186,20 +186,20 @@ export function drawVm(b: Brush, box: HostBox, row: Row): SVGTemplateResult {
   const state = held ? { mark: 'reserved' as const, word: 'reserved' } : seen(vm, b.by);
   const lost = seen(box.host, b.by).cut;
   const moving = held || state.mark === 'moving';
-  const unsure = held || lost || state.mark === 'unmonitored' || (vm.kind !== 'broker' && b.gliding.has(name));
+  const unsure = held || lost || vm.kind === 'replica' || state.mark === 'unmonitored' || (vm.kind !== 'broker' && b.gliding.has(name));
   const style = moving ? 'fill:var(--fl-motion-tint);stroke:var(--fl-motion)'
     : lost ? `fill:var(--fl-surface);stroke:${paint(seen(box.host, b.by).mark).stroke}`
     : toneOf(state.mark) === 'up' ? '' : `stroke:${paint(state.mark).stroke}`;
   const small = h < 20;
   const title = vm.title ?? name;
-  const free = w - 50 - textWidth(title, condensed(14)); // the name comes first, then as much about memory as there is room for
-  const memory = (held ? [`${vm.memory} reserved`, 'reserved'] : [vm.belief.mark === 'isolated' ? 'no network' : (vm.kind ?? vm.memory)]).find((text) => text.length * 7.1 <= free) ?? '';
-  const room = w - (small ? 26 : 40) - (small || !memory ? 0 : memory.length * 7.1);
+  const free = w - 44 - textWidth(title, condensed(14)); // the name comes first, then as much about memory as there is room for
+  const memory = (held ? [`${vm.memory} reserved`, 'reserved'] : [vm.belief.mark === 'isolated' ? 'no network' : (vm.kind ?? vm.memory)]).find((text) => text.length * 7.6 <= free) ?? '';
+  const room = w - (small ? 26 : 40) - (small || !memory ? 0 : memory.length * 7.6);
   const mid = y + h / 2;
   return svg`
     <rect class="chip" x=${x} y=${y} width=${w} height=${h} rx=${small ? 2 : 3} stroke-dasharray=${unsure ? '3 3' : 'none'} style=${style}/>
     ${b.selected === rowKey(row) ? svg`<rect class="chosen" x=${x} y=${y} width=${w} height=${h} rx="3"/>` : nothing}
     ${glyphAt(state.mark, x + (small ? 5 : 9.5), mid - (small ? 4.5 : 5.5), small ? 9 : 11)}
-    <text class=${small ? 'cd ink' : 'n2'} x=${x + (small ? 18 : 29)} y=${mid + (small ? 4.2 : 4.5)}>${fit(title, room, condensed(small ? 12 : 14))}</text>
+    <text class=${small ? 'cd ink' : 'n2'} x=${x + (small ? 18 : 29)} y=${mid + (small ? 4.2 : 4.5)}>${fit(title, room, condensed(small ? 13 : 14))}</text>
     ${small ? nothing : svg`<text class="m e" x=${x + w - 9} y=${mid + 4.5}>${memory}</text>`}`;
 }

@@ -1,4 +1,6 @@
 import { inOrder } from '../live/merge-patch.js';
+import { ARROW_HEIGHT, LANE_HEIGHT } from './replica-arrows.js';
+import { POOL_ROW, drivesHeight, worstFirst } from './pool.js';
 import type { HostView, MapView, VmView } from './view.js';
 import { TILE_HEIGHT, isCrowded, placeVolumes, volumeAreas, type VolumeBox } from './volume-layout.js';
 
@@ -30,6 +32,10 @@ export interface HostBox {
   h: number;
   /** From its top to its first VM row. */
   head: number;
+  /** The height of its drives, at its bottom. */
+  drives: number;
+  /** Whether it has a line for its storage paths, above the drives. */
+  port: boolean;
   rows: Row[];
   /** VMs for which there is no row. */
   more: Array<[string, VmView]>;
@@ -66,20 +72,23 @@ export interface Layout {
   plates: VolumeBox[];
   /** There are so many volumes that they are small tiles in rows, without wires to the hosts. */
   volumeTiles: boolean;
-  /** The note stands beside the cluster's name, to save a line. */
-  inlineNote: boolean;
+  /** Where the replication arrows begin if they are below everything else, instead of between the hosts. */
+  lanesTop: number | undefined;
   lines: number;
 }
 
 const EDGE = 16;
-const ROW = 32;
-const CLOSE_ROW = 25; // before rows become bricks they move together
-const BRICK = 20;
+const ROW = 31;
+const CLOSE_ROW = 26; // before rows become bricks they move together
+const BRICK = 21;
+const MAX_ROWS = 6; // more VMs than that are bricks in two columns
 const ALWAYS_LISTED = 10; // VMs of one host
-const HEAD = 104; // to the first VM row of a full host
+const MAX_LISTED = 18;
+const PORT = 20;
 export const SWITCH_HEIGHT = 40;
 export const MAX_SWITCHES = 3;
 
+const FEW = 4; // so many hosts get narrower before their labels get smaller
 const DENSE = 24; // more hosts than that are tiles
 const DENSE_IN_CROWD = 8; // the same where VMs are only counted, so that a large frame would be mostly empty
 const MOST_PLATES = 6; // more volumes than that are tiles
@@ -95,29 +104,32 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
   const torn = groups.filter((g) => g.part).length > 1;
   const dense = all.length > (all.some(([, host]) => host.counts) ? DENSE_IN_CROWD : DENSE);
   const networkNames = inOrder(view.networks).map(([name]) => name);
-  const volumes = inOrder(view.volumes);
+  const volumes = worstFirst(view, inOrder(view.volumes));
   const manyVolumes = volumes.length > (dense ? 4 : MOST_PLATES);
   if (manyVolumes) volumes.sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }));
-  const labels = !torn ? 0 : groups.some((g) => g.hosts.length > 1) ? 58 : 74; // a label over one host takes three lines
-
   const abreast = dense ? columnsOf(all.length, paneWidth, paneHeight - (manyVolumes ? 130 : 190) - 28 * networkNames.length) : 8;
   const { shelves, lines: perShelf } = shelve(groups, abreast, torn);
   const lines = shelves.length * perShelf;
   const perLine = Math.max(...shelves.map(columns));
   const gap = dense ? 6 : perLine > 6 ? 8 : 14;
-  const between = torn ? (dense || groups.length > 3 ? 34 : 46) : 22;
+  const inner = torn ? 10 : 0; // from a plate's edge to its hosts
+  const arrows = Object.values(view.replicas ?? {});
+  const groupOf = (host: string) => groups.findIndex((g) => g.hosts.some(([name]) => name === host));
+  const spare = paneWidth - 2 * (EDGE + inner) - perLine * (162 + gap);
+  const arrowGap = Math.min(280, Math.max(200, spare / Math.max(1, groups.length - 1)));
+  const abreastArrows = arrows.length > 0 && !dense && lines === 1 && arrows.every(({ from, to }) => Math.abs(groupOf(from) - groupOf(to)) === 1)
+    && spare + perLine * 50 >= arrowGap * (groups.length - 1);
+  const between = abreastArrows ? arrowGap : torn ? (dense || groups.length > 3 ? 34 : 46) : 22;
   const gaps = (shelf: Group[]) => (columns(shelf) - 1) * gap + (shelf.length - 1) * (between - gap);
   const widest = Math.max(...shelves.map(gaps));
-  const inner = torn ? 10 : 0; // from a plate's edge to its hosts
   const need = (w: number) => perLine * w + widest + 2 * (EDGE + inner);
-  const switchRoom = Math.max(0, ...all.map(([, host]) => switchesHeight(host)));
-  const scale = dense ? 1 : zoom(paneWidth, paneHeight, (torn ? 600 : 584) + switchRoom, need);
+  const scale = dense ? 1 : zoom(paneWidth, paneHeight, need, all.length <= FEW);
   const [width, height] = [paneWidth / scale, paneHeight / scale];
 
-  const span = Math.min(width - 2 * EDGE, Math.max(600, perLine * 240 + widest));
+  const span = Math.min(width - 2 * EDGE, Math.max(600, perLine * 290 + widest));
   const left = (width - span) / 2;
   const w = Math.min(dense ? 200 : 300, (span - 2 * inner - widest) / perLine);
-  const level = dense ? 0.5 : levelOf(w);
+  const level = dense ? 0.5 : all.length <= FEW && w >= 135 ? 3 : levelOf(w);
 
   const placed = shelves.map((shelf) => {
     let next = left + (span - (columns(shelf) * w + gaps(shelf))) / 2;
@@ -128,37 +140,32 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
     });
   });
   const sideBySide = torn && shelves.length === 1;
-  const areas = volumeAreas(volumes, sideBySide ? placed[0]! : [{ x: left, w: span, hosts: all }]);
-  const volumeTiles = manyVolumes || (sideBySide && areas.some(isCrowded));
+  const firstShelf = placed[0]!;
+  const pooledOnly = volumes.length > 0 && volumes.every(([name]) => view.pooled?.[name]);
+  const whole = pooledOnly && shelves.length === 1 ? firstShelf : [{ x: left, w: span, hosts: all }];
+  const areas = volumeAreas(volumes, sideBySide || abreastArrows ? firstShelf : whole);
+  const volumeTiles = manyVolumes || (sideBySide && !pooledOnly && areas.some(isCrowded));
   const framed = sideBySide && areas.length > 0 && areas.every((area) => area.first === area.last); // no volume is shared by sites
-  const tight = height - switchRoom < (torn ? 700 : 584) || dense;
-  const low = height - switchRoom < (torn ? 580 : 500) && !dense; // beside an open dock: all three strata stay in sight
   const lineGap = dense ? 6 : 34;
-  const inlineNote = low && !torn && !view.witness;
-  const networks = networkNames.map((name, i) => ({ name, y: (dense ? 80 : inlineNote ? 62 : tight ? 84 : 94) + labels + (dense ? 28 : low ? 30 : tight ? 34 : 38) * i }));
-  const hostsTop = networks.length ? networks[networks.length - 1]!.y + (dense ? 18 : low ? 30 : 40) : 84 + labels;
+  const heading = view.title || view.witness || dense ? 44 : 8;
+  const labels = !torn ? 0 : placed.flat().some((group) => group.w < 230) ? 58 : 44; // a narrow label takes three lines
+  const networks = networkNames.map((name, i) => ({ name, y: heading + labels + 19 + 25 * i }));
+  const hostsTop = networks.length ? networks[networks.length - 1]!.y + 18 : heading + labels + 8;
   const joined = (group: Group | undefined) => !!(group?.part && view.parts?.[group.part]?.joined);
   const broken = torn && groups.some((g, i) => g.part && i < groups.length - 1 && !joined(g));
   const slips = broken ? 24 : 0;
   const silent = volumes.every(([, volume]) => !volume.say);
-  const [gapBelow, plate] = volumeTiles ? [30, TILE_HEIGHT] : dense ? [30, 78] : low ? [32, silent ? 60 : framed || volumes.length > 1 ? 84 : 78] : tight ? [38, 84] : [54, 88];
-  const below = slips + (volumes.length ? gapBelow + plate + (low ? 5 : tight ? 8 : 18) + (framed ? 8 : 0) : 24);
-  const most = Math.max(1, ...all.map(([name, host]) => host.counts?.belief.length ?? on(view, name).length));
-  const wanted = Math.max(3, most);
-  const least = level === 0.5 ? 46 : level === 3 ? (low ? HEAD + 34 + Math.min(3, most) * CLOSE_ROW : torn && tight ? 214 : tight ? 236 : 252) : level === 2 ? 62 + 26 + 3 * BRICK : level === 1 ? 132 : 120;
-  const tall = level === 0.5 ? 76 : level === 3 ? HEAD + 52 + Math.min(6, wanted) * ROW : level === 2 ? 88 + Math.min(9, wanted) * BRICK : 150;
+  const [gapBelow, plate] = volumeTiles ? [30, TILE_HEIGHT] : pooledOnly ? [6, POOL_ROW] : [28, silent && !dense ? 62 : framed || volumes.length > 1 ? 90 : 80];
+  const volumeBoxes = areas.flatMap((area) => placeVolumes(area, volumeTiles, plate, pooledOnly));
+  const emptyPool = !view.pooled && Object.values(view.drives ?? {}).some((drives) => drives.pool);
+  const storage = volumes.length ? gapBelow + Math.max(...volumeBoxes.map((box) => box.y + box.h)) : emptyPool ? 30 : 4;
+  const lanes = abreastArrows ? 0 : arrows.length * LANE_HEIGHT;
+  const below = slips + storage + (torn ? 14 : 8) + lanes;
   const shelfGap = labels ? 98 : lineGap;
   const breaks = (shelves.length - 1) * shelfGap + (lines - shelves.length) * lineGap;
-  const room = (height - hostsTop - below - breaks) / lines;
-  const extra = level < 2 ? 0 : switchRoom;
-  // A lab tells the learner to click VMs, so a low pane scrolls before it leaves one out.
-  const listed = Math.min(ALWAYS_LISTED, most);
-  const forAll = level === 3 ? HEAD + 31 + (listed <= 4 ? listed * CLOSE_ROW : Math.ceil(listed / 2) * (BRICK + 1)) : level === 2 ? 83 + listed * (BRICK + 1) : 0;
-  const h = Math.max(Math.max(least, forAll) + extra, Math.min(tall + extra, room));
-  // The hosts have made room for one row of volumes; further rows may have to be scrolled to.
-  const volumeBoxes = areas.flatMap((area) => placeVolumes(area, volumeTiles, plate));
-  const furtherRows = Math.max(0, ...volumeBoxes.map((box) => box.y));
-  const used = hostsTop + lines * h + breaks + below + furtherRows;
+  const card = measureCard(view, all, level, w, (height - hostsTop - below - breaks) / lines);
+  const h = Math.max(card.h, abreastArrows ? Math.min(2, arrows.length) * ARROW_HEIGHT : 0);
+  const used = hostsTop + lines * h + breaks + below;
   const down = Math.max(0, Math.min(48, (height - used) / 2 - 4));
   networks.forEach((n) => (n.y += down));
 
@@ -175,14 +182,14 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
         const [column, across] = [k % group.columns, Math.floor(k / group.columns)];
         const box: HostBox = {
           name, host, level, slip, line: line + across, x: x + column * (w + gap), y: shelfTop + across * (h + lineGap) + slip, w, h, rows: [], more: [],
-          head: (level === 3 ? HEAD : 60) + switchesHeight(host),
+          head: card.head + switchesHeight(host), drives: card.drives, port: card.port,
         };
-        if (!host.counts) fill(box, on(view, name));
+        if (!host.counts) fill(box, on(view, name), card);
         hosts.push(box);
       });
       if (torn && group.part) {
-        const top = row === 0 ? down + 76 : shelfTop - 66;
-        const bottom = shelfTop + perShelf * h + (perShelf - 1) * lineGap + (framed ? slips - slip + gapBelow + furtherRows + plate + 8 : 14);
+        const top = row === 0 ? down + heading : shelfTop - 66;
+        const bottom = shelfTop + perShelf * h + (perShelf - 1) * lineGap + (framed ? slips - slip + storage + 8 : 10);
         parts.push({ name: group.part, x, w: group.w, slip, top, bottom, first: i === 0, last: i === shelf.length - 1, shelf: row, gap: between, joins: [joined(shelf[i - 1]), joined(group)] });
       }
     });
@@ -190,9 +197,50 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
   const hostsBottom = down + hostsTop + lines * h + breaks + slips;
   const plates = volumeBoxes.map((box) => ({ ...box, y: box.y + hostsBottom + gapBelow }));
   return {
-    scale, width, height: Math.max(height, used), top: down, left, right: left + span, networks, hosts, parts, hostsBottom, plates, volumeTiles, lines, inlineNote,
+    scale, width, height: Math.max(height, used), top: down, left, right: left + span, networks, hosts, parts, hostsBottom, plates, volumeTiles, lines,
+    lanesTop: lanes ? down + used - lanes : undefined,
   };
 }
+
+/** The measures that all hosts share. */
+interface Card {
+  h: number;
+  head: number;
+  drives: number;
+  port: boolean;
+  /** From one VM to the one below it. */
+  step: number;
+  /** How many VMs have a place. */
+  slots: number;
+  columns: number;
+}
+
+/** Makes the hosts as tall as the fullest one. A lab tells the learner to click VMs, so a low pane scrolls before it leaves one out. */
+function measureCard(view: MapView, all: Array<[string, HostView]>, level: Level, w: number, room: number): Card {
+  if (level < 2) {
+    const h = level === 0.5 ? Math.max(46, Math.min(76, room)) : Math.max(level === 1 ? 132 : 120, Math.min(150, room));
+    return { h, head: 60, drives: 0, port: false, step: BRICK, slots: 0, columns: 1 };
+  }
+  const hosts = all.map(([, host]) => host);
+  const head = level === 2 ? 60 : 58 + (hosts.some((host) => host.fuse) ? 30 : hosts.some((host) => host.processor) ? 17 : 0);
+  const drives = Math.max(0, ...all.map(([name]) => drivesHeight(view.drives?.[name], w)));
+  // Direct paths need no words where the map does not name coordinators.
+  const wired = Object.entries(view.volumes).filter(([name]) => !view.pooled?.[name]).map(([, volume]) => volume);
+  const port = level === 3 && ((!drives && hosts.some((host) => host.storage))
+    || wired.some((volume) => volume.coordinator || Object.values(volume.paths).some((path) => path !== 'direct')));
+  const fixed = head + Math.max(0, ...hosts.map(switchesHeight)) + drives + (port ? PORT : 0) + 6;
+  const most = Math.max(1, ...all.map(([name, host]) => host.counts?.belief.length ?? on(view, name).length));
+  if (hosts.some((host) => host.counts) || (level === 3 && most <= MAX_ROWS)) {
+    const step = fixed + most * ROW <= room ? ROW : CLOSE_ROW;
+    return { h: fixed + most * step, head, drives, port, step, slots: most, columns: 1 };
+  }
+  const columns = level === 3 ? 2 : 1;
+  const slots = Math.min(most, Math.max(ALWAYS_LISTED, Math.min(MAX_LISTED, Math.floor((room - fixed - 18) / BRICK) * columns)));
+  return { h: fixed + Math.ceil(slots / columns) * BRICK + (slots < most ? 18 : 0), head, drives, port, step: BRICK, slots, columns };
+}
+
+/** Returns the baseline of the last line above a host's drives and storage paths. */
+export const lastLine = (box: HostBox): number => box.y + box.h - box.drives - (box.port ? PORT : 0) - 9;
 
 interface Group {
   part?: string;
@@ -210,7 +258,9 @@ function groupsOf(view: MapView, all: Array<[string, HostView]>): Group[] {
   const inPart = (host: HostView) => parts.some(([name]) => name === host.part);
   const inParts = parts.map(([name]) => group(all.filter(([, h]) => h.part === name), name));
   const rest = members.filter(([, h]) => !inPart(h));
-  return [...inParts, ...bySite(rest).map((hosts) => group(hosts)), group(all.filter(([, h]) => !h.clustered && !inPart(h)))].filter((g) => g.hosts.length || g.part);
+  const outside = all.filter(([, h]) => !h.clustered && !inPart(h));
+  const apart = view.replicas && outside.length === 2 ? outside.map((host) => [host]) : [outside]; // an arrow runs between them
+  return [...inParts, ...[...bySite(rest), ...apart].map((hosts) => group(hosts))].filter((g) => g.hosts.length || g.part);
 }
 
 /** Hosts of one site stand together; in place of them all when there is but one site. */
@@ -259,10 +309,11 @@ function columnsOf(hosts: number, width: number, height: number): number {
 }
 
 /** A little smaller is worth it when every host then shows one level more. */
-function zoom(paneWidth: number, paneHeight: number, tall: number, need: (w: number) => number): number {
-  const fit = Math.min(1.4, paneWidth / 800, paneHeight / tall);
+function zoom(paneWidth: number, paneHeight: number, need: (w: number) => number, few: boolean): number {
+  const fit = Math.max(1, Math.min(1.4, paneWidth / 920, paneHeight / 480));
   const full = paneWidth / need(161);
   const named = paneWidth / need(97);
+  if (few && named >= 1) return Math.max(1, Math.min(fit, full));
   if (full >= 0.86) return Math.max(0.86, Math.min(fit, full));
   return Math.max(0.8, Math.min(fit, named));
 }
@@ -278,29 +329,19 @@ function on(view: MapView, host: string): Array<{ name: string; vm: VmView; held
   return [...brokers, ...vms];
 }
 
-function fill(box: HostBox, things: Array<{ name: string; vm: VmView; held: boolean }>): void {
-  const { level, head, x, y, w, h } = box;
-  if (level < 2) {
-    box.more = things.filter((t) => t.vm.kind !== 'broker').map((t) => [t.name, t.vm]);
-    return;
-  }
+function fill(box: HostBox, things: Array<{ name: string; vm: VmView; held: boolean }>, card: Card): void {
+  const { level, head, x, y, w } = box;
   const pad = level === 3 ? 12 : 7;
-  const space = h - head - (level === 3 ? 34 : 26);
-  const rows = Math.floor((space + 4) / ROW);
-  const close = Math.floor((space + 3) / CLOSE_ROW);
-  const full = level === 3 && things.length <= Math.max(3, Math.min(6, Math.max(rows, close)));
-  const wide = things.length <= rows || things.length > close;
-  const step = full ? (wide ? ROW : CLOSE_ROW) : BRICK + 1;
-  const columns = level === 3 && !full ? 2 : 1;
-  const slots = full ? things.length : Math.floor((space + 3) / step) * columns;
-  const shown = things.length <= slots ? things : byTrouble(things).slice(0, Math.max(0, slots));
+  const few = level === 3 && things.length * CLOSE_ROW <= Math.ceil(card.slots / card.columns) * card.step;
+  const [step, columns] = few ? [Math.max(card.step, CLOSE_ROW), 1] : [card.step, card.columns];
+  const shown = things.length <= card.slots ? things : byTrouble(things).slice(0, card.slots);
   const each = (w - 2 * pad - (columns - 1) * 5) / columns;
   box.rows = shown.map((t, i) => ({
     ...t,
     x: x + pad + (i % columns) * (each + 5),
     y: y + head + Math.floor(i / columns) * step,
     w: each,
-    h: full ? (wide ? 28 : CLOSE_ROW - 3) : BRICK - 2,
+    h: step - (step === BRICK ? 2 : 3),
   }));
   box.more = things.filter((t) => !shown.includes(t) && t.vm.kind !== 'broker').map((t) => [t.name, t.vm]);
 }

@@ -33,7 +33,7 @@ export function drawSwitches(box: HostBox) {
 /** The uplinks are plugged into the top of the switch. */
 function drawSwitch(view: SwitchView, x: number, y: number, width: number, hidden: number) {
   const { state } = view;
-  const font = condensed(12);
+  const font = condensed(13);
   const note = [width > 110 ? state.word : '', hidden ? `+${hidden}` : ''].filter(Boolean).join(', ');
   const stroke = hasProblem(view) ? paint(state.mark).stroke : 'var(--fl-line-strong)';
   const noteStyle = hasProblem(view) ? `fill:${wordColour(state.mark)}` : '';
@@ -56,7 +56,7 @@ function drawUplinks({ uplinks }: SwitchView, x: number, y: number, width: numbe
       ${hasProblem(uplink) ? nothing : svg`<path class="wire" d="M${left + each / 2} ${y + 15}v5"/>`}
       <rect class="chip" x=${left} y=${y} width=${each} height="15" rx="2" style=${style}/>
       ${glyphAt(uplink.state.mark, named ? left + 3 : left + each / 2 - 4, y + 3.5, 8)}
-      <text class="cd" x=${left + 13} y=${y + 11.8}>${named ? fit(uplink.name, each - 13, condensed(12)) : ''}</text>
+      <text class="cd" x=${left + 13} y=${y + 11.8}>${named ? fit(uplink.name, each - 13, condensed(13)) : ''}</text>
     </g>`;
   });
 }

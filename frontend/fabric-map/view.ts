@@ -127,6 +127,34 @@ export interface PartView {
   joined?: boolean;
 }
 
+/** The local drives of a host, and the data of a storage pool on them. */
+export interface HostDrivesView {
+  pool?: string;
+  summary: string;
+  /** Empty if there are too many to draw. */
+  slots: Array<{ name: string; state: StateView; used: boolean }>;
+  data?: StateView;
+  /** How much of `data` is up to date, or of its repair is done, from 0 to 1. */
+  complete: number;
+}
+
+export interface PoolVolumeView {
+  pool: string;
+  resiliency: string;
+  status: StateView;
+  tolerance?: string;
+}
+
+/** The replication from one host or cluster to another, as that of its worst VM. */
+export interface ReplicaArrowView {
+  from: string;
+  to: string;
+  vms: string;
+  /** `cut` while no changes can arrive. */
+  health: StateView;
+  details: string[];
+}
+
 export interface MapView {
   clock: ClockView;
   title?: string;
@@ -142,6 +170,9 @@ export interface MapView {
   migrations: Record<string, MigrationView>;
   witness?: WitnessView;
   parts?: Record<string, PartView>;
+  drives?: Record<string, HostDrivesView>;
+  pooled?: Record<string, PoolVolumeView>;
+  replicas?: Record<string, ReplicaArrowView>;
 }
 
 export type SeenBy = 'cluster' | 'truth';

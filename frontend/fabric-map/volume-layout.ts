@@ -54,10 +54,10 @@ export function volumeAreas(volumes: Array<[string, VolumeView]>, columns: Colum
 /** Whether an area is too narrow for its volumes in one row. */
 export const isCrowded = ({ w, names }: VolumeArea): boolean => names.length > 1 && w / names.length < TILE_WIDTH;
 
-/** Places the volumes of an area in one row, or as tiles in several. The first row is at y = 0. */
-export function placeVolumes({ x, w: width, names }: VolumeArea, tiles: boolean, h: number): VolumeBox[] {
-  const gap = tiles ? TILE_GAP : PLATE_GAP;
-  const perRow = tiles ? Math.max(1, Math.floor((width + gap) / (TILE_WIDTH + gap))) : names.length;
+/** Places the volumes of an area in one row, as tiles in several, or `stacked` one below the other. The first row is at y = 0. */
+export function placeVolumes({ x, w: width, names }: VolumeArea, tiles: boolean, h: number, stacked: boolean): VolumeBox[] {
+  const gap = tiles ? TILE_GAP : stacked ? 0 : PLATE_GAP;
+  const perRow = tiles ? Math.max(1, Math.floor((width + gap) / (TILE_WIDTH + gap))) : stacked ? 1 : names.length;
   const w = (width - (perRow - 1) * gap) / perRow;
   return names.map((name, index) => ({
     name, index, count: names.length, x: x + (index % perRow) * (w + gap), y: Math.floor(index / perRow) * (h + gap), w, h,

@@ -15,7 +15,7 @@ export function drawVolumeTile(b: Brush, name: string, volume: VolumeView, { x, 
     <rect class="frame" x=${x} y=${y} width=${w} height=${h} rx="4" style="fill:${fill};stroke:${stroke};stroke-dasharray:${dash}"/>
     ${b.selected === `volume:${name}` ? svg`<rect class="chosen" x=${x} y=${y} width=${w} height=${h} rx="4"/>` : nothing}
     ${mark === 'up' ? nothing : glyphAt(mark, x + 7, y + 6, 10)}
-    <text class="cd ink" x=${x + indent} y=${y + 15}>${fit(name, w - indent - 6, condensed(12))}</text>
+    <text class="cd ink" x=${x + indent} y=${y + 15}>${fit(name, w - indent - 6, condensed(13))}</text>
     <rect x=${x + 7} y=${y + h - 8} width=${w - 14} height="3" fill="var(--fl-track)"/>
     <rect x=${x + 7} y=${y + h - 8} width=${(w - 14) * used} height="3" fill="var(--fl-ink-3)"/>`;
 }

@@ -7,13 +7,13 @@ export type Mark =
 
 export type Tone = 'ink' | 'up' | 'motion' | 'isolated' | 'paused' | 'quar' | 'down' | 'absent' | 'faint';
 
-const bar = svg`<rect class="gl-f" x="3" y="1" width="6" height="10" rx="1"/>`;
+const checked = svg`<path class="gl-f" fill-rule="evenodd" d="M6 .3a5.7 5.7 0 1 0 0 11.4A5.7 5.7 0 0 0 6 .3zM2.7 6.3l1.1-1.1 1.4 1.4 3-3.2 1.1 1.1-4.1 4.3z"/>`;
 const chevrons = svg`<path class="gl-s" d="M1.8 2l4 4-4 4M6.2 2l4 4-4 4"/>`;
 const ring = svg`<circle class="gl-s" cx="6" cy="6" r="4.6" stroke-dasharray="2.2 2.62" stroke-linecap="butt" stroke-width="2"/>`;
 const strokes = svg`<path class="gl-s" d="M4 1.5v9M8 1.5v9" stroke-width="2.25"/>`;
 
 const shapes: Record<Mark, SVGTemplateResult> = {
-  up: bar,
+  up: checked,
   running: svg`<path class="gl-f" d="M3 1.4l7 4.6-7 4.6z"/>`,
   moving: chevrons,
   joining: chevrons,
@@ -33,7 +33,7 @@ const shapes: Record<Mark, SVGTemplateResult> = {
 };
 
 const tones: Record<Mark, Tone> = {
-  up: 'ink', running: 'up', moving: 'motion', joining: 'motion', isolated: 'isolated', unmonitored: 'isolated',
+  up: 'up', running: 'up', moving: 'motion', joining: 'motion', isolated: 'isolated', unmonitored: 'isolated',
   paused: 'paused', saved: 'paused', quarantined: 'quar', down: 'down', off: 'paused', booting: 'isolated',
   reserved: 'motion', unknown: 'absent', done: 'up', open: 'faint',
 };

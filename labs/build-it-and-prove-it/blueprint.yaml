@@ -25,3 +25,4 @@ storage:
 
 vms:
   - { name: APP01, on: HV01, memory: 8GB, disk: 60GB }
+  - { name: DB01, on: HV04, memory: 4GB, disk: 20GB }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: design-for-two-sites
-revision: 2
+revision: 3
 title: Choose and build a design for two sites
 about: "Choose a technology for each of five business requirements, and build your design without instructions. Simulated failures grade the result."
 language: en
@@ -223,5 +223,8 @@ equallyValid:
 healthExceptions:
   - { fact: vm-online, of: PORTAL, until: host-failure }
   - { fact: host-online, of: [HV01, HV02], until: host-failure }
+
+essential:
+  - { goal: "Build a design that passes the tests of all five requirements.", checks: [host-failure, maintenance, drive-failure, old-disks, site-failure] }
 
 scoring: { rules: 7, pass: 75 }

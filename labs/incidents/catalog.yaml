@@ -1,3 +1,4 @@
 # Raise this with each change to the catalog, as in a lab.
-revision: 3
+revision: 4
 rules: 7
+menus: true

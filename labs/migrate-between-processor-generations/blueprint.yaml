@@ -27,5 +27,6 @@ vms:
   - { name: APP01, on: HV01 }
   - { name: DC01, on: HV02 }
   - { name: WEB01, on: HV03 }
+  - { name: SHOP01, on: HV03 }
   - { name: CRM01, on: HV03, processorCompatibility: MinimumFeatureSet }
   - { name: FILE01, on: HV03, processorCompatibility: MinimumFeatureSet }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: migrate-between-processor-generations
-revision: 3
+revision: 4
 title: Live migrate between processor generations
 about: "Find out why a VM cannot move to a host with an older processor, and enable processor compatibility mode. Then use Compare-VM to test other VMs before you move them."
 language: en
@@ -152,20 +152,23 @@ checks:
     why: "The destination of a live migration needs a virtual switch with the same name."
     read: https://learn.microsoft.com/powershell/module/hyper-v/connect-vmnetworkadapter
 
-  - id: moved
+  - id: shop-moved
     step: switch
     points: 10
-    needs: [reconnected]
-    happened: { event: LiveMigrationCompleted, where: "vm == stuck.vm && to == 'HV01'" }
-    pass: "{{seen.vm}} moved to HV01. The blackout lasted {{seen.blackoutMillis}} ms."
-    fail: "{{stuck.vm}} has not live migrated to HV01. It is on {{vms[stuck.vm].owner}}."
-    why: "HV03 can be drained only if each of its VMs can move."
-    read: https://learn.microsoft.com/powershell/module/failoverclusters/move-clustervirtualmachinerole
+    happened: { event: LiveMigrationCompleted, where: "vm == 'SHOP01' && to == 'HV02'" }
+    while: "vms['SHOP01'].compatibility != 'Off'"
+    lasts:
+      condition: "vms['SHOP01'].compatibility != 'Off'"
+      fail: "The compatibility mode of SHOP01 is {{vms['SHOP01'].compatibility}}."
+    pass: "SHOP01 moved to HV02 in processor compatibility mode."
+    fail: "SHOP01 is {{vms['SHOP01'].state}} on {{vms['SHOP01'].owner}}, and its compatibility mode is {{vms['SHOP01'].compatibility}}."
+    why: "Without processor compatibility mode, a VM that was started on HV03 cannot leave it while it runs."
+    read: https://learn.microsoft.com/windows-server/virtualization/hyper-v/manage/processor-compatibility-mode-hyper-v
 
 guards:
   - id: no-other-downtime
-    rule: Do not interrupt any VM except WEB01.
-    never: { event: GuestInterrupted, where: "byLearner && vm != 'WEB01'" }
+    rule: Do not interrupt any VM except WEB01 and SHOP01.
+    never: { event: GuestInterrupted, where: "byLearner && vm != 'WEB01' && vm != 'SHOP01'" }
     fail: "At {{seen.at}}, {{seen.vm}} went offline on {{seen.host}}."
     effect: -20
 
@@ -181,11 +184,16 @@ hints:
     - { after: { minutes: 3 }, cost: 3, text: "Run `(Compare-VM -Name CRM01 -ComputerName HV03 -DestinationHost HV01).Incompatibilities`, and the same for FILE01." }
   switch:
     - { task: reconnected, after: { minutes: 3 }, cost: 3, text: "`Connect-VMNetworkAdapter` with `-SwitchName` connects a running VM to another virtual switch." }
+    - { task: shop-moved, after: { minutes: 3 }, cost: 3, text: "SHOP01 needs the same setting as WEB01, which you can change only while it is off." }
 
 equallyValid:
   - { step: switch, choice: undo Move-ClusterVirtualMachineRole, why: "The migration is only a test, and the VM may return to HV03." }
 
 healthExceptions:
   - { fact: vm-online, of: WEB01, until: mode-on }
+  - { fact: vm-online, of: SHOP01, until: shop-moved }
+
+essential:
+  - { goal: "Prepare another VM for an older processor and live migrate it by yourself.", checks: [shop-moved] }
 
 scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -31,5 +31,6 @@ vms:
   - { name: APP02, on: HV01 }
   - { name: FILE01, on: HV01, disk: 120GB, volume: CSV1 }
   - { name: WEB01, on: HV02, volume: CSV1 }
+  - { name: DEV01, on: HV03, disk: 20GB, volume: CSV1 }
   - { name: SHOP01, on: HV01, disk: 200GB, volume: VMStore }
   - { name: SHOP02, on: HV01, disk: 200GB, volume: VMStore }

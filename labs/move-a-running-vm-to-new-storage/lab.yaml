@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: move-a-running-vm-to-new-storage
-revision: 3
+revision: 4
 title: Move a running VM to new storage
 about: "Find the files of a VM and move them with storage migration. Then use the event log to repair two moves to a file share that fail."
 language: en
@@ -33,6 +33,7 @@ setup:
     - Remove-ClusterGroup {{unused.vm}} -RemoveResources -Force
     - Remove-VM {{unused.vm}} -ComputerName HV01 -Force
     - Revoke-SmbShareAccess VMStore -AccountName 'CONTOSO\HV02$' -CimSession FS2 -Force
+    - Revoke-SmbShareAccess VMStore -AccountName 'CONTOSO\HV03$' -CimSession FS2 -Force
     - +20m
 
 steps:
@@ -147,25 +148,6 @@ checks:
     why: "Hyper-V checks its access to the destination before it copies anything."
     ledger: [migration.storage]
 
-  - id: missing-account
-    step: denied
-    points: 10
-    needs: [denied-tried]
-    answer:
-      kind: choice
-      ask: "Which account needs a permission on the share for this move?"
-      options:
-        - { id: admin, text: "Your administrator account" }
-        - { id: hv01, text: "The computer account of HV01" }
-        - { id: hv02, text: "The computer account of HV02" }
-        - { id: web01, text: "The computer account of WEB01" }
-      tries: 2
-    truth: "'hv02'"
-    pass: "HV02 runs WEB01, and its computer account was not listed."
-    fail: "You answered “{{answer}}”. Compare the accounts on the share with the host of WEB01."
-    why: "A host opens the files of its VMs with its own computer account."
-    read: https://learn.microsoft.com/powershell/module/smbshare/get-smbshareaccess
-
   - id: web-moved
     step: denied
     points: 15
@@ -175,6 +157,15 @@ checks:
     why: "Every node that may run the VM needs Full Control on the share."
     read: https://learn.microsoft.com/powershell/module/smbshare/grant-smbshareaccess
     ledger: [migration.storage]
+
+  - id: dev-moved
+    step: denied
+    points: 10
+    now: "vms['DEV01'].volume == 'VMStore' && vms['DEV01'].config.diskVolumes == ['VMStore'] && !('VMStore' in hosts[vms['DEV01'].owner].health.lostVolumes)"
+    pass: "The files of DEV01 are on the share."
+    fail: "The configuration of DEV01 is on {{vms['DEV01'].volume}}, and its disks are on {{vms['DEV01'].config.diskVolumes}}."
+    why: "Each host needs its own permission on the share."
+    read: https://learn.microsoft.com/powershell/module/hyper-v/move-vmstorage
 
 guards:
   - id: no-downtime
@@ -193,7 +184,13 @@ hints:
     - { task: unused-file, after: { minutes: 4 }, cost: 3, text: "Compare the output of `Get-ChildItem` for the share with that of `Get-VMHardDiskDrive`." }
     - { task: file-moved, after: { minutes: 4 }, cost: 3, text: "Delete the unused file with `Remove-Item`, and repeat the move." }
   denied:
-    - { task: missing-account, after: { minutes: 4 }, cost: 3, text: "`Get-SmbShareAccess VMStore -CimSession FS2` lists the accounts." }
-    - { task: web-moved, after: { minutes: 4 }, cost: 3, text: "Add the missing host with `Grant-SmbShareAccess`, and repeat the move." }
+    - { task: web-moved, after: { minutes: 4 }, cost: 3, text: "`Get-SmbShareAccess VMStore -CimSession FS2` lists the accounts. Add that of HV02 with `Grant-SmbShareAccess`, and repeat the move." }
+    - { task: dev-moved, after: { minutes: 4 }, cost: 3, text: "Find the host of DEV01, and check its permission on the share." }
+
+healthExceptions:
+  - { fact: vm-failover, of: FILE01, until: web-moved }
+
+essential:
+  - { goal: "Move the storage of another VM to a file share by yourself.", checks: [dev-moved] }
 
 scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

@@ -19,3 +19,4 @@ hosts:
 
 vms:
   - { name: APP01, on: HV01, memory: 8GB, disk: 200GB, io: 5MB/s }
+  - { name: DB01, on: HV02, memory: 4GB, disk: 20GB }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: no-san
-revision: 9
+revision: 10
 title: "Deploy Storage Spaces Direct"
 about: "Pool the local drives of four servers with Storage Spaces Direct, run a highly available VM without a SAN, and find and replace a failed drive."
 language: en
@@ -33,7 +33,7 @@ steps:
   - { id: volume, text: text/30-volume.md, needs: [create] }
   - { id: role, text: text/40-role.md, needs: [volume] }
   - { id: prove, text: text/50-prove.md, needs: [role] }
-  - { id: drive, text: text/60-drive.md, needs: [prove], hideMap: yes }
+  - { id: drive, text: text/60-drive.md, needs: [prove] }
 
 checks:
   - id: created
@@ -174,28 +174,20 @@ checks:
     why: "Until the repair completes, the volume can tolerate one fewer server failure."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/understand-storage-resync
 
-  - id: which-drive
+  - id: removed
     step: drive
-    points: 8
-    answer:
-      kind: choice
-      ask: "Which server contains the failed drive?"
-      options:
-        - { id: hv01, text: HV01 }
-        - { id: hv02, text: HV02 }
-        - { id: hv03, text: HV03 }
-        - { id: hv04, text: HV04 }
-      tries: 2
-    truth: "broken == 'HV01' ? 'hv01' : broken == 'HV02' ? 'hv02' : broken == 'HV03' ? 'hv03' : 'hv04'"
-    pass: "The drive in slot {{slot}} of {{broken}} has failed."
-    fail: "You answered “{{answer}}”. Read the Location in Get-HealthFault."
-    why: "The VMs keep running when a drive fails, so only the health status shows that it must be replaced."
+    points: 4
+    needs: [enabled]
+    happened: { event: DriveRemoved, where: "drive == broken + '-' + string(slot)" }
+    pass: "The drive in slot {{slot}} of {{broken}} has left the pool."
+    fail: "The failed drive is still in the pool, which has {{pool.drives.size()}} of {{4 * bays}} drives."
+    why: "The VMs keep running when a drive fails, so only the health status shows which one to replace."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-states
 
   - id: replaced
     step: drive
-    points: 10
-    needs: [enabled, whole]
+    points: 8
+    needs: [whole, removed]
     now: "happened('DriveConditionChanged') && pool.online && hosts.all(name, hosts[name].health.faultyDrives.size() == 0) && pool.drives.size() == 4 * bays && pool.retired.size() == 0"
     lasts: false
     pass: "All {{4 * bays}} drives of the pool are working."
@@ -203,9 +195,21 @@ checks:
     why: "The repair uses the pool's free space. Only a new drive restores that reserve for the next failure."
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/storage-spaces-states
 
+  - id: second-vm
+    step: drive
+    points: 6
+    needs: [enabled]
+    now: >-
+      (vms['DB01'].config.diskVolumes + [vms['DB01'].volume]).all(name, name in virtualDisks && name != vms['APP01'].volume)
+      && vms['DB01'].clustered && vms['DB01'].role == 'Online'
+    pass: "DB01 is a clustered role, and its files are on {{vms['DB01'].volume}}."
+    fail: "DB01 is {{vms['DB01'].state}} and {{vms['DB01'].clustered ? 'is' : 'is not'}} a clustered role. Its disks are on {{vms['DB01'].config.diskVolumes}}, and those of APP01 on {{vms['APP01'].config.diskVolumes}}."
+    why: "A VM can fail over only if it is a clustered role and its files are on a volume of the pool."
+    read: https://learn.microsoft.com/windows-server/storage/storage-spaces/create-volumes
+
 guards:
   - id: kept-running
-    rule: Do not stop APP01 or restart its host before the failover test.
+    rule: Do not stop a VM or restart its host, except in the failover test.
     never: { event: GuestInterrupted, where: "byLearner && reason != 'HostPowerLost'" }
     fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}}."
     effect: -15
@@ -223,14 +227,19 @@ hints:
     - { task: failed-over, after: { minutes: 6 }, cost: 2, text: "Run `Invoke-Fault -PowerLoss` with the server name." }
     - { task: whole, after: { minutes: 6 }, cost: 2, text: "Run `Repair-Fault -PowerLoss` with the server name." }
   drive:
-    - { task: which-drive, after: { minutes: 3 }, cost: 2, text: "`Get-HealthFault -CimSession CLU1` gives the location of the drive." }
+    - { task: removed, after: { minutes: 3 }, cost: 2, text: "`Get-HealthFault -CimSession CLU1` gives the serial number. `Remove-PhysicalDisk` takes that drive as `-PhysicalDisks`." }
     - { task: replaced, after: { minutes: 3 }, cost: 2, text: "Run `Repair-Fault -Drive` with the serial number that `Get-HealthFault -CimSession CLU1` gives." }
+    - { task: second-vm, after: { minutes: 3 }, cost: 2, text: "Create a volume, move the storage of DB01 to it, and configure its role." }
 
 equallyValid:
   - { step: volume, choice: New-Volume -Size, why: "The task sets a minimum size." }
+  - { step: drive, choice: New-Volume -Size, why: "Any volume that holds DB01 will do." }
 
 healthExceptions:
   - { fact: host-online, of: any, atMost: 1, until: whole }
   - { fact: drive, of: '{{broken}}-{{slot}}', until: replaced }
+
+essential:
+  - { goal: "Create a volume and make a second VM highly available on it by yourself.", checks: [second-vm] }
 
 scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

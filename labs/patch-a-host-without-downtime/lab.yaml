@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-a-host-without-downtime
-revision: 10
+revision: 11
 title: "Patch a host using live migration and drain"
 about: "Drain a cluster node with live migration, patch it and fail its roles back. Then use the event log to find out why another drain fails."
 language: en
@@ -206,7 +206,7 @@ checks:
 
   - id: unblocked
     step: repair
-    points: 8
+    points: 4
     happened: { event: LiveMigrationCompleted, where: "vm == stuck.vm && from == plan.third" }
     pass: "{{seen.vm}} live migrated to {{seen.to}} at {{seen.at}}."
     fail: "{{stuck.vm}} is {{vms[stuck.vm].state}} on {{vms[stuck.vm].owner}}, and the DrainStatus of {{plan.third}} is {{nodes[plan.third].drain}}."
@@ -222,6 +222,17 @@ checks:
     why: "The cluster cannot use a paused node, even when another node fails."
     read: https://learn.microsoft.com/powershell/module/failoverclusters/resume-clusternode
     ledger: [drain.failback]
+
+  - id: refuge-emptied
+    step: repair
+    points: 4
+    now: "nodes[plan.refuge].paused && vms.all(name, vms[name].owner != plan.refuge) && ['APP01', 'WEB02', 'FILE01'].all(name, vms[name].heartbeat)"
+    lasts: false
+    pass: "{{plan.refuge}} is paused, and its VMs run on other nodes."
+    fail: "{{plan.refuge}} is {{nodes[plan.refuge].state}}. VMs on it: {{vms.filter(name, vms[name].owner == plan.refuge)}}. VMs that are down: {{vms.filter(name, !vms[name].heartbeat)}}."
+    why: "A node is ready for maintenance when it is paused and has no roles."
+    read: https://learn.microsoft.com/powershell/module/failoverclusters/suspend-clusternode
+    ledger: [drain.pause]
 
 guards:
   - id: quorum-kept
@@ -253,10 +264,15 @@ hints:
     - { task: cause, after: { minutes: 3 }, cost: 2, text: "After the drain has failed, run `Get-WinEvent -ComputerName {{plan.third}} -LogName System -MaxEvents 10 | Format-List Id, Message`." }
   repair:
     - { task: unblocked, after: { minutes: 3 }, cost: 2, text: "`Get-VMDvdDrive` shows the file in a VM's DVD drive, and `Set-VMDvdDrive … -Path $null` ejects it. Then drain the node again." }
+    - { task: third-back, after: { minutes: 3 }, cost: 2, text: "Resume {{plan.third}} with failback, and then drain {{plan.refuge}}." }
 
 healthExceptions:
   - { fact: host-online, of: '{{plan.patched}}', until: in-service }
   - { fact: node-active, of: '{{plan.patched}}', until: in-service }
   - { fact: node-active, of: '{{plan.third}}', until: third-back }
+  - { fact: node-active, of: '{{plan.refuge}}' }
+
+essential:
+  - { goal: "Resume one node and drain another by yourself.", checks: [third-back, refuge-emptied] }
 
 scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

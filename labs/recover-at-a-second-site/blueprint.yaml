@@ -11,7 +11,7 @@ networks:
 witnessShares: ['\\FS1\Witness']
 # HV11 is not a Replica server yet, and its firewall rules for replication are disabled.
 hosts:
-  - { name: HV01, site: Lyon, switches: [LAN] }
+  - { name: HV01, site: Lyon, switches: [LAN], replicaServer: { authentication: Kerberos, entries: [HV11.contoso.com] } }
   - { name: HV11, site: Turin, switches: [LAN] }
 
 storage:
@@ -20,3 +20,4 @@ storage:
 
 vms:
   - { name: ERP01, on: HV01, memory: 8GB, disk: 20GB, changeRate: 1MB/s, boot: 45s, switch: LAN }
+  - { name: STOCK01, on: HV11, memory: 4GB, disk: 5GB, changeRate: 100KB/s, switch: LAN }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: recover-at-a-second-site
-revision: 3
+revision: 4
 title: Recover a VM at a second site
 about: "Replicate a VM to another site, test the replica, and fail over after a site failure. Compare the data loss and the downtime with an RPO and an RTO."
 language: en
@@ -21,12 +21,18 @@ params:
   rtoMinutes: { pick: [30, 45] }
   decisionMinutes: { pick: [10, 50] }
 
+setup:
+  script:
+    # The former primary VM must not start beside its replica when Lyon returns.
+    - Set-VM ERP01 -ComputerName HV01 -AutomaticStartAction Nothing
+
 steps:
   - { id: server, text: text/10-server.md }
   - { id: replicate, text: text/20-replicate.md, needs: [server] }
   - { id: test, text: text/30-test.md, needs: [replicate] }
   - { id: health, text: text/40-health.md, needs: [test] }
   - { id: site, text: text/50-site.md, needs: [health] }
+  - { id: turn, text: text/60-turn.md, needs: [site] }
 
 checks:
   - id: authorized
@@ -73,7 +79,7 @@ checks:
 
   - id: connected
     step: replicate
-    points: 15
+    points: 8
     needs: [replicating]
     now: "'ERP01' in replications && vms[replications['ERP01'].replica].config.switchName == 'LAN'"
     pass: "The replica is connected to LAN."
@@ -204,6 +210,22 @@ checks:
     fail: "You answered “{{answer}}”. Decide which of your two measurements the delay increases, and compare each with its objective."
     why: "The time to notice a failure and decide is usually the largest part of the downtime."
 
+  - id: stock-protected
+    step: turn
+    points: 7
+    needs: [caught-up]
+    now: >-
+      'STOCK01' in replications && replications['STOCK01'].state == 'Replicating' && replications['STOCK01'].interval <= 300
+      && vms[replications['STOCK01'].replica].config.switchName == 'LAN'
+    pass: "STOCK01 is replicated to HV01 every {{replications['STOCK01'].interval}} seconds, and its replica is connected to LAN."
+    fail: >-
+      {{!('STOCK01' in replications) ? 'Replication is not enabled for STOCK01.'
+      : replications['STOCK01'].interval > 300 ? 'A frequency of ' + string(replications['STOCK01'].interval) + ' seconds does not meet the RPO.'
+      : replications['STOCK01'].state != 'Replicating' ? 'The replication state of STOCK01 is ' + replications['STOCK01'].state + '.'
+      : 'The replica of STOCK01 is not connected to LAN.'}}
+    why: "A replica protects a VM only if it is recent enough, and users can reach it after a failover."
+    read: https://learn.microsoft.com/windows-server/virtualization/hyper-v/configure-replication-single-host
+
 guards:
   - id: stays-online
     rule: Keep ERP01 online until the site fails.
@@ -234,10 +256,13 @@ hints:
   site:
     - { task: recovered, after: { minutes: 3 }, cost: 2, text: "Run `Start-VMFailover` and then `Start-VM`, both with `-ComputerName HV11`." }
     - { task: data-loss, after: { minutes: 3 }, cost: 2, text: "The console shows the time of each command." }
+  turn:
+    - { after: { minutes: 3 }, cost: 2, text: "Enable replication for STOCK01, start the initial replication, and connect the replica to a virtual switch." }
 
 equallyValid:
   - { step: server, choice: New-VMReplicationAuthorizationEntry -TrustGroup, why: "The trust group can have any name." }
   - { step: server, choice: Set-VMReplicationServer -AllowedAuthenticationType, why: "Certificates can be allowed beside Kerberos." }
+  - { step: turn, choice: Enable-VMReplication -ReplicationFrequencySec, why: "Any frequency that meets the RPO is correct." }
 
 healthExceptions:
   - { fact: test-failover, of: ERP01, until: test-removed }
@@ -245,5 +270,8 @@ healthExceptions:
   - { fact: host-online, of: HV01 }
   - { fact: replication, of: ERP01 }
   - { fact: vm-online, of: ERP01, until: recovered }
+
+essential:
+  - { goal: "Replicate a second VM to meet its RPO by yourself.", checks: [stock-protected] }
 
 scoring: { rules: 7, pass: 60, exam: [1.0, 0.8] }

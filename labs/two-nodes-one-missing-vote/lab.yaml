@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-nodes-one-missing-vote
-revision: 13
+revision: 14
 title: "Configure a quorum witness for two nodes"
 about: "See how a two-node cluster without a witness can lose quorum when one node fails. Then add a disk, file share or cloud witness and test it."
 language: en
@@ -24,7 +24,7 @@ params:
   many: { number: [40, 200], step: 20 }
 set:
   "networks.Migration network.role": both
-  witnessShares: '\\{{third.server}}\Witness, \\FILE01\Witness'
+  witnessShares: '\\{{third.server}}\Witness, \\FILE01\Witness, \\WEB01\Quorum, \\VAULT1\Quorum'
   "vms.SQL01.boot": "{{boot}}s"
   "vms.WEB01.boot": "{{boot}}s"
   "vms.DC01.boot": "{{boot}}s"
@@ -35,6 +35,7 @@ steps:
   - { id: toss, text: text/20-toss.md, needs: [votes] }
   - { id: third-vote, text: text/40-third-vote.md, needs: [toss] }
   - { id: either, text: text/50-either.md, needs: [third-vote] }
+  - { id: turn, text: text/60-turn.md, needs: [either] }
 
 checks:
   - id: total
@@ -146,7 +147,7 @@ checks:
 
   - id: witness-set
     step: third-vote
-    points: 15
+    points: 10
     needs: [returned]
     now: "cluster.witness.kind != 'None' && cluster.witness.online && (cluster.votes.total == 3 || nodes.exists(name, nodes[name].state != 'Up'))"
     lasts:
@@ -235,6 +236,16 @@ checks:
     why: "While one node is Down, the cluster needs both remaining votes."
     read: https://learn.microsoft.com/windows-server/failover-clustering/manage-cluster-quorum
 
+  - id: witness-moved
+    step: turn
+    points: 5
+    needs: [returned]
+    now: "cluster.witness.online && cluster.witness.name.matches('(?i)VAULT1')"
+    pass: "The witness is on VAULT1, which does not depend on this cluster."
+    fail: "{{cluster.witness.kind == 'None' ? 'The cluster has no witness.' : 'The witness is ' + cluster.witness.name + (cluster.witness.name.matches('(?i)WEB01') ? ', on a VM of this cluster.' : '.')}}"
+    why: "A witness on a VM of its own cluster fails together with that VM's host."
+    read: https://learn.microsoft.com/windows-server/failover-clustering/file-share-witness
+
 guards:
   - id: not-forced
     rule: Do not force the cluster to start. Restore power to the failed hosts instead.
@@ -260,11 +271,16 @@ hints:
     - { task: witness-set, after: { minutes: 5 }, cost: 2, text: "`Set-ClusterQuorum -FileShareWitness '\\\\{{third.server}}\\Witness' -Cluster CLU1` sets a file share witness. `-DiskWitness` and `-CloudWitness` set the other types." }
   either:
     - { task: each-lost, after: { minutes: 5 }, cost: 2, text: "Cut power to one host and wait until its VMs are online on the other. Restore power and wait until the node is Up. Then repeat with the other host." }
+  turn:
+    - { task: witness-moved, after: { minutes: 3 }, cost: 2, text: "Look for both servers on the map. Configure the witness on the one that does not run on this cluster." }
 
 equallyValid:
   - { step: either, choice: Invoke-Fault -PowerLoss, why: "The nodes can fail in either order." }
 
 healthExceptions:
   - { fact: host-online, of: [HV01, HV02], until: whole }
+
+essential:
+  - { goal: "Choose and configure another witness by yourself.", checks: [witness-moved] }
 
 scoring: { rules: 7, pass: 60, exam: [1.0, 0.8, 0.6] }

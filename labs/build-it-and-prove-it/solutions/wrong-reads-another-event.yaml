@@ -1,7 +1,6 @@
 # Picks the events about the isolated node and its VMs.
 mustFail: [event]
 script:
-  - answer: { one-network: "{{plan.adapter == 'HV01' ? 'hv01' : plan.adapter == 'HV02' ? 'hv02' : plan.adapter == 'HV03' ? 'hv03' : 'hv04'}}" }
   - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
   - Connect-IscsiTarget -NodeAddress iqn.2012-09.com.contoso:SAN1 -IsPersistent $true -CimSession {{plan.disk}}
   - New-Cluster -Name CLU1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
@@ -19,3 +18,6 @@ script:
   - answer: { event: unmonitored }
   - Repair-Fault -PowerLoss {{plan.home}}
   - settle
+  - Move-VMStorage -VMName DB01 -ComputerName {{plan.other}} -DestinationStoragePath C:\ClusterStorage\Volume1\DB01
+  - settle
+  - Add-ClusterVirtualMachineRole -VMName DB01 -Cluster CLU1

@@ -12,6 +12,7 @@ evidence:
     shows: '{{file}}'
     text: '{{file}} takes up most of the share, and no VM uses it.'
     look: The move writes to a share on {{fileServer}}. Look at what is in that share.
+repairHint: Delete the file that no VM uses, and repeat the move.
 repair:
   - Remove-Item \\{{fileServer}}\{{share}}\{{folder}}\{{file}}
 alternatives:

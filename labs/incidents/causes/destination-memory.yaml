@@ -16,6 +16,7 @@ evidence:
     shows: Running 30
     text: Add up the memory of each node. With 30 GB for one {{testPrefix}} VM, more than 48 of its 64 GB are in use, so less than the 16 GB of {{vm}} is free.
     look: The System log of {{host}} says why a migration failed. Then compare what {{vm}} needs with what the other nodes already run.
+repairHint: Free up memory on another node by shutting down a VM that the ticket does not need. Then drain the node again.
 repair:
   - Get-VM {{testPrefix}}* -ComputerName {{others}} | Stop-VM
 alternatives:

@@ -12,6 +12,7 @@ evidence:
     shows: Abnormal Latency
     text: 'One drive of {{other}} still responds, but slowly. No setting repairs hardware, so a technician must replace it.'
     look: Volumes are stored on the drives of the pool, so a warning can come from one drive. Find out whether any physical drive is unhealthy, and why.
+repairHint: Have a technician replace the drive. Repair-Fault needs its serial number.
 repair:
   - Repair-Fault -Drive (Get-PhysicalDisk -CimSession {{cluster}} | Where-Object OperationalStatus -eq 'Abnormal Latency').SerialNumber
   - settle

@@ -9,6 +9,7 @@ evidence:
     shows: "{{iso}}"
     text: The DVD drive holds a file on a local disk of {{host}}, which no other node can open.
     look: A VM can move only if the other node can reach everything that it uses. Look at the virtual hardware of {{vm}}.
+repairHint: Eject the file from the DVD drive, and drain the node again.
 repair:
   - Set-VMDvdDrive -VMName {{vm}} -ComputerName {{host}} -Path $null
 alternatives:

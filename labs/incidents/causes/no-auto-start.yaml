@@ -9,6 +9,7 @@ evidence:
     shows: "Priority : 0"
     text: 'Priority 0 means No Auto Start: the cluster moves the role, but does not start it. The default is 2000, Medium.'
     look: The settings of a clustered role decide what happens to it in a failover. Look at the role {{vm}}.
+repairHint: Give the role a priority at which the cluster starts it.
 repair:
   - (Get-ClusterGroup {{vm}} -Cluster {{cluster}}).Priority = 2000
 alternatives:

@@ -14,6 +14,7 @@ evidence:
     lacks: File Share Witness
     text: QuorumResource is empty, so the cluster has no witness. Two nodes need one as a third vote.
     look: A cluster runs only while it has a majority of the votes. Look at its quorum configuration.
+repairHint: Configure a quorum witness outside the cluster.
 repair:
   - Set-ClusterQuorum -FileShareWitness {{spareWitness}} -Cluster {{cluster}}
 alternatives:

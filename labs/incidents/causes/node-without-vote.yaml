@@ -11,6 +11,7 @@ evidence:
     shows: "{{other}} 0"
     text: The NodeWeight of {{other}} is 0, so it has no vote. Each node should have 1.
     look: A cluster runs only while it has a majority of the votes. Look at how the votes are distributed.
+repairHint: Assign the node its vote again.
 repair:
   - (Get-ClusterNode {{other}} -Cluster {{cluster}}).NodeWeight = 1
 workarounds:

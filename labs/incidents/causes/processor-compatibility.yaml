@@ -15,6 +15,7 @@ evidence:
   - query: Get-VMProcessor {{vm}} -ComputerName {{host}} | Format-List CompatibilityForMigrationEnabled
     shows: "False"
     text: Processor compatibility mode is off.
+repairHint: Restart the VM in processor compatibility mode, and drain the node again.
 repair:
   - Stop-VM {{vm}} -ComputerName {{host}}
   - Set-VMProcessor {{vm}} -ComputerName {{host}} -CompatibilityForMigrationEnabled $true

@@ -12,6 +12,7 @@ evidence:
     lacks: '{{switch}}'
     text: The network adapter of the replica is not connected to the switch {{switch}}, so users cannot reach it after a failover.
     look: A replica has its own settings. Compare the virtual hardware of {{vm}} on {{replicaHost}} with that of the primary VM.
+repairHint: Connect the replica's network adapter to the same virtual switch as the primary VM.
 repair:
   - Connect-VMNetworkAdapter {{vm}} -ComputerName {{replicaHost}} -SwitchName {{switch}}
 alternatives:

@@ -15,6 +15,7 @@ evidence:
     shows: 'False'
     text: 'Enabled is False: the inbound firewall rule for the Replica listener is disabled on {{replicaHost}}.'
     look: To replicate, {{host}} opens a network connection to {{replicaHost}}. Look at what {{replicaHost}} lets in.
+repairHint: Enable the firewall rule on the Replica server. Then resume replication for each VM.
 repair:
   - Enable-NetFirewallRule -DisplayName 'Hyper-V Replica {{protocol}} Listener (TCP-In)' -CimSession {{replicaHost}}
 alternatives:

@@ -17,6 +17,7 @@ evidence:
     shows: '{{entry}}'
     text: The only authorization entry does not match {{primaryName}}, which Get-VMReplication lists as PrimaryServer. So {{replicaHost}} refuses the changes.
     look: A Replica server decides which servers may send to it. Look at the replication configuration of {{replicaHost}}.
+repairHint: Authorize the name under which the changes are sent. Then resume replication for each VM.
 repair:
   - New-VMReplicationAuthorizationEntry {{primaryName}} -ReplicaStorageLocation D:\ -TrustGroup DEFAULT -ComputerName {{replicaHost}}
 alternatives:

@@ -11,6 +11,7 @@ evidence:
     lacks: '{{host}}$'
     text: The computer account of {{host}} is not listed. It needs full access to the share.
     look: Hyper-V opens the files of a VM with the computer account of its host. Look at the settings of the share {{share}}.
+repairHint: Grant the host's computer account full access to the share, and repeat the move.
 repair:
   - Grant-SmbShareAccess {{share}} -AccountName 'CONTOSO\{{host}}$' -AccessRight Full -CimSession {{fileServer}} -Force
 alternatives:

@@ -13,6 +13,7 @@ evidence:
   - query: Get-VMSwitch -ComputerName {{nodes}} | Format-Table ComputerName, Name
     shows: "{{extra}}"
     text: Only {{host}} has its switch.
+repairHint: Connect the VM to the virtual switch that all nodes have, and drain the node again.
 repair:
   - Connect-VMNetworkAdapter -VMName {{vm}} -ComputerName {{host}} -SwitchName {{switch}}
 alternatives:

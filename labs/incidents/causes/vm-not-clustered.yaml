@@ -12,6 +12,7 @@ evidence:
   - query: Get-ClusterGroup -Cluster {{cluster}}
     lacks: "{{vm}}"
     text: The cluster has no role for it.
+repairHint: Configure the VM as a clustered role.
 repair:
   - Add-ClusterVirtualMachineRole -VMName {{vm}} -Cluster {{cluster}}
 alternatives:

@@ -12,6 +12,7 @@ evidence:
     shows: 'D:\'
     text: One virtual hard disk is on drive D of {{host}}, which no other node can open. Shared storage is under C:\ClusterStorage.
     look: In a failover, another node must open all files of {{vm}}. Look at where they are.
+repairHint: Move the storage of the VM to a Cluster Shared Volume.
 repair:
   - Move-VMStorage {{vm}} -ComputerName {{host}} -DestinationStoragePath C:\ClusterStorage\{{volume}}\{{vm}}
 alternatives:

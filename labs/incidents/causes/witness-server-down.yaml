@@ -10,6 +10,7 @@ evidence:
     shows: "TcpTestSucceeded : False"
     text: '{{witnessServer}} does not answer on port 445, which file shares use. The cluster needs that server repaired, or another witness.'
     look: The witness is a share on {{witnessServer}}. Look at the connection to that server.
+repairHint: Configure another witness, or have a technician repair this one.
 repair:
   - Repair-Fault -Witness {{cluster}}
 alternatives:

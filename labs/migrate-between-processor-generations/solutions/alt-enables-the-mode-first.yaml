@@ -11,5 +11,10 @@
 - settle
 - answer: { blocked-vm: "{{stuck.answer}}" }
 - Connect-VMNetworkAdapter -VMName {{stuck.vm}} -ComputerName HV03 -SwitchName Production
-- Move-ClusterVirtualMachineRole -Name {{stuck.vm}} -Node HV01 -MigrationType Live -Cluster CLU1
+- Stop-VM -Name SHOP01 -ComputerName HV03
+- settle
+- Set-VMProcessor -VMName SHOP01 -ComputerName HV03 -CompatibilityForMigrationEnabled $true
+- Start-ClusterGroup -Name SHOP01 -Cluster CLU1
+- settle
+- Move-ClusterVirtualMachineRole -Name SHOP01 -Node HV02 -MigrationType Live -Cluster CLU1
 - settle

@@ -13,7 +13,9 @@ script:
   - Move-VMStorage -VMName FILE01 -ComputerName HV01 -DestinationStoragePath \\FS2\VMStore\FILE01
   - settle
   - Move-VMStorage -VMName WEB01 -ComputerName HV02 -DestinationStoragePath \\FS2\VMStore\WEB01
-  - answer: { missing-account: hv02 }
   - Grant-SmbShareAccess -Name VMStore -AccountName 'CONTOSO\HV02$' -AccessRight Full -CimSession FS2 -Force
   - Move-VMStorage -VMName WEB01 -ComputerName HV02 -DestinationStoragePath \\FS2\VMStore\WEB01
+  - settle
+  - Grant-SmbShareAccess -Name VMStore -AccountName 'CONTOSO\HV03$' -AccessRight Full -CimSession FS2 -Force
+  - Move-VMStorage -VMName DEV01 -ComputerName HV03 -DestinationStoragePath \\FS2\VMStore\DEV01
   - settle

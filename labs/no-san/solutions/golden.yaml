@@ -12,5 +12,8 @@
 - +8m
 - "Repair-Fault -PowerLoss {{home}}"
 - +10m
-- answer: { which-drive: "{{broken == 'HV01' ? 'hv01' : broken == 'HV02' ? 'hv02' : broken == 'HV03' ? 'hv03' : 'hv04'}}" }
 - Repair-Fault -Drive {{broken}}-{{slot}}
+- New-Volume -StoragePoolFriendlyName S2D* -FriendlyName Database -FileSystem CSVFS_ReFS -Size 500GB -CimSession CLU1
+- Move-VMStorage -VMName DB01 -ComputerName HV02 -DestinationStoragePath C:\ClusterStorage\Database
+- +5m
+- Add-ClusterVirtualMachineRole -VMName DB01 -Cluster CLU1

@@ -1,5 +1,5 @@
 # Waits until the volume is healthy again, and does not replace the drive.
-mustFail: [replaced]
+mustFail: [removed, replaced]
 script:
   - New-Cluster -Name CLU1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
   - Set-ClusterQuorum -FileShareWitness '\\NAS1\Witness'
@@ -15,5 +15,8 @@ script:
   - +8m
   - "Repair-Fault -PowerLoss {{home}}"
   - +10m
-  - answer: { which-drive: "{{broken == 'HV01' ? 'hv01' : broken == 'HV02' ? 'hv02' : broken == 'HV03' ? 'hv03' : 'hv04'}}" }
   - settle
+  - New-Volume -StoragePoolFriendlyName S2D* -FriendlyName Database -FileSystem CSVFS_ReFS -Size 500GB -CimSession CLU1
+  - Move-VMStorage -VMName DB01 -ComputerName HV02 -DestinationStoragePath C:\ClusterStorage\Database
+  - +5m
+  - Add-ClusterVirtualMachineRole -VMName DB01 -Cluster CLU1

@@ -16,5 +16,9 @@ script:
   - +8m
   - "Repair-Fault -PowerLoss {{home}}"
   - +10m
-  - answer: { which-drive: "{{broken == 'HV01' ? 'hv01' : broken == 'HV02' ? 'hv02' : broken == 'HV03' ? 'hv03' : 'hv04'}}" }
+  - Remove-PhysicalDisk -StoragePoolFriendlyName S2D* -CimSession CLU1 -PhysicalDisks (Get-PhysicalDisk -CimSession CLU1 | Where-Object HealthStatus -ne Healthy)
   - Repair-Fault -Drive {{broken}}-{{slot}}
+  - New-Volume -StoragePoolFriendlyName S2D* -FriendlyName Database -FileSystem CSVFS_ReFS -Size 500GB -PhysicalDiskRedundancy 1 -CimSession CLU1
+  - Move-VMStorage -VMName DB01 -ComputerName HV02 -DestinationStoragePath C:\ClusterStorage\Database
+  - +5m
+  - Add-ClusterVirtualMachineRole -VMName DB01 -Cluster CLU1

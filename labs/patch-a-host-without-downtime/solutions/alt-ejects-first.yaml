@@ -15,3 +15,5 @@
 - settle
 - Resume-ClusterNode -Name {{plan.third}} -Failback Immediate -Cluster CLU1
 - settle
+- Suspend-ClusterNode -Name {{plan.refuge}} -Drain -Cluster CLU1
+- settle

@@ -19,3 +19,5 @@
 - Resume-ClusterNode {{plan.third}} -Failback Immediate
 - +5m Move-ClusterVirtualMachineRole {{stuck.vm}} {{plan.third}}
 - +2m
+- Suspend-ClusterNode -Name {{plan.refuge}} -Drain -Cluster CLU1
+- settle

@@ -20,3 +20,5 @@ script:
   - settle
   - Resume-ClusterNode -Name {{plan.third}} -Failback Immediate
   - settle
+  - Suspend-ClusterNode -Name {{plan.refuge}} -Drain -Cluster CLU1
+  - settle

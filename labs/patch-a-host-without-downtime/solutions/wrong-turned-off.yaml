@@ -23,3 +23,5 @@ script:
   - settle
   - Resume-ClusterNode -Name {{plan.third}} -Failback Immediate
   - settle
+  - Suspend-ClusterNode -Name {{plan.refuge}} -Drain -Cluster CLU1
+  - settle

@@ -24,3 +24,9 @@
 - answer: { data-loss: "{{rpo.minutes * 7}}" }
 - answer: { downtime: "{{rtoMinutes * 2 + 45}}" }
 - answer: { objectives: "{{decisionMinutes < rtoMinutes ? 'both' : 'rpo'}}" }
+- Repair-Fault -PowerLoss HV01
+- settle
+- Enable-VMReplication -ComputerName HV11 -VMName STOCK01 -ReplicaServerName HV01.contoso.com -ReplicaServerPort 80 -AuthenticationType Kerberos -ReplicationFrequencySec 300
+- Start-VMInitialReplication -ComputerName HV11 -VMName STOCK01
+- settle
+- Connect-VMNetworkAdapter -ComputerName HV01 -VMName STOCK01 -SwitchName LAN

@@ -26,3 +26,9 @@ script:
   - answer: { data-loss: "{{rtoMinutes * 2 + rpo.minutes * 7}}" }
   - answer: { downtime: "{{rtoMinutes * 2}}" }
   - answer: { objectives: neither }
+  - Repair-Fault -PowerLoss HV01
+  - settle
+  - Enable-VMReplication -ComputerName HV11 -VMName STOCK01 -ReplicaServerName HV01.contoso.com -ReplicaServerPort 80 -AuthenticationType Kerberos -ReplicationFrequencySec 300
+  - Start-VMInitialReplication -ComputerName HV11 -VMName STOCK01
+  - settle
+  - Connect-VMNetworkAdapter -ComputerName HV01 -VMName STOCK01 -SwitchName LAN

@@ -26,3 +26,9 @@ script:
   - answer: { data-loss: "{{replications['ERP01'].lost}}" }
   - answer: { downtime: 45 }
   - answer: { objectives: "{{(replications['ERP01'].lost <= double(rpo.minutes * 60) ? ['both', 'rpo'] : ['rto', 'neither'])[decisionMinutes < rtoMinutes ? 0 : 1]}}" }
+  - Repair-Fault -PowerLoss HV01
+  - settle
+  - Enable-VMReplication -ComputerName HV11 -VMName STOCK01 -ReplicaServerName HV01.contoso.com -ReplicaServerPort 80 -AuthenticationType Kerberos -ReplicationFrequencySec 300
+  - Start-VMInitialReplication -ComputerName HV11 -VMName STOCK01
+  - settle
+  - Connect-VMNetworkAdapter -ComputerName HV01 -VMName STOCK01 -SwitchName LAN

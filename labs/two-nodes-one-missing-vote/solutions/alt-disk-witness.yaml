@@ -18,3 +18,4 @@
 - settle
 - Repair-Fault -PowerLoss HV02
 - settle
+- Set-ClusterQuorum -FileShareWitness '\\VAULT1\Quorum' -Cluster CLU1

@@ -21,3 +21,4 @@
 - settle
 - "Repair-Fault -PowerLoss {{hosts['HV01'].power == 'NoPower' ? 'HV01' : 'HV02'}}"
 - settle
+- Set-ClusterQuorum -FileShareWitness '\\VAULT1\Quorum' -Cluster CLU1

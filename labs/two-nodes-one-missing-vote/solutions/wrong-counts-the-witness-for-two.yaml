@@ -20,3 +20,4 @@ script:
   - settle
   - Repair-Fault -PowerLoss HV02
   - settle
+  - Set-ClusterQuorum -FileShareWitness '\\VAULT1\Quorum' -Cluster CLU1

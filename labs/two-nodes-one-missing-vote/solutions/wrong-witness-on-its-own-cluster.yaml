@@ -1,5 +1,5 @@
 # Puts the share on the file server that runs on the cluster.
-mustFail: [where, outside]
+mustFail: [where, outside, witness-moved]
 script:
   - answer: { total: 1 }
   - answer: { chance: "{{many / 2}}" }
@@ -21,3 +21,5 @@ script:
   - settle
   - Repair-Fault -PowerLoss HV02
   - settle
+  - Set-ClusterQuorum -FileShareWitness '\\WEB01\Quorum' -Cluster CLU1
+  - skip: witness-moved

@@ -18,6 +18,9 @@
     - settle
     - Repair-Fault -PowerLoss {{plan.home}}
     - settle
+    - Move-VMStorage -VMName DB01 -DestinationStoragePath C:\ClusterStorage\Volume1
+    - settle
+    - Add-ClusterVirtualMachineRole -VMName DB01
     - Set-ClusterOwnerNode -Resource 'Virtual Machine APP01' -Owners {{vms['APP01'].owner}}
 - lab: build-it-and-prove-it
   name: redirected
@@ -38,6 +41,9 @@
     - settle
     - Repair-Fault -PowerLoss {{plan.home}}
     - settle
+    - Move-VMStorage -VMName DB01 -DestinationStoragePath C:\ClusterStorage\Volume1
+    - settle
+    - Add-ClusterVirtualMachineRole -VMName DB01
     - Suspend-ClusterResource -Name '{{lun.large}}' -RedirectedAccess
     - settle
 - lab: build-it-and-prove-it
@@ -59,6 +65,9 @@
     - settle
     - Repair-Fault -PowerLoss {{plan.home}}
     - settle
+    - Move-VMStorage -VMName DB01 -DestinationStoragePath C:\ClusterStorage\Volume1
+    - settle
+    - Add-ClusterVirtualMachineRole -VMName DB01
     - (Get-ClusterGroup APP01).Priority = 0
     - settle
 - lab: patch-a-host-without-downtime
@@ -85,6 +94,8 @@
     - settle
     - Resume-ClusterNode {{plan.third}} -Failback Immediate
     - settle
+    - Suspend-ClusterNode {{plan.refuge}} -Drain
+    - settle
 - lab: patch-a-host-without-downtime
   name: dcs-off
   seed: 1
@@ -106,6 +117,8 @@
     - Suspend-ClusterNode {{plan.third}} -Drain
     - settle
     - Resume-ClusterNode {{plan.third}} -Failback Immediate
+    - settle
+    - Suspend-ClusterNode {{plan.refuge}} -Drain
     - settle
     - Stop-VM DC01, DC02 -TurnOff
     - settle
@@ -130,6 +143,8 @@
     - Suspend-ClusterNode {{plan.third}} -Drain
     - settle
     - Resume-ClusterNode {{plan.third}} -Failback Immediate
+    - settle
+    - Suspend-ClusterNode {{plan.refuge}} -Drain
     - settle
     - Stop-VM FILE01 -TurnOff
     - Remove-ClusterGroup FILE01 -RemoveResources -Force

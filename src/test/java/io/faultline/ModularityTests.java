@@ -106,7 +106,7 @@ class ModularityTests {
         "simulation, support pool migration storage cluster vm role host file task replica resource .",
         "workbench, load model library replay store live .",
         "planning.environment, . migration",
-        "lab, expression view health course incident . reader",
+        "lab, command expression view health course incident . reader",
         "advisor, . format library lint",
         "planning.assessment, check purchase figures architecture current",
         "planning.search, remedy sizing .",

@@ -100,8 +100,9 @@ final class LintCommand implements Callable<Integer> {
         CourseLint.Report report = CourseLint.check(labs);
         // A course that cannot be read has no units to check.
         List<Finding> found = report.findings().isEmpty() ? CourseLinkLint.check(labs) : report.findings();
-        found.forEach(out::println);
-        out.println(LabLibrary.COURSE + ": " + summary(found.size()));
+        List<Finding> warnings = report.warnings();
+        Stream.concat(found.stream(), warnings.stream()).forEach(out::println);
+        out.println(LabLibrary.COURSE + ": " + summary(found.size()) + warned(warnings.size()));
         findings += found.size();
         if (!found.isEmpty()) {
             return;

@@ -10,13 +10,16 @@ import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Past;
+import io.faultline.lab.view.DowntimeLog;
 import io.faultline.lab.view.LabView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// What has come to pass since a step opened, kept entry by entry. A guest answers while its VM runs, has
 /// booted, has a host, and does not stand still in the blackout of a migration.
@@ -24,7 +27,10 @@ final class Chronicle implements Past {
     /// By event and subject; the empty subject stands for any.
     private final Map<String, Map<String, SimTime>> last = new LinkedHashMap<>();
 
-    private final Map<String, Away> away = new LinkedHashMap<>();
+    private final Map<String, DowntimeLog> away = new LinkedHashMap<>();
+    /// The VMs whose present outage is more than a blackout.
+    private final Set<String> interrupted = new TreeSet<>();
+    private final Map<String, Long> lastInterruption = new TreeMap<>();
     private final Map<String, Double> blackouts = new TreeMap<>();
     private final Map<String, LabView> moments;
     private SimTime now;
@@ -42,26 +48,11 @@ final class Chronicle implements Past {
     Chronicle copy() {
         var copy = new Chronicle(lastSeen, now, moments);
         last.forEach((event, subjects) -> copy.last.put(event, new LinkedHashMap<>(subjects)));
-        away.forEach((vm, times) -> copy.away.put(vm, times.copy()));
+        copy.away.putAll(away);
+        copy.interrupted.addAll(interrupted);
+        copy.lastInterruption.putAll(lastInterruption);
         copy.blackouts.putAll(blackouts);
         return copy;
-    }
-
-    /// One VM's times of not answering.
-    private static final class Away {
-        private long since = -1;
-        private boolean blackout;
-        private long total;
-        private long lastLength;
-
-        Away copy() {
-            var copy = new Away();
-            copy.since = since;
-            copy.blackout = blackout;
-            copy.total = total;
-            copy.lastLength = lastLength;
-            return copy;
-        }
     }
 
     /// @param after the state when the instant of this entry is over
@@ -95,21 +86,15 @@ final class Chronicle implements Past {
     private void look(FabricState state) {
         List<VmId> inBlackout = inBlackout(state);
         for (Vm vm : state.vms()) {
-            Away one = away.computeIfAbsent(vm.id().name(), _ -> new Away());
+            String name = vm.id().name();
             boolean blackout = inBlackout.contains(vm.id());
             boolean answers = !blackout && Guests.answers(state, vm);
-            if (answers && one.since >= 0) {
-                long length = now.micros() - one.since;
-                one.total += length;
-                if (!one.blackout) {
-                    one.lastLength = length;
-                }
-                one.since = -1;
-            } else if (!answers && one.since < 0) {
-                one.since = now.micros();
-                one.blackout = blackout;
-            } else if (!answers) {
-                one.blackout &= blackout;
+            DowntimeLog history = away.getOrDefault(name, DowntimeLog.NONE).observe(answers, now);
+            away.put(name, history);
+            if (!answers && !blackout) {
+                interrupted.add(name);
+            } else if (answers && interrupted.remove(name)) {
+                lastInterruption.put(name, history.ended().getLast().micros());
             }
         }
     }
@@ -137,13 +122,13 @@ final class Chronicle implements Past {
 
     @Override
     public double downtime(String vm) {
-        Away one = of(vm);
-        return (one.total + (one.since < 0 ? 0 : now.micros() - one.since)) / 1e6;
+        return of(vm).totalMicros(now) / 1e6;
     }
 
     @Override
     public double rto(String vm) {
-        return of(vm).lastLength / 1e6;
+        of(vm);
+        return lastInterruption.getOrDefault(vm, 0L) / 1e6;
     }
 
     @Override
@@ -152,8 +137,8 @@ final class Chronicle implements Past {
         return blackouts.getOrDefault(vm, 0.0);
     }
 
-    private Away of(String vm) {
-        Away one = away.get(vm);
+    private DowntimeLog of(String vm) {
+        DowntimeLog one = away.get(vm);
         if (one == null) {
             throw new IllegalArgumentException("The VM '" + vm + "' does not exist.");
         }

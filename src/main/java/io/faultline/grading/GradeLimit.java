@@ -1,14 +1,45 @@
 package io.faultline.grading;
 
 import io.faultline.grading.HealthResult.Deduction;
+import io.faultline.lab.Lab;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-/// Limits the points of an attempt with critical damage to 30 %, from scoring rules 6.
+/// Limits the points of an attempt that has critical damage or misses an essential outcome.
 ///
-/// The points are scaled instead of cut off, so that better work still ranks higher.
+/// From scoring rules 6, critical damage leaves 30 %. The points are scaled instead of cut off, so that better work
+/// still ranks higher.
 public final class GradeLimit {
+    /// The essential checks that a submission has not passed. They keep its points below the pass mark.
+    ///
+    /// @param passPercent the lab's pass mark
+    public record MissedEssentials(List<String> checks, int passPercent) {
+        public static final MissedEssentials NONE = new MissedEssentials(List.of(), 0);
+
+        /// Finds them among the final verdicts, which are in the order of the lab.
+        static MissedEssentials of(Lab lab, List<Verdict> verdicts) {
+            List<String> missed = IntStream.range(0, verdicts.size())
+                    .filter(i -> verdicts.get(i).points() < lab.checks().get(i).points())
+                    .mapToObj(i -> verdicts.get(i).checkId())
+                    .filter(id -> !lab.scoring().goalsOf(id::equals).isEmpty())
+                    .toList();
+            return missed.isEmpty()
+                    ? NONE
+                    : new MissedEssentials(missed, lab.scoring().pass());
+        }
+
+        /// Returns the points that remain: at most one less than those that pass.
+        ///
+        /// @param stillMissed false for a check that an instructor has awarded or excluded
+        public BigDecimal limit(BigDecimal points, int possible, Predicate<String> stillMissed) {
+            return checks.stream().anyMatch(stillMissed)
+                    ? points.min(BigDecimal.valueOf(Math.max(0, Math.ceilDiv(passPercent * possible, 100) - 1)))
+                    : points;
+        }
+    }
 
     private GradeLimit() {}
 

@@ -1,5 +1,6 @@
 package io.faultline.grading;
 
+import io.faultline.grading.GradeLimit.MissedEssentials;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Lab;
 import io.faultline.lab.health.DamageLevel;
@@ -14,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 /// @param unmet      the tasks whose required health facts do not hold
 /// @param tests      the results of the acceptance tests, in the order of the lab
 /// @param violations the IDs of the violated constraints, from scoring rules 6
+/// @param missed     the essential checks that the submission has not passed
 public record HealthResult(
         Status status,
         List<Deduction> deductions,
         List<UnmetTask> unmet,
         List<TestResult> tests,
-        List<String> violations) {
+        List<String> violations,
+        MissedEssentials missed) {
 
     public static final HealthResult NONE = new HealthResult(Status.NONE, List.of(), List.of());
     public static final HealthResult NOT_CHECKED = new HealthResult(Status.NOT_CHECKED, List.of(), List.of());
@@ -32,7 +35,7 @@ public record HealthResult(
     }
 
     public HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet, List<TestResult> tests) {
-        this(status, deductions, unmet, tests, List.of());
+        this(status, deductions, unmet, tests, List.of(), MissedEssentials.NONE);
     }
 
     public HealthResult(Status status, List<Deduction> deductions, List<UnmetTask> unmet) {
@@ -57,6 +60,11 @@ public record HealthResult(
                 && deductions.stream().allMatch(Deduction::isUntidy)
                 && !tests.isEmpty()
                 && tests.stream().allMatch(TestResult::hasPassed);
+    }
+
+    /// Returns whether it has no effect on a grade, and need not be stored.
+    public boolean isEmpty() {
+        return status == Status.NONE && missed.checks().isEmpty();
     }
 
     /// Whether the check ran.
@@ -157,7 +165,8 @@ public record HealthResult(
                 .sum();
     }
 
-    /// Returns the result with the violated constraints, and with what each cause already costs in them and in checks.
+    /// Returns the result with the violated constraints and missed essential checks, and with what each cause already
+    /// costs in constraints and checks.
     public HealthResult withOverlaps(Lab lab, List<Verdict> checks, List<Verdict> constraints) {
         List<Verdict> reviewed =
                 checks.stream().map(verdict -> review(verdict, null)).toList();
@@ -167,7 +176,12 @@ public record HealthResult(
                 .map(Verdict::checkId)
                 .toList();
         return new HealthResult(
-                status, DamageOverlap.distribute(deductions, lab, reviewed, constraints), unmet, tests, violated);
+                status,
+                DamageOverlap.distribute(deductions, lab, reviewed, constraints),
+                unmet,
+                tests,
+                violated,
+                MissedEssentials.of(lab, reviewed));
     }
 
     /// Withdraws the points of a task whose required facts do not hold.

@@ -25,7 +25,7 @@ final class HintLedger {
     boolean add(String step, int number, SimTime now) {
         Optional<Integer> cost = lab.allow().windowsOnly() && step.equals(WrongRepairs.STEP)
                 ? Optional.of(WrongRepairs.cost(lab.points()))
-                : lab.isIncident() && step.equals(HintBought.undo(now).step())
+                : (lab.isIncident() && step.equals(HintBought.undo(now).step())) || hasBlanks(step, number)
                         ? Optional.of(0)
                         : lab.hintsOf(step).stream()
                                 .filter(one -> one.number() == number)
@@ -37,6 +37,11 @@ final class HintLedger {
         }
         bought.add(new HintBought(step, number, cost.get(), now));
         return true;
+    }
+
+    private boolean hasBlanks(String step, int number) {
+        return lab.steps().stream()
+                .anyMatch(one -> step.equals(HintBought.COMMAND + one.id()) && one.hasBlanks(number));
     }
 
     void addWrongRepair(SimTime now) {

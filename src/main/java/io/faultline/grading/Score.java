@@ -21,14 +21,14 @@ public record Score(int earned, int possible, int waiting, int penalty, boolean 
         this(earned, possible, waiting, penalty, voided, earned + waiting);
     }
 
-    /// Returns the score after the [GradeLimit] of any critical damage.
+    /// Returns the score after the [GradeLimit] of any critical damage or missed essential outcome.
     Score limitedBy(HealthResult health) {
         return new Score(limit(earned, health), possible, waiting, penalty, voided, limit(best, health));
     }
 
     private int limit(int points, HealthResult health) {
-        return GradeLimit.apply(BigDecimal.valueOf(points), possible, health.deductions())
-                .intValueExact();
+        BigDecimal afterDamage = GradeLimit.apply(BigDecimal.valueOf(points), possible, health.deductions());
+        return health.missed().limit(afterDamage, possible, _ -> true).intValueExact();
     }
 
     /// Whole percent, rounded down: 100 means everything.

@@ -41,7 +41,10 @@ final class CommandFilter {
         int before = shown.size();
         for (TextBlock.Run command : commands) {
             if (isShown(command, mode)) {
-                shown.add(command);
+                shown.add(command.blanks()
+                        .filter(_ -> mode == Mode.CHALLENGE)
+                        .map(blanks -> new TextBlock.Run(blanks.syntax(), List.of()))
+                        .orElse(command));
             } else {
                 CommandTraits.simulatorCmdlet(command.line())
                         .filter(cmdlet -> commands.stream()
@@ -76,9 +79,10 @@ final class CommandFilter {
     /// Challenge mode counts as unaided, so it shows only queries that need no earlier command, and the commands that
     /// the author has written for it.
     private static boolean isReference(TextBlock.Run command) {
-        return command.modes().contains(Mode.CHALLENGE)
-                || (CommandTraits.isReadOnly(command.line())
-                        && !VARIABLE.matcher(command.line()).find());
+        return !command.isLeftToLearner()
+                && (command.modes().contains(Mode.CHALLENGE)
+                        || (CommandTraits.isReadOnly(command.line())
+                                && !VARIABLE.matcher(command.line()).find()));
     }
 
     /// Returns `Invoke-Fault -PowerLoss <value>`, which no mode runs or copies.

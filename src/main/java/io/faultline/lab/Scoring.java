@@ -2,14 +2,24 @@ package io.faultline.lab;
 
 import io.faultline.lab.health.HealthPolicy;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// What a score is good for.
 ///
 /// @param pass  percent that passes, of the points that count for it
 /// @param exam  what each attempt of an exam is worth, the first one first; the last holds for all further ones
 /// @param rules by which the checks are marked
+/// @param essential what an attempt must achieve to pass, whatever its points
 public record Scoring(
-        int pass, List<Double> exam, MarkingRules rules, List<ValidChoice> equallyValid, HealthPolicy health) {
+        int pass,
+        List<Double> exam,
+        MarkingRules rules,
+        List<ValidChoice> equallyValid,
+        HealthPolicy health,
+        List<EssentialOutcome> essential) {
+    /// A goal in plain text, which is achieved when all of these checks have earned their full points.
+    public record EssentialOutcome(String goal, List<String> checks) {}
+
     public static final Scoring USUAL = new Scoring(60, List.of(1.0));
 
     public Scoring {
@@ -24,10 +34,22 @@ public record Scoring(
     }
 
     public Scoring(int pass, List<Double> exam) {
-        this(pass, exam, MarkingRules.FIRST, List.of(), HealthPolicy.NONE);
+        this(pass, exam, MarkingRules.FIRST, List.of(), HealthPolicy.NONE, List.of());
     }
 
     public Scoring accepting(List<ValidChoice> choices, HealthPolicy policy) {
-        return new Scoring(pass, exam, rules, List.copyOf(choices), policy);
+        return new Scoring(pass, exam, rules, List.copyOf(choices), policy, essential);
+    }
+
+    public Scoring requiring(List<EssentialOutcome> outcomes) {
+        return new Scoring(pass, exam, rules, equallyValid, health, List.copyOf(outcomes));
+    }
+
+    /// Returns the goals of the essential outcomes that have one of these checks.
+    public List<String> goalsOf(Predicate<String> check) {
+        return essential.stream()
+                .filter(outcome -> outcome.checks().stream().anyMatch(check))
+                .map(EssentialOutcome::goal)
+                .toList();
     }
 }

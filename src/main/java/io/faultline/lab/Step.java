@@ -114,6 +114,18 @@ public record Step(
                 .toList();
     }
 
+    public List<TextBlock.Run> commands() {
+        return text.stream()
+                .filter(TextBlock.Run.class::isInstance)
+                .map(TextBlock.Run.class::cast)
+                .toList();
+    }
+
+    /// Returns whether its text has a command whose blanks have this ID.
+    public boolean hasBlanks(int id) {
+        return commands().stream().flatMap(run -> run.blanks().stream()).anyMatch(blanks -> blanks.id() == id);
+    }
+
     /// Returns whether the task of one of this step's checks is withheld.
     public boolean withholds(String check) {
         return hidden

@@ -1,6 +1,8 @@
 package io.faultline.lab;
 
+import io.faultline.lab.command.CommandBlanks;
 import java.util.List;
+import java.util.Optional;
 
 /// A piece of a lab's text, in the order in which it is read. All HTML in it is safe to show: it was made from
 /// Markdown without raw HTML and went through a sanitizer that keeps text, emphasis, lists, code and https links.
@@ -11,7 +13,8 @@ public sealed interface TextBlock {
         return switch (this) {
             case Html html -> new Html(variant.html(html.html()));
             case Task task -> new Task(task.number(), variant.html(task.html()), task.checks());
-            case Run run -> new Run(variant.text(run.line()), run.modes());
+            case Run run ->
+                new Run(variant.text(run.line()), run.modes(), run.blanks().map(left -> left.map(variant::text)));
             case Note note -> new Note(variant.text(note.title()), note.ledger(), variant.html(note.html()));
             case Panel _, Outcome _, Wait _ -> this;
         };
@@ -32,8 +35,24 @@ public sealed interface TextBlock {
     /// @param line  as it is to be typed
     /// @param modes in which it is of use by a click; in the others it is only read, or not there at all when it is
     ///              for fewer modes than usual: there it is the answer
-    record Run(String line, List<Mode> modes) implements TextBlock {
+    /// @param blanks what of `line` is left to the learner until **Show the command** is selected
+    record Run(String line, List<Mode> modes, Optional<CommandBlanks> blanks) implements TextBlock {
         public static final List<Mode> USUAL = List.of(Mode.GUIDED, Mode.ASSISTED);
+
+        public Run(String line, List<Mode> modes) {
+            this(line, modes, Optional.empty());
+        }
+
+        /// Returns whether a typed line is this command, with any values in its blanks.
+        public boolean matches(String typed) {
+            return line.equals(typed)
+                    || blanks.filter(left -> left.matches(typed)).isPresent();
+        }
+
+        /// Returns whether the learner has to find the whole command.
+        public boolean isLeftToLearner() {
+            return blanks.filter(CommandBlanks::hidesAll).isPresent();
+        }
     }
 
     /// An aside, mostly on what is simplified here.

@@ -7,6 +7,7 @@
         allowedDependencies = {
             "blueprint",
             "console",
+            "console :: outline",
             "advisor",
             "advisor :: *",
             "source",

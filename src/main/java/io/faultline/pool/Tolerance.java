@@ -73,6 +73,15 @@ public record Tolerance(Loss loss, int tried, int borne, Optional<Pivot> pivot, 
         return found;
     }
 
+    /// Returns the result for the simultaneous loss of one or two servers, if the pool has that many left.
+    public static Optional<Tolerance> ofServers(FabricState state, StoragePool pool, VirtualDiskId disk, int count) {
+        Losses losses = new Losses(state, pool, disk);
+        List<HostId> servers = servers(state, pool);
+        Tally tally = new Tally();
+        sets(servers, count).forEach(set -> losses.servers(set, tally));
+        return tally.told(count == 1 ? Loss.SERVER : Loss.TWO_SERVERS, servers);
+    }
+
     /// Those that have drives which are reached.
     private static List<HostId> servers(FabricState state, StoragePool pool) {
         return state.storage().drives().stream()

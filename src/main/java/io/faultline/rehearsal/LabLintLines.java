@@ -56,7 +56,7 @@ final class LabLintLines {
         List<String> assignments = new ArrayList<>();
         for (Step step : lab.filled(play.variant()).steps()) {
             for (TextBlock block : step.text()) {
-                if (block instanceof TextBlock.Run(String line, var _)) {
+                if (block instanceof TextBlock.Run(String line, var _, var _)) {
                     if (!lines.runs(step, line) && !lines.runsAsScript(step, assignments, line)) {
                         lines.report(step, line, findings);
                     }

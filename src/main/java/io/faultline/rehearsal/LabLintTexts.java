@@ -12,6 +12,8 @@ import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.Variant;
+import io.faultline.lab.command.CommandBlanks;
+import io.faultline.lab.command.InlineCode;
 import io.faultline.lab.reader.LabFolder;
 import io.faultline.ledger.Entry.Status;
 import io.faultline.ledger.Ledger;
@@ -22,18 +24,10 @@ import io.faultline.source.YamlNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// What can be said of a lab's words without running it.
 final class LabLintTexts {
-    private static final Pattern CODE = Pattern.compile("(?s)<code[^>]*>(.*?)</code>");
-    private static final Pattern ENTITY = Pattern.compile("&(lt|gt|amp|quot|#\\d{1,3});");
-
-    /// Code in prose that has a value or a pipe and no gap. Other code only mentions a cmdlet or its parameters.
-    private static final Pattern COMPLETE = Pattern.compile("(?!mstsc|Enter-PSSession)[^…]*( [^-…]|\\)\\.)[^…]*");
-
     private final LabFolder folder;
     private final Lab lab;
     private final Ledger ledger = Ledger.load();
@@ -78,25 +72,24 @@ final class LabLintTexts {
             for (TextBlock block : step.text()) {
                 List<String> commands = switch (block) {
                     case TextBlock.Run run -> List.of(run.line());
-                    case TextBlock.Html text -> codeIn(text.html());
-                    case TextBlock.Task task -> codeIn(task.html());
-                    case TextBlock.Note note -> codeIn(note.html());
+                    case TextBlock.Html text -> InlineCode.in(text.html());
+                    case TextBlock.Task task -> InlineCode.in(task.html());
+                    case TextBlock.Note note -> InlineCode.in(note.html());
                     case TextBlock.Panel _, TextBlock.Outcome _, TextBlock.Wait _ -> List.of();
                 };
                 commands.forEach(line -> properties(step.file(), lineOf(step, line), line, shapes.apply(line)));
                 commands.stream()
-                        .filter(line -> block instanceof TextBlock.Run
-                                || COMPLETE.matcher(line).matches())
+                        .filter(line -> block instanceof TextBlock.Run || InlineCode.isCompleteCommand(line))
                         .forEach(line -> targets(step.file(), lineOf(step, line), line, targets.apply(line)));
             }
             filled.hints().stream()
                     .filter(hint -> hint.step().equals(step.id()))
-                    .flatMap(hint -> codeIn(hint.html()).stream())
-                    .filter(COMPLETE.asMatchPredicate())
+                    .flatMap(hint -> InlineCode.in(hint.html()).stream())
+                    .filter(InlineCode::isCompleteCommand)
                     .forEach(line -> targets("lab.yaml", 0, line, targets.apply(line)));
         }
         filled.hints().stream()
-                .flatMap(hint -> codeIn(hint.html()).stream())
+                .flatMap(hint -> InlineCode.in(hint.html()).stream())
                 .forEach(line -> properties("lab.yaml", 0, line, shapes.apply(line)));
     }
 
@@ -122,24 +115,6 @@ final class LabLintTexts {
                     "'" + command + "' names no cluster or host.",
                     String.join(" ", advice));
         }
-    }
-
-    private static List<String> codeIn(String html) {
-        return CODE.matcher(html)
-                .results()
-                .map(code -> ENTITY.matcher(code.group(1))
-                        .replaceAll(entity -> Matcher.quoteReplacement(decode(entity.group(1)))))
-                .toList();
-    }
-
-    private static String decode(String entity) {
-        return switch (entity) {
-            case "lt" -> "<";
-            case "gt" -> ">";
-            case "amp" -> "&";
-            case "quot" -> "\"";
-            default -> Character.toString(Integer.parseInt(entity.substring(1)));
-        };
     }
 
     private void title() {
@@ -243,7 +218,7 @@ final class LabLintTexts {
     private int lineOf(Step step, String said) {
         List<String> lines = folder.read(step.file()).orElse("").lines().toList();
         for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).contains(said)) {
+            if (CommandBlanks.removeMarks(lines.get(i)).contains(said)) {
                 return i + 1;
             }
         }

@@ -12,6 +12,7 @@
             "lab :: *",
             "advisor",
             "console",
+            "console :: outline",
             "blueprint",
             "ledger",
             "source",

@@ -273,11 +273,7 @@ public final class Attempt {
     /// @return fails with an [IllegalStateException] in an exam, and for a hint that is not offered yet
     public CompletableFuture<Void> hint(String step, int number) {
         return ifAccepted(live -> look().thenCompose(_ -> {
-            LearnerView view = view();
-            if (lab().stream()
-                    .flatMap(lab -> lab.hintsOf(step).stream())
-                    .noneMatch(hint ->
-                            hint.number() == number && (view.hasRead(hint) || view.offers(hint, timeAt(step))))) {
+            if (!view().mayRead(step, number, timeAt(step))) {
                 throw new IllegalStateException("Hint " + number + " of step '" + step + "' is not available.");
             }
             return live.hint(step, number);

@@ -123,7 +123,8 @@ final class DisclosedAttempt {
                         .filter(command -> command.number() > lastCommand)
                         .toList(),
                 view.newConsole(),
-                setup);
+                setup,
+                view.outages());
     }
 
     synchronized SimTime setupEnd() {

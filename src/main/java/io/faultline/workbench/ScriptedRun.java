@@ -75,7 +75,8 @@ public final class ScriptedRun {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                meter.outages());
     }
 
     /// Returns the outages and the data loss of a VM so far.

@@ -1,6 +1,7 @@
 package io.faultline.workbench;
 
 import io.faultline.account.person.PersonId;
+import io.faultline.grading.HintBought;
 import io.faultline.grading.WrongRepairs;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
@@ -59,11 +60,22 @@ public final class Standings {
 
     /// Returns those of the attempts in which a hint was read, also one that was free.
     public Set<AttemptId> withHints(Collection<AttemptId> attempts) {
+        return withHints(attempts, "");
+    }
+
+    /// Returns those of the attempts in which **Show the command** was used.
+    public Set<AttemptId> withShownCommands(Collection<AttemptId> attempts) {
+        return withHints(attempts, HintBought.COMMAND);
+    }
+
+    private Set<AttemptId> withHints(Collection<AttemptId> attempts, String prefix) {
         if (attempts.isEmpty()) {
             return Set.of();
         }
-        return sql.sql("select distinct attempt_id from attempt_line where kind = 'HINT' and attempt_id in "
-                        + AttemptIds.sqlList(attempts))
+        return sql.sql(
+                        "select distinct attempt_id from attempt_line where kind = 'HINT' and line like :hint and attempt_id in "
+                                + AttemptIds.sqlList(attempts))
+                .param("hint", prefix + "%")
                 .query((row, _) -> new AttemptId(row.getLong(1)))
                 .set();
     }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The last unit of the course needs only what earlier units taught, and its grades rank the designs.
+/// The last unit of the course needs only what earlier units taught, and no design that fails a test reaches the pass
+/// mark of 75.
 @NullMarked
 class FinalUnitTest {
     private static final LabLibrary LABS = LabLibrary.shipped();
@@ -36,10 +37,10 @@ class FinalUnitTest {
     @CsvSource({
         "wrong-choices, 92",
         "wrong-stops-orders, 85",
-        "wrong-no-compatibility-mode, 92",
-        "wrong-frequency, 85",
-        "wrong-replica-disconnected, 85",
-        "wrong-no-witness, 82",
+        "wrong-no-compatibility-mode, 74",
+        "wrong-frequency, 74",
+        "wrong-replica-disconnected, 74",
+        "wrong-no-witness, 74",
         "wrong-no-site-protection, 70",
         "wrong-not-clustered, 66",
         "wrong-local-disks, 50"

@@ -49,7 +49,7 @@ class LabCommandsTest {
             boolean onHost = run.stage().state().directory().session().here() != null;
             for (Step step : play.lab().filled(play.variant()).steps()) {
                 for (TextBlock block : step.text()) {
-                    if (block instanceof TextBlock.Run(String line, var _)) {
+                    if (block instanceof TextBlock.Run(String line, var _, var _)) {
                         problems.addAll(RealCommandCheck.problems(line, onHost));
                         onHost = line.matches("(mstsc|Enter-PSSession) .*")
                                 || (onHost && !line.matches("logoff|Exit-PSSession"));

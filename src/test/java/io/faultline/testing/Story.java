@@ -18,6 +18,8 @@ import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Snapshot;
+import io.faultline.lab.view.UserOutages;
+import io.faultline.simulation.Evolution;
 import io.faultline.simulation.FabricSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,10 +34,12 @@ import java.util.stream.Stream;
 /// prints the history.
 public final class Story {
     private final Simulation<FabricState, Command, Event, Timer> simulation;
+    private final FabricState initial;
     private final List<Recorded<Event>> told = new ArrayList<>();
 
     private Story(Simulation<FabricState, Command, Event, Timer> simulation) {
         this.simulation = simulation;
+        this.initial = simulation.state();
     }
 
     public static Story of(FabricState state) {
@@ -206,5 +210,20 @@ public final class Story {
         return told.stream()
                 .map(r -> r.at() + " " + r.seq() + "<" + r.cause() + " " + r.event() + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /// Returns the outages that a run of this story would have measured.
+    public UserOutages outages() {
+        UserOutages outages = UserOutages.startingWith(initial);
+        FabricState state = initial;
+        List<Recorded<Event>> events = simulation.history().since(0);
+        for (int i = 0; i < events.size(); i++) {
+            state = Evolution.evolve(state, events.get(i).event(), events.get(i).at());
+            if (i + 1 == events.size()
+                    || events.get(i + 1).at().isAfter(events.get(i).at())) {
+                outages = outages.after(state, events.get(i).at());
+            }
+        }
+        return outages;
     }
 }

@@ -9,6 +9,7 @@ import io.faultline.lab.Mode;
 import io.faultline.lab.incident.CauseHint;
 import io.faultline.lab.incident.CauseSummary;
 import io.faultline.lab.incident.RootCause;
+import io.faultline.lab.reader.LabLibrary;
 import io.faultline.workbench.model.Purpose;
 import java.time.Duration;
 import java.util.List;
@@ -39,8 +40,10 @@ class IncidentHintsTest {
         var evidence = cause.evidence().getFirst();
         try (var seat = new ModeSeat(incident.series(), Mode.CHALLENGE, incident.seed())) {
             Attempt learner = seat.learner(Purpose.PRACTICE);
-            assertThat(List.of(read(seat, learner), read(seat, learner), read(seat, learner), read(seat, learner)))
-                    .containsExactly(true, true, true, false);
+            assertThat(List.of(read(seat, learner), read(seat, learner), read(seat, learner)))
+                    .containsOnly(true);
+            assertThat(read(seat, learner)).as("a hint on the repair").isEqualTo(isInCourse(causeId));
+            assertThat(read(seat, learner)).isFalse();
             List<Hint> hints = hints(learner);
 
             assertThat(evidence.look()).isPresent();
@@ -53,8 +56,13 @@ class IncidentHintsTest {
             assertThat(output.toLowerCase(Locale.ROOT).contains(lastWord(evidence.marker())))
                     .as("%s", output)
                     .isEqualTo(evidence.present());
-            assertThat(hints.getLast().html()).contains(evidence.marker(), evidence.text());
+            assertThat(hints.get(2).html()).contains(evidence.marker(), evidence.text());
         }
+    }
+
+    private static boolean isInCourse(String cause) {
+        return LabLibrary.shipped().course().units().stream()
+                .anyMatch(unit -> unit.causes().contains(cause));
     }
 
     /// The seat returns cells, without the layout that a marker can span.
@@ -67,12 +75,12 @@ class IncidentHintsTest {
         var incident = DrawnIncident.of("local-iso");
         try (var seat = new ModeSeat(incident.series(), Mode.CHALLENGE, incident.seed())) {
             Attempt learner = seat.learner(Purpose.GIVEN);
-            assertThat(hints(learner)).hasSize(3).allMatch(IncidentHintsTest::isBlank);
+            assertThat(hints(learner)).hasSize(4).allMatch(IncidentHintsTest::isBlank);
             assertThat(learner.evidence().join()).isEmpty();
 
             read(seat, learner);
 
-            assertThat(hints(learner)).map(IncidentHintsTest::isBlank).containsExactly(false, true, true);
+            assertThat(hints(learner)).map(IncidentHintsTest::isBlank).containsExactly(false, true, true, true);
             assertThat(ModeSeat.sheet(seat.instructor()).hints())
                     .extracting(HintBought::number, HintBought::cost)
                     .containsExactly(tuple(1, 10));

@@ -13,6 +13,7 @@ import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.lab.view.UserOutages;
 import io.faultline.pool.SpeedHistory;
 import io.faultline.rehearsal.Play;
 import io.faultline.rehearsal.SolutionPlayback;
@@ -134,6 +135,7 @@ class OpenQuestionDisclosureTest {
                 Optional.of(sheet),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                UserOutages.NONE);
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// How the grade of one attempt comes about, line by line:
 ///
@@ -17,8 +18,8 @@ import java.util.Set;
 /// or ( Σ checks (override, or mark, or automatic)  − house rules − hints − damage;  0 if voided )  × attempt  × late
 /// ```
 ///
-/// Critical damage limits the sum in parentheses; see [io.faultline.grading.GradeLimit]. The grade is
-/// never below zero or above what is possible. A pure function of its inputs; rounded to cents of a point,
+/// Critical damage or a missed essential outcome limits the sum in parentheses; see [io.faultline.grading.GradeLimit].
+/// The grade is never below zero or above what is possible. A pure function of its inputs; rounded to cents of a point,
 /// half up, only at the end.
 ///
 /// @param automatic what the machine alone says, before attempt and lateness
@@ -53,13 +54,16 @@ public record GradeSheet(
         var machine = sum(inputs.checks().stream().map(CheckResult::automatic).toList());
         var counted = sum(checks.stream().map(CheckLine::counts).toList());
         var damage = inputs.damage();
-        var automatic = afterDeductions(machine, inputs, List.of());
+        var uncorrected = afterDeductions(machine, inputs, List.of());
+        var automatic = belowPassMark(uncorrected, inputs, line -> line.result().automatic(), checks);
         // Because of the floor at zero, a waiver can return fewer points than its deduction.
-        var waived = afterDeductions(machine, inputs, inputs.overrides()).subtract(automatic);
-        boolean limited = damage.stream()
-                .anyMatch(lost -> lost.limitsGrade() && lost.waiver().isEmpty());
+        var waived = afterDeductions(machine, inputs, inputs.overrides()).subtract(uncorrected);
+        boolean limited = !inputs.health().result().missed().checks().isEmpty()
+                || damage.stream()
+                        .anyMatch(lost -> lost.limitsGrade() && lost.waiver().isEmpty());
         var byHand = limited
-                ? afterDeductions(counted, inputs, inputs.overrides()).subtract(automatic)
+                ? belowPassMark(afterDeductions(counted, inputs, inputs.overrides()), inputs, CheckLine::counts, checks)
+                        .subtract(automatic)
                 : counted.subtract(machine).add(waived);
         var total = inputs.override(GradeOverride.TOTAL);
         var lines = new Steps(possible);
@@ -78,6 +82,10 @@ public record GradeSheet(
                         GradeLine.Kind.DEDUCTION,
                         lost.description(),
                         lost.waiver().isPresent() ? lines.at : remaining));
+        var capped = belowPassMark(lines.at, inputs, CheckLine::counts, checks);
+        if (capped.compareTo(lines.at) < 0) {
+            lines.to(GradeLine.Kind.DEDUCTION, "Kept below the pass mark: an essential outcome is missing", capped);
+        }
         if (inputs.voided()) {
             lines.to(GradeLine.Kind.VOID, "Attempt voided by a constraint violation", BigDecimal.ZERO);
         }
@@ -171,6 +179,24 @@ public record GradeSheet(
                 ? BigDecimal.ZERO
                 : inputs.health()
                         .limit(points.subtract(BigDecimal.valueOf(deducted)).max(BigDecimal.ZERO), possible, waivers);
+    }
+
+    /// Limits the points while an essential check has less than its full points.
+    private static BigDecimal belowPassMark(
+            BigDecimal points, GradeInputs inputs, Function<CheckLine, BigDecimal> earned, List<CheckLine> checks) {
+        int possible = inputs.checks().stream().mapToInt(CheckResult::possible).sum();
+        return inputs.health()
+                .result()
+                .missed()
+                .limit(
+                        points,
+                        possible,
+                        id -> checks.stream()
+                                .anyMatch(line -> line.result().check().equals(id)
+                                        && earned.apply(line)
+                                                        .compareTo(BigDecimal.valueOf(
+                                                                line.result().possible()))
+                                                < 0));
     }
 
     private static String attemptWords(GradeInputs inputs) {

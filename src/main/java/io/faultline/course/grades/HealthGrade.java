@@ -53,7 +53,7 @@ public record HealthGrade(HealthResult result, int labPoints) {
     }
 
     public static HealthGrade of(HealthResult result, int labPoints) {
-        return result.status() == HealthResult.Status.NONE ? NONE : new HealthGrade(result, labPoints);
+        return result.isEmpty() ? NONE : new HealthGrade(result, labPoints);
     }
 
     /// Returns the key of the override that waives a deduction.

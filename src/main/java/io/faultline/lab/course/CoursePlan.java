@@ -29,6 +29,14 @@ public record CoursePlan(String title, List<CourseUnit> units) {
         return units.stream().filter(unit -> unit.practice().contains(labId)).findFirst();
     }
 
+    /// Returns the units up to that of a lab or incident series, or all of them if it has no place in the course.
+    public List<CourseUnit> unitsUpTo(String labId) {
+        return unitOf(labId)
+                .or(() -> practiceUnitOf(labId))
+                .map(last -> units.subList(0, units.indexOf(last) + 1))
+                .orElse(units);
+    }
+
     public Optional<CourseUnit> tour() {
         return units.stream().filter(CourseUnit::isTour).findFirst();
     }

@@ -13,11 +13,13 @@ import java.util.stream.Stream;
 /// The texts and scripts of a cause for one object.
 ///
 /// @param overrides its changes to the blueprint
+/// @param repairHint the last hint, which names the kind of repair
 public record CauseDetails(
         List<Replacement> overrides,
         List<ScriptLine> setup,
         List<Evidence> evidence,
         List<ScriptLine> repair,
+        Optional<String> repairHint,
         List<Approach> alternatives,
         List<Approach> workarounds,
         String explanation,
@@ -71,6 +73,7 @@ public record CauseDetails(
                         .map(node -> readEvidence(node, values))
                         .toList(),
                 CatalogFields.script(CatalogFields.nonEmpty(root.required("repair")), values),
+                root.optional("repairHint").map(hint -> CatalogFields.text(hint, values)),
                 readApproaches(root, "alternatives", values),
                 readApproaches(root, "workarounds", values),
                 CatalogFields.text(root.required("explanation"), values),

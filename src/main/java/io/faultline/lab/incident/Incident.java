@@ -12,10 +12,24 @@ public record Incident(
         IncidentSeries series,
         Optional<IncidentCatalog> catalog,
         Optional<Ticket> ticket,
-        Optional<IncidentDraw> draw) {
+        Optional<IncidentDraw> draw,
+        boolean hasMenus) {
+    public Incident(
+            IncidentSeries series,
+            Optional<IncidentCatalog> catalog,
+            Optional<Ticket> ticket,
+            Optional<IncidentDraw> draw) {
+        this(
+                series,
+                catalog,
+                ticket,
+                draw,
+                catalog.filter(IncidentCatalog::hasMenus).isPresent());
+    }
+
     /// Returns a copy with only the series and the ticket.
     public Incident withheld() {
-        return new Incident(series, Optional.empty(), ticket, Optional.empty());
+        return new Incident(series, Optional.empty(), ticket, Optional.empty(), hasMenus);
     }
 
     /// Returns the causes that the series can draw.

@@ -29,7 +29,7 @@ public final class IncidentCatalog {
     private final Map<String, List<IncidentCause>> partners;
     private final Optional<UnitCauses> unit;
 
-    private record Index(int revision, long rules) {}
+    private record Index(int revision, long rules, boolean menus) {}
 
     /// Reads a catalog. Scripts, tests and blueprints are read when they are drawn.
     ///
@@ -42,12 +42,13 @@ public final class IncidentCatalog {
                 naming.apply(INDEX),
                 files.getOrDefault(INDEX, "revision: 1"),
                 root -> new Index(
-                        (int) root.onlyKeys("revision", "rules")
+                        (int) root.onlyKeys("revision", "rules", "menus")
                                 .required("revision")
                                 .number(1, 1_000_000),
                         root.optional("rules")
                                 .map(rules -> rules.number(5, RulesLevel.CURRENT.number()))
-                                .orElse(5L)));
+                                .orElse(5L),
+                        root.optional("menus").map(YamlNode::bool).orElse(false)));
         List<IncidentTarget> targets = read(files, "environments", naming, IncidentEnvironment::read).values().stream()
                 .flatMap(List::stream)
                 .toList();
@@ -120,6 +121,11 @@ public final class IncidentCatalog {
     /// Returns the version of the scoring rules, as in `scoring` of a lab.
     public long rules() {
         return index.rules();
+    }
+
+    /// Returns whether the status tables of its incidents have menus.
+    public boolean hasMenus() {
+        return index.menus();
     }
 
     public SequencedMap<String, String> files() {

@@ -69,6 +69,7 @@ public record IncidentCause(
                 "setup",
                 "evidence",
                 "repair",
+                "repairHint",
                 "alternatives",
                 "workarounds",
                 "healthExceptions",

@@ -150,7 +150,7 @@ public record IncidentDraw(IncidentSymptom symptom, IncidentTarget target, List<
                 details.prevention());
     }
 
-    static List<String> commands(List<ScriptLine> script) {
+    public static List<String> commands(List<ScriptLine> script) {
         return script.stream()
                 .filter(ScriptLine::hasCommand)
                 .map(ScriptLine::command)

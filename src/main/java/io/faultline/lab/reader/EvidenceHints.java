@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Derives three hints from the main evidence of each cause: where to look, which command, and what to notice.
+/// Its own hint on the kind of repair follows, if it has one.
 ///
 /// Journals name a hint by its number, so the numbering is part of the stored format.
 final class EvidenceHints {
@@ -34,12 +35,13 @@ final class EvidenceHints {
         List<IncidentCause> causes = draw.causes();
         var all = new EvidenceHints(symptom, causes.size() > 1);
         for (int cause = 0; cause < causes.size(); cause++) {
-            all.addCause(cause, draw.detailsOf(causes.get(cause)).mainEvidence());
+            all.addCause(cause, draw.detailsOf(causes.get(cause)));
         }
         return List.copyOf(all.hints);
     }
 
-    private void addCause(int cause, CauseDetails.Evidence evidence) {
+    private void addCause(int cause, CauseDetails details) {
+        CauseDetails.Evidence evidence = details.mainEvidence();
         String query = evidence.query().command();
         String marker = "<code>" + escape(evidence.marker()) + "</code>";
         String notice = evidence.present()
@@ -52,6 +54,7 @@ final class EvidenceHints {
                 Optional.empty());
         add(cause, "which command", "Run this command, and read its output.", Optional.of(query));
         add(cause, "what to notice", notice + escape(evidence.text()), Optional.empty());
+        details.repairHint().ifPresent(text -> add(cause, "how to repair it", escape(text), Optional.empty()));
     }
 
     private void add(int cause, String subject, String html, Optional<String> command) {

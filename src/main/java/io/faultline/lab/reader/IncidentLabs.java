@@ -200,7 +200,7 @@ public final class IncidentLabs {
                 base.allow(),
                 base.interactiveConsole(),
                 base.simplifiedMap(),
-                new Scoring(scoring.pass(), scoring.exam(), rules, scoring.equallyValid(), scoring.health()),
+                new Scoring(scoring.pass(), scoring.exam(), rules, scoring.equallyValid(), scoring.health(), List.of()),
                 source,
                 Optional.of(incident));
     }

@@ -81,6 +81,7 @@ final class LabReader {
             "guards",
             "hints",
             "scoring",
+            "essential",
             "equallyValid",
             "healthExceptions");
 
@@ -178,15 +179,16 @@ final class LabReader {
                 root.optional("allow").map(LabReader::allow).orElse(Allow.ALL),
                 root.optional("interactiveConsole").map(YamlNode::bool).orElse(false),
                 root.optional("simplifiedMap").map(YamlNode::bool).orElse(false),
-                scoring.accepting(
-                        root.optional("equallyValid")
-                                .map(evidence::validChoices)
-                                .orElse(List.of()),
-                        new HealthPolicyReader(
-                                        checks,
-                                        checkReader.ids(),
-                                        params.examples().keySet())
-                                .read(root, scoring.rules())),
+                scoring.requiring(EssentialReader.read(root, checks, checkReader.ids()))
+                        .accepting(
+                                root.optional("equallyValid")
+                                        .map(evidence::validChoices)
+                                        .orElse(List.of()),
+                                new HealthPolicyReader(
+                                                checks,
+                                                checkReader.ids(),
+                                                params.examples().keySet())
+                                        .read(root, scoring.rules())),
                 LabSource.of(hash),
                 Optional.empty());
     }
@@ -365,7 +367,8 @@ final class LabReader {
                 exam.isEmpty() ? Scoring.USUAL.exam() : exam,
                 rules(node),
                 List.of(),
-                HealthPolicy.NONE);
+                HealthPolicy.NONE,
+                List.of());
     }
 
     private static MarkingRules rules(YamlNode scoring) {

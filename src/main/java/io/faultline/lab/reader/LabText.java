@@ -3,6 +3,7 @@ package io.faultline.lab.reader;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
+import io.faultline.lab.command.CommandBlanks;
 import io.faultline.source.Problem;
 import io.faultline.source.Problems;
 import java.util.ArrayList;
@@ -217,9 +218,12 @@ final class LabText {
                         number, SafeHtml.oneLine(file, line, marking.of(file, line, text), problems), bound));
             }
             case "run" -> {
-                attributes.only("mode");
+                attributes.only("mode", "blank");
                 marking.check(file, line, text);
-                blocks.add(new TextBlock.Run(text, attributes.modes()));
+                blocks.add(new TextBlock.Run(
+                        CommandBlanks.removeMarks(text),
+                        attributes.modes(),
+                        BlankReader.read(file, line, text, attributes.list("blank"), problems)));
             }
             case "wait" -> {
                 if (found.group(4) != null) {
@@ -303,10 +307,11 @@ final class LabText {
             }
         }
 
-        void only(String key) {
+        void only(String... known) {
+            List<String> keys = List.of(known);
             pairs.stream()
-                    .filter(pair -> !pair[0].equals(key))
-                    .forEach(pair -> problems.add(Problem.unknown(file, line, "The attribute", pair[0], List.of(key))));
+                    .filter(pair -> !keys.contains(pair[0]))
+                    .forEach(pair -> problems.add(Problem.unknown(file, line, "The attribute", pair[0], keys)));
         }
 
         String first(String key) {

@@ -1,6 +1,7 @@
 package io.faultline.lab.reader;
 
 import io.faultline.console.CommandTraits;
+import io.faultline.lab.command.CommandBlanks;
 import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -37,6 +38,7 @@ final class OutcomeLines {
     }
 
     private static boolean changesSomething(String command) {
-        return !CommandTraits.isReadOnly(PLACEHOLDER.matcher(command).replaceAll("x"));
+        return !CommandTraits.isReadOnly(
+                PLACEHOLDER.matcher(CommandBlanks.removeMarks(command)).replaceAll("x"));
     }
 }

@@ -122,7 +122,7 @@ final class StepReader {
     }
 
     private void nothingRuns(String file, String text, TextBlock block) {
-        if (block instanceof TextBlock.Run(String line, var _)) {
+        if (block instanceof TextBlock.Run(String line, var _, var _)) {
             int before = Math.max(0, text.indexOf(line));
             int at = 1
                     + (int) text.substring(0, before)

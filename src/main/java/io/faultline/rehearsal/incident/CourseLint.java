@@ -18,12 +18,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Validates that the incident of each unit needs only commands that the course has run by then. Nothing is played.
+/// Validates that each unit needs only commands that the course has taught by then. Nothing is played.
 public final class CourseLint {
     /// What was found.
     ///
     /// @param firstRun for each cmdlet that an incident needs, the unit whose lab runs it first
-    public record Report(List<Finding> findings, SortedMap<String, CourseUnit> firstRun) {}
+    public record Report(List<Finding> findings, List<Finding> warnings, SortedMap<String, CourseUnit> firstRun) {}
 
     private final LabLibrary library;
     private final Map<String, IncidentCause> causes;
@@ -41,7 +41,7 @@ public final class CourseLint {
         try {
             return new CourseLint(library).checkUnits();
         } catch (ProblemException invalid) {
-            return new Report(IncidentLint.unreadable(invalid).toList(), new TreeMap<>());
+            return new Report(IncidentLint.unreadable(invalid).toList(), List.of(), new TreeMap<>());
         }
     }
 
@@ -59,7 +59,7 @@ public final class CourseLint {
                     .flatMap(node -> node.optional("causes").stream())
                     .forEach(listed -> checkIncident(unit, listed));
         }
-        return new Report(List.copyOf(findings), needed);
+        return new Report(List.copyOf(findings), new TaughtCommandLint(library, causes).check(), needed);
     }
 
     private void checkIncident(CourseUnit unit, YamlNode listed) {

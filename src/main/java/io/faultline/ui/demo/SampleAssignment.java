@@ -19,7 +19,7 @@ record SampleAssignment(String lab, int dueInDays, boolean released, List<Work> 
                             submits(REFERENCE),
                             submits("wrong-expects-only-the-boot"),
                             submits(REFERENCE),
-                            submits("wrong-mixes-up-two-warnings"),
+                            submits("wrong-sets-a-low-priority"),
                             givesUpAt(35),
                             submits("wrong-expects-only-the-boot"),
                             submits("wrong-reads-another-event"))),

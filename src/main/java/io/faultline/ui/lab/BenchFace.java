@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.shared.Registration;
 import io.faultline.lab.Step;
+import io.faultline.lab.reader.TaughtCommand;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What fills the screen of a bench: panes that are told what is, and what stands in the bar above them.
@@ -33,6 +35,7 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     private @Nullable Typing typing;
     private Optional<RetryStepButton> retryStep = Optional.empty();
     private Optional<UndoButton> undo = Optional.empty();
+    private Optional<Supplier<List<TaughtCommand>>> taughtCommands = Optional.empty();
 
     BenchFace(Attempt attempt) {
         this.attempt = attempt;
@@ -80,6 +83,16 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     @Override
     public Optional<Component> stepAction(Step step) {
         return retryStep.map(button -> button.forStep(step));
+    }
+
+    /// Offers the commands that the course has taught. Call this before it is shown for the first time.
+    void offerCommands(Supplier<List<TaughtCommand>> commands) {
+        taughtCommands = Optional.of(commands);
+    }
+
+    @Override
+    public Optional<Supplier<List<TaughtCommand>>> taughtCommands() {
+        return taughtCommands;
     }
 
     /// Puts Undo before the other buttons of the top bar. Call this before it is shown for the first time.

@@ -61,7 +61,7 @@ abstract sealed class BenchPage extends BenchFace permits OpenBench, PastBench {
                 slot(new ReplicaPane(this, attempt)),
                 cluster,
                 breaking));
-        map.showOnlyListUnless(() -> allows(Aid.MAP));
+        map.showAsAllowedBy(this::view);
         map.setSimplified(attempt.lab().filter(Lab::simplifiedMap).isPresent());
         if (!attempt.view().allows(Aid.SIMULATOR_HELP)) {
             map.setWithheldNote(

@@ -13,7 +13,9 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.signals.Signal;
 import io.faultline.authoring.SolutionRecordings;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.TaughtCommand;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.workshop.RunbookRehearsals;
 import io.faultline.planning.workshop.WorkshopSandboxes;
@@ -46,6 +48,7 @@ import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.RestrictedException;
+import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
@@ -191,6 +194,12 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         Attempt attempt = bench.attempt();
         Optional<RetryDialogs> retries = RetryDialogs.of(workbench, attempt);
         retries.ifPresent(bench::offerRetries);
+        attempt.lab()
+                .filter(lab -> lab.hasFabric() && !labs.course().isEmpty())
+                .filter(_ -> attempt.mode() != Mode.EXAM
+                        || workbench.restrictions().references().isEmpty())
+                .map(Lab::id)
+                .ifPresent(id -> bench.offerCommands(() -> taughtCommands(id, attempt.mode())));
         if (bench.hasClock() && workbench.hasUndo(attempt.id())) {
             undo = new UndoButton(
                     workbench, attempt, next -> replaceWith(ui, next).ifPresent(UndoButton::focus));
@@ -364,5 +373,20 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     @Override
     public String getPageTitle() {
         return title + " · Faultline";
+    }
+
+    /// Leaves out the commands of labs that an exam withholds.
+    private List<TaughtCommand> taughtCommands(String id, Mode mode) {
+        Restrictions restrictions = workbench.restrictions();
+        return TaughtCommand.of(
+                labs.course().unitsUpTo(id).stream()
+                        .filter(unit -> unit.lab().stream()
+                                .allMatch(lab -> lab.equals(id)
+                                        ? mode != Mode.EXAM
+                                        : restrictions
+                                                .ofPractice(new Task.OfLab(lab))
+                                                .isEmpty()))
+                        .toList(),
+                labs::lab);
     }
 }

@@ -142,7 +142,8 @@ final class Feed implements AutoCloseable {
                 then.notices(),
                 joined(first.newCommands(), then.newCommands()),
                 joined(first.newConsole(), then.newConsole()),
-                then.hiddenSetup());
+                then.hiddenSetup(),
+                then.outages());
     }
 
     private static <T> List<T> joined(List<T> first, List<T> then) {

@@ -7,6 +7,8 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Header;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
+import io.faultline.lab.Lab;
+import io.faultline.lab.incident.Incident;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.actions.ManagerActions;
 import io.faultline.ui.lab.console.ConsoleFeed;
@@ -57,7 +59,12 @@ final class IncidentPage extends BenchFace {
             head = slot(new IncidentHeader(attempt));
             act = slot(new IncidentActions(attempt));
             text = section("incident-text", "Ticket", slot(new TicketPanel(this, attempt)));
-            status = slot(new StatusPanel(Optional.empty()));
+            status = slot(new StatusPanel(
+                    attempt.lab()
+                            .flatMap(Lab::incident)
+                            .filter(Incident::hasMenus)
+                            .map(_ -> new ObjectMenu(this, ManagerActions::forIncident).withoutStatus()),
+                    true));
             var help = new NativeButton("How incidents work", _ -> new IncidentHelp(attempt).open());
             help.addClassNames("btn", "small", "quiet");
             toolbar.add(help);
@@ -66,12 +73,14 @@ final class IncidentPage extends BenchFace {
             head = labHead;
             act = labHead.act();
             text = section("incident-text", "Instructions", slot(new LabText(this, attempt)));
-            status = slot(new StatusPanel(Optional.of(new ObjectMenu(
-                            this,
-                            attempt.view().allows(Aid.BEYOND_WINDOWS)
-                                    ? ManagerActions::of
-                                    : ManagerActions::withoutWizards)
-                    .withoutStatus())));
+            status = slot(new StatusPanel(
+                    Optional.of(new ObjectMenu(
+                                    this,
+                                    attempt.view().allows(Aid.BEYOND_WINDOWS)
+                                            ? ManagerActions::of
+                                            : ManagerActions::withoutWizards)
+                            .withoutStatus()),
+                    false));
         }
         toolbar.add(clock.component());
         var log = slot(new EventLogPanel(attempt));

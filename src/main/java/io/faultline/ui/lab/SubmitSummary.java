@@ -51,6 +51,7 @@ final class SubmitSummary extends Div {
                 .distinct()
                 .toList();
         List<String> incomplete = incompleteTasks(openTasks, health);
+        addList("You cannot pass without this", "You cannot pass without these", missedGoals(health));
         addList("This damage costs points", "This damage costs points", damage(health));
         addList(
                 "This task no longer holds and earns no points",
@@ -85,6 +86,9 @@ final class SubmitSummary extends Div {
                             : "No step or question is open."));
         }
         addHealthNote(health);
+        if (view.allows(Aid.POINTS)) {
+            add(new Paragraph("The pass mark is " + lab.scoring().pass() + "%."));
+        }
         if (!(view.allows(Aid.POINTS) ? openTasks : tasks.steps()).isEmpty() && lab.hasFabric()) {
             add(
                     new Paragraph(
@@ -93,6 +97,18 @@ final class SubmitSummary extends Div {
         if (commandsQueued) {
             add(new Paragraph("Commands are still queued in the console. If you submit now, they will not run."));
         }
+    }
+
+    /// Returns the essential outcomes that are known to be missing.
+    private List<String> missedGoals(HealthResult health) {
+        return lab.scoring()
+                .goalsOf(id -> view.allows(Aid.POINTS)
+                        && (view.check(id).check().isAcceptance()
+                                ? health.tests().stream()
+                                        .anyMatch(test -> test.check().equals(id) && !test.hasPassed())
+                                : !view.check(id).hasPassed()
+                                        || health.unmet().stream()
+                                                .anyMatch(task -> task.check().equals(id))));
     }
 
     private void addTests(List<TestResult> tests) {

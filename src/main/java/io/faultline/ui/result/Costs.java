@@ -72,7 +72,8 @@ final class Costs extends Section {
         if (hint.isUndo()) {
             return line(CheckState.DONE, "Undo", new Paragraph("It counts as help."), "free");
         }
-        String step = result.lab().step(hint.step()).map(Step::title).orElse(hint.step());
+        String stepId = hint.commandStep().orElse(hint.step());
+        String step = result.lab().step(stepId).map(Step::title).orElse(stepId);
         Paragraph told = new Paragraph("Viewed");
         if (result.lab().hasFabric()) {
             told.add(" at ");
@@ -88,7 +89,8 @@ final class Costs extends Section {
                         .flatMap(one -> one.about().stream())
                         .map(CauseHint::title)
                         .findFirst()
-                        .orElse("Hint " + hint.number() + ", " + step),
+                        .orElse((hint.commandStep().isPresent() ? "Show the command" : "Hint " + hint.number()) + ", "
+                                + step),
                 told,
                 hint.cost() == 0 ? "free" : "−" + hint.cost());
     }

@@ -13,6 +13,7 @@ import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Grade;
 import io.faultline.ui.verdict.Points;
 import io.faultline.workbench.view.Aid;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -117,14 +118,23 @@ final class ResultHead extends Header {
                         - result.view().totals().score().waiting()
                         - result.view().totals().score().earned()
                 : Math.min(result.health().penalty(), remaining);
+        Score score = result.view().totals().score();
+        int capped = missedGoals(result).isEmpty() ? 0 : remaining - damage - score.waiting() - score.earned();
         String causes = Stream.of(
                         checks > 0 ? checks + " in tasks and questions" : "",
                         damage > 0 ? damage + " for damage" : "",
                         hints > 0 ? hints + " for hints" : "",
-                        constraints > 0 ? constraints + " for constraint violations" : "")
+                        constraints > 0 ? constraints + " for constraint violations" : "",
+                        capped > 0 ? capped + " to stay below the pass mark" : "")
                 .filter(cause -> !cause.isEmpty())
                 .collect(Collectors.joining(", "));
         return causes.isEmpty() ? "No points lost." : "Points lost: " + causes + ".";
+    }
+
+    private static List<String> missedGoals(Result result) {
+        return result.lab()
+                .scoring()
+                .goalsOf(result.view().totals().health().missed().checks()::contains);
     }
 
     /// In an exam nothing is told before the end but how far it is.
@@ -178,7 +188,10 @@ final class ResultHead extends Header {
                         switch (grade) {
                             case PASSED -> score.waiting() == 0 ? "" : ungraded;
                             case UNDECIDED -> ungraded + " " + needed;
-                            case NOT_PASSED -> needed;
+                            case NOT_PASSED ->
+                                missedGoals(result).isEmpty()
+                                        ? needed
+                                        : "Required to pass: " + String.join(" ", missedGoals(result));
                             case VOIDED -> "A constraint violation voided this attempt.";
                         }));
         told.addClassName("result-grade");

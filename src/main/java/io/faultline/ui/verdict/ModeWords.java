@@ -15,7 +15,7 @@ public final class ModeWords {
     /// What a mode helps with, in a sentence or two.
     public static String of(Mode mode) {
         return switch (mode) {
-            case GUIDED -> "Select a command to run it. Hints are free, and every task gives feedback.";
+            case GUIDED -> "Run each command, and fill in its blanks. Hints are free, and every task gives feedback.";
             case ASSISTED -> "Select a command to copy it to the console, then run it. Hints cost points.";
             case CHALLENGE ->
                 "Queries are shown, but not the commands that solve the tasks. Feedback appears after you submit the lab.";

@@ -85,9 +85,13 @@ public final class LabProofs {
     private Proved prove(String id) {
         LabLibrary library = labs.library().withCurrentIncidents();
         if (library.namesCourse(id)) {
-            List<Finding> found = CourseLint.check(library).findings();
+            CourseLint.Report report = CourseLint.check(library);
+            List<Finding> found = Stream.concat(report.findings().stream(), report.warnings().stream())
+                    .toList();
             return new Proved(
-                    found.isEmpty() ? LabProof.Phase.SOUND : LabProof.Phase.BAD, found, Optional.of(clock.instant()));
+                    found.stream().allMatch(Finding::isWarning) ? LabProof.Phase.SOUND : LabProof.Phase.BAD,
+                    found,
+                    Optional.of(clock.instant()));
         }
         boolean incidents = library.namesIncidents(id);
         List<Finding> findings =

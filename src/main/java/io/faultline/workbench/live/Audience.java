@@ -108,7 +108,8 @@ final class Audience {
                 notices,
                 commands,
                 typed,
-                run.hiddenSetup());
+                run.hiddenSetup(),
+                run.outages());
         w.fresh = false;
         w.events = run.events();
         w.commands = run.commands();

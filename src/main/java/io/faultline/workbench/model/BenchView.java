@@ -7,6 +7,7 @@ import io.faultline.kernel.Flow;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Snapshot;
+import io.faultline.lab.view.UserOutages;
 import io.faultline.pool.SpeedHistory;
 import io.faultline.rehearsal.guidance.TaskWait;
 import io.faultline.simulation.ExpectedTimers;
@@ -42,7 +43,8 @@ public record BenchView(
         List<Notice> notices,
         List<CommandLine> newCommands,
         List<ConsoleEntry> newConsole,
-        Optional<HiddenSetup> hiddenSetup) {
+        Optional<HiddenSetup> hiddenSetup,
+        UserOutages outages) {
     /// Creates the view of an attempt without a hidden setup.
     public BenchView(
             AttemptId attempt,
@@ -59,7 +61,8 @@ public record BenchView(
             Optional<Sheet> sheet,
             List<Notice> notices,
             List<CommandLine> newCommands,
-            List<ConsoleEntry> newConsole) {
+            List<ConsoleEntry> newConsole,
+            UserOutages outages) {
         this(
                 attempt,
                 seq,
@@ -76,7 +79,8 @@ public record BenchView(
                 notices,
                 newCommands,
                 newConsole,
-                Optional.empty());
+                Optional.empty(),
+                outages);
     }
 
     public BenchView {

@@ -2,6 +2,7 @@ package io.faultline.workbench.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.faultline.grading.DamageOverlap;
+import io.faultline.grading.GradeLimit.MissedEssentials;
 import io.faultline.grading.HealthResult;
 import io.faultline.grading.HealthResult.Deduction;
 import io.faultline.grading.HealthResult.UnmetTask;
@@ -28,7 +29,12 @@ public final class HealthJson {
             List<StoredTest> tests,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-            List<String> violations) {}
+            List<String> violations,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            StoredMissed missed) {}
+
+    private record StoredMissed(List<String> checks, int passPercent) {}
 
     private record StoredTest(
             String check,
@@ -82,7 +88,7 @@ public final class HealthJson {
     /// Returns text that the database accepts. Descriptions are shortened if necessary, because they contain names that
     /// the learner chose.
     public static String write(HealthResult result) {
-        if (result.status() == HealthResult.Status.NONE) {
+        if (result.isEmpty()) {
             return "";
         }
         for (int limit = MAX_LENGTH; limit > 0; limit /= 2) {
@@ -111,7 +117,11 @@ public final class HealthJson {
                                 StorableText.clean(test.observed(), textLimit),
                                 test.possible() == 0 ? null : new StoredShare(test.points(), test.possible())))
                         .toList(),
-                result.violations()));
+                result.violations(),
+                result.missed().checks().isEmpty()
+                        ? null
+                        : new StoredMissed(
+                                result.missed().checks(), result.missed().passPercent())));
     }
 
     public static HealthResult read(String json) {
@@ -135,6 +145,10 @@ public final class HealthJson {
                                 test.share() == null ? 0 : test.share().points(),
                                 test.share() == null ? 0 : test.share().possible()))
                         .toList(),
-                Objects.requireNonNullElse(stored.violations(), List.of()));
+                Objects.requireNonNullElse(stored.violations(), List.of()),
+                stored.missed() == null
+                        ? MissedEssentials.NONE
+                        : new MissedEssentials(
+                                stored.missed().checks(), stored.missed().passPercent()));
     }
 }

@@ -41,6 +41,7 @@ public final class PastView {
                 List.of(),
                 commands,
                 List.of(),
-                run.hiddenSetup());
+                run.hiddenSetup(),
+                run.outages().until(past.state(), time));
     }
 }

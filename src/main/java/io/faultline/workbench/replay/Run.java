@@ -17,6 +17,7 @@ import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Snapshot;
+import io.faultline.lab.view.UserOutages;
 import io.faultline.pool.SpeedHistory;
 import io.faultline.rehearsal.Stage;
 import io.faultline.rehearsal.Witness;
@@ -57,6 +58,7 @@ public final class Run {
     private final Snapshots snapshots = new Snapshots();
     private @Nullable FirstReckoning first;
     private SpeedHistory speeds;
+    private UserOutages outages;
     private long seen;
 
     private boolean replaced;
@@ -68,6 +70,7 @@ public final class Run {
     /// @param observer also sees every event
     Run(Verbs verbs, Beginning beginning, Witness observer) {
         this.speeds = SpeedHistory.begun(beginning.state());
+        this.outages = UserOutages.startingWith(beginning.state());
         long seed = beginning
                 .play()
                 .map(play -> play.lab().simulationSeed(play.variant()))
@@ -80,6 +83,7 @@ public final class Run {
                 take(event);
                 observer.saw(event, state);
                 speeds = speeds.after(state, event.at());
+                outages = outages.after(state, event.at());
             }
 
             @Override
@@ -98,6 +102,9 @@ public final class Run {
                         since(0),
                         commands.size(),
                         play.lab().allow().windowsOnly()));
+        if (hiddenSetup.isPresent()) {
+            outages = UserOutages.startingWith(state());
+        }
     }
 
     /// Returns the setup of the lab, if its learner must not see it.
@@ -309,6 +316,10 @@ public final class Run {
     /// The events that are still in memory, oldest first.
     List<Recorded<Event>> past() {
         return stage.past();
+    }
+
+    public UserOutages outages() {
+        return outages;
     }
 
     public SpeedHistory speeds() {

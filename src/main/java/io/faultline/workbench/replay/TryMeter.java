@@ -5,9 +5,11 @@ import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.ReplicationEvent;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
-import io.faultline.fabric.vm.VmPort;
 import io.faultline.kernel.Recorded;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.view.DowntimeLog;
+import io.faultline.lab.view.LabView;
+import io.faultline.lab.view.UserOutages;
 import io.faultline.rehearsal.Witness;
 import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.HiddenSetup;
@@ -18,19 +20,31 @@ import io.faultline.workbench.model.Written;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Measures downtime, data loss and moves while a try is replayed.
 public final class TryMeter implements Witness {
-    private final Map<String, Track> clusters = new TreeMap<>();
+    private final Map<String, DowntimeLog> clusters = new TreeMap<>();
     private final Map<String, Track> vms = new TreeMap<>();
+    private UserOutages outages;
     private FabricState measured;
+
+    /// Where a VM was last online, how often that has changed, and the data that it has lost.
+    private static final class Track {
+        private @Nullable String host;
+        private int moves;
+        private long lostMillis;
+    }
 
     public TryMeter(FabricState initial) {
         measured = initial;
+        outages = UserOutages.startingWith(initial);
         measure(initial, SimTime.ZERO);
     }
 
@@ -43,8 +57,12 @@ public final class TryMeter implements Witness {
                 run.now(),
                 run.commandsAfter(
                         run.hiddenSetup().map(HiddenSetup::lastCommand).orElse(0)),
-                results(meter.clusters, run.now()),
-                results(meter.vms, run.now()));
+                meter.clusters.entrySet().stream()
+                        .map(cluster -> availability(cluster.getKey(), cluster.getValue(), new Track(), run.now()))
+                        .toList(),
+                meter.vms.keySet().stream()
+                        .map(vm -> meter.availabilityOf(vm, run.now()))
+                        .toList());
     }
 
     @Override
@@ -63,76 +81,45 @@ public final class TryMeter implements Witness {
 
     /// Returns the availability of a VM up to now.
     public Availability availabilityOf(String vm, SimTime now) {
-        return vms.getOrDefault(vm, new Track()).result(vm, now);
+        return availability(vm, outages.of(vm), vms.getOrDefault(vm, new Track()), now);
+    }
+
+    public UserOutages outages() {
+        return outages;
     }
 
     private void measure(FabricState state, SimTime now) {
+        outages = outages.after(state, now);
         Map<String, List<String>> onlineOn = new HashMap<>();
         for (Vm vm : state.vms()) {
-            List<String> hosts = onlineOn.computeIfAbsent(vm.id().title(), _ -> new ArrayList<>());
-            if (vm.isRunning()
-                    && vm.heartbeatOk()
-                    && !VmPort.isCutOff(vm)
-                    && state.host(vm.owner()).isRunning()) {
-                hosts.add(vm.owner().name());
+            vms.computeIfAbsent(vm.id().title(), _ -> new Track());
+            if (LabView.isOnline(state, vm)) {
+                onlineOn.computeIfAbsent(vm.id().title(), _ -> new ArrayList<>())
+                        .add(vm.owner().name());
             }
         }
-        update(vms, onlineOn, now);
-        Map<String, List<String>> up = new HashMap<>();
-        for (Cluster cluster : state.clusters()) {
-            up.put(cluster.id().name(), cluster.up() ? List.of("") : List.of());
-        }
-        update(clusters, up, now);
-    }
-
-    private static void update(Map<String, Track> tracks, Map<String, List<String>> onlineOn, SimTime now) {
-        onlineOn.forEach(
-                (name, hosts) -> tracks.computeIfAbsent(name, _ -> new Track()).update(hosts, now));
-        tracks.forEach((name, track) -> {
-            if (!onlineOn.containsKey(name)) {
-                track.endOutage(now); // it was removed
+        vms.forEach((title, track) -> {
+            List<String> hosts = onlineOn.getOrDefault(title, List.of());
+            if (!hosts.isEmpty() && !hosts.contains(track.host)) {
+                track.moves += track.host == null ? 0 : 1;
+                track.host = hosts.getFirst();
             }
         });
+        Set<String> down = new HashSet<>();
+        for (Cluster cluster : state.clusters()) {
+            clusters.putIfAbsent(cluster.id().name(), DowntimeLog.NONE);
+            if (!cluster.up()) {
+                down.add(cluster.id().name());
+            }
+        }
+        clusters.replaceAll((name, history) -> history.observe(!down.contains(name), now));
     }
 
-    private static List<Availability> results(Map<String, Track> tracks, SimTime end) {
-        return tracks.entrySet().stream()
-                .map(entry -> entry.getValue().result(entry.getKey(), end))
+    private static Availability availability(String name, DowntimeLog history, Track track, SimTime end) {
+        List<Outage> all = Stream.concat(
+                        history.ended().stream().map(period -> new Outage(period.from(), period.to(), false)),
+                        Stream.ofNullable(history.since()).map(since -> new Outage(since, end, true)))
                 .toList();
-    }
-
-    private static final class Track {
-        private final List<Outage> outages = new ArrayList<>();
-        private @Nullable SimTime offlineSince;
-        private @Nullable String host;
-        private int moves;
-        private long lostMillis;
-
-        void update(List<String> onlineOn, SimTime now) {
-            if (onlineOn.isEmpty()) {
-                offlineSince = offlineSince == null && host != null ? now : offlineSince;
-                return;
-            }
-            endOutage(now);
-            if (host == null || !onlineOn.contains(host)) {
-                moves += host == null ? 0 : 1;
-                host = onlineOn.getFirst();
-            }
-        }
-
-        void endOutage(SimTime now) {
-            if (offlineSince != null) {
-                outages.add(new Outage(offlineSince, now, false));
-                offlineSince = null;
-            }
-        }
-
-        Availability result(String name, SimTime end) {
-            List<Outage> all = new ArrayList<>(outages);
-            if (offlineSince != null) {
-                all.add(new Outage(offlineSince, end, true));
-            }
-            return new Availability(name, List.copyOf(all), moves, Duration.ofMillis(lostMillis));
-        }
+        return new Availability(name, all, track.moves, Duration.ofMillis(track.lostMillis));
     }
 }

@@ -178,6 +178,23 @@ public final class LearnerView {
         return hintsRead.stream().anyMatch(read -> read.step().equals(hint.step()) && read.number() == hint.number());
     }
 
+    /// Returns whether the learner has asked for a command with blanks to be shown whole.
+    public boolean showsCommand(String step, int id) {
+        return hintsRead.stream()
+                .anyMatch(read -> read.number() == id && read.commandStep().equals(Optional.of(step)));
+    }
+
+    /// Returns whether the hint or command with this number may be shown now.
+    ///
+    /// @param spent the learner's own time in the step
+    public boolean mayRead(String step, int number, Duration spent) {
+        return lab.stream()
+                .anyMatch(shown -> shown.hintsOf(step).stream()
+                                .anyMatch(hint -> hint.number() == number && (hasRead(hint) || offers(hint, spent)))
+                        || shown.steps().stream()
+                                .anyMatch(one -> step.equals(HintBought.COMMAND + one.id()) && one.hasBlanks(number)));
+    }
+
     /// Returns whether a hint may be read now. A guided lab offers its hints at once, because they are free.
     ///
     /// @param spent the learner's own time in the hint's step

@@ -9,12 +9,16 @@ import io.faultline.course.assignments.Lateness;
 import io.faultline.course.grades.GradeLine.Kind;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.course.marks.ManualMark;
+import io.faultline.grading.GradeLimit;
+import io.faultline.grading.HealthResult;
 import io.faultline.grading.Verdict;
+import io.faultline.workbench.model.HealthJson;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +57,46 @@ class GradeSheetTest {
         assertThat(sheet.automatic()).isEqualByComparingTo("30");
         assertThat(sheet.waiting()).isZero();
         assertThat(sheet.check("moved").orElseThrow().mark()).isPresent();
+    }
+
+    @Test
+    void aMissedEssentialCheckKeepsTheGradeBelowThePassMarkUntilItIsAwarded() {
+        var essential = new CheckResult("turn", Verdict.State.OPEN, 0, 5);
+        var rest = new CheckResult("rest", Verdict.State.PASSED, 95, 95);
+        HealthResult missed = HealthJson.read(HealthJson.write(new HealthResult(
+                HealthResult.Status.NONE,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new GradeLimit.MissedEssentials(List.of("turn"), 75))));
+        BiFunction<List<CheckResult>, List<GradeOverride>, GradeSheet> sheet =
+                (checks, overrides) -> GradeSheet.of(new GradeInputs(
+                        checks,
+                        List.of(),
+                        false,
+                        List.of(),
+                        overrides,
+                        1,
+                        BigDecimal.ONE,
+                        Optional.empty(),
+                        HealthGrade.of(missed, 100)));
+
+        GradeSheet capped = sheet.apply(List.of(essential, rest), List.of());
+        assertThat(capped.points()).isEqualByComparingTo("74").isEqualByComparingTo(capped.automatic());
+        assertThat(capped.lines().stream().map(GradeLine::amount).reduce(BigDecimal::add))
+                .contains(capped.points());
+        assertThat(PassMark.of(75).passes(capped)).isFalse();
+        assertThat(sheet.apply(List.of(essential, rest), List.of(override("turn", "4", "0")))
+                        .points())
+                .isEqualByComparingTo("74");
+
+        GradeSheet awarded = sheet.apply(List.of(essential, rest), List.of(override("turn", "5", "0")));
+        assertThat(awarded.points()).isEqualByComparingTo("100");
+        assertThat(awarded.byHand().orElseThrow()).isEqualByComparingTo("26");
+        assertThat(sheet.apply(List.of(rest), List.of()).points())
+                .as("excluded")
+                .isEqualByComparingTo("95");
     }
 
     @Test

@@ -76,7 +76,7 @@ class ShippedLabResultsTest {
         room.bench.handIn(attempt);
 
         assertThat(counts(assignment, "reconnected")).containsExactly(OutcomeCounts.of(expected));
-        assertThat(counts(assignment, "moved")).containsExactly(OutcomeCounts.of(TaskOutcome.NOT_REACHED));
+        assertThat(counts(assignment, "shop-moved")).containsExactly(OutcomeCounts.of(expected));
         assertThat(counts(assignment, "mode-on")).containsExactly(OutcomeCounts.of(TaskOutcome.WRONG));
     }
 

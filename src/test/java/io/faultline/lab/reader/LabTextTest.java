@@ -18,6 +18,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LabTextTest {
 
@@ -54,6 +56,34 @@ class LabTextTest {
         assertThat(read("::run[Get-VM | Where-Object { $_.Name -eq 'a' }]"))
                 .containsExactly(
                         new Run("Get-VM | Where-Object { $_.Name -eq 'a' }", List.of(Mode.GUIDED, Mode.ASSISTED)));
+    }
+
+    @Test
+    void aCommandWithBlanksIsWholeForEverythingButThePage() {
+        Run run = (Run)
+                read("::run[Get-VM -Name [[which VM?|'A B']] | Stop-VM -Force]").getFirst();
+        Run hidden = (Run) read("::run[Stop-VM A]{blank=all mode=guided}").getFirst();
+
+        assertThat(problems.isEmpty()).isTrue();
+        assertThat(run.line()).isEqualTo("Get-VM -Name 'A B' | Stop-VM -Force");
+        assertThat(run.blanks().orElseThrow().syntax()).isEqualTo("Get-VM -Name <which VM?> | Stop-VM -Force");
+        assertThat(run.isLeftToLearner()).isFalse();
+        assertThat(hidden.isLeftToLearner()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '^', textBlock = """
+            ::run[Get-VM -Name 'SQL [[number|01]] A']          ~ does not stand for one whole value
+            ::run[Get-VM -Name SQL[[number|01]]]               ~ does not stand for one whole value
+            ::run[Get-VM -Name [[prefix|SQL]]01]               ~ does not stand for one whole value
+            ::run[Invoke-Fault -PowerLoss [[host|HV01]]]       ~ exists only in the simulator
+            ::run[Invoke-Fault -PowerLoss HV01]{blank=all}     ~ exists only in the simulator
+            ::run[Get-VM]{blank=some}                          ~ 'some'
+            """)
+    void aBlankThatCouldNotBeFilledIsRefused(String directive, String message) {
+        read(directive);
+
+        assertThat(problems.inOrder()).singleElement().asString().contains(message);
     }
 
     @Test

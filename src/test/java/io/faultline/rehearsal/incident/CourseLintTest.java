@@ -36,11 +36,33 @@ class CourseLintTest {
         Ran lint = lint("course");
 
         assertThat(lint.code()).isZero();
+        assertThat(lint.out()).contains("course: valid");
         assertThat(lint.out().lines())
-                .containsExactly(
-                        "course: valid",
-                        "  first run in unit 1 (one): Get-ClusterNode",
-                        "  first run in unit 2 (two): Get-VMDvdDrive");
+                .endsWith(
+                        "  first run in unit 1 (one): Get-ClusterNode", "  first run in unit 2 (two): Get-VMDvdDrive");
+    }
+
+    @Test
+    void aRepairThatNoTextShowsIsAWarning() {
+        assertThat(warnings()).contains("The repair of the cause 'local-iso' needs Set-VMDvdDrive,");
+
+        course.runs(LINKED, "Get-VMDvdDrive SQL01", "Set-VMDvdDrive SQL01 -Path [[which file?|$null]]");
+        assertThat(warnings()).doesNotContain("Set-VMDvdDrive");
+    }
+
+    @Test
+    void aCommandThatIsLeftToTheLearnerMustHaveBeenShown() {
+        // The helper closes the directive with a bracket.
+        String hidden = "Get-VMHost HV01]{blank=all}\n::run[Get-ClusterNode";
+        course.runs(LINKED, hidden, "Get-VMHost HV02");
+        assertThat(warnings()).contains("without a given command needs Get-VMHost,");
+
+        course.runs(LINKED, "Get-VMHost HV02", hidden);
+        assertThat(warnings()).doesNotContain("Get-VMHost");
+    }
+
+    private String warnings() {
+        return lint("course").out();
     }
 
     @Test

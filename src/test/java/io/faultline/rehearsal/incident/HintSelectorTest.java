@@ -15,6 +15,7 @@ import io.faultline.rehearsal.Play;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,7 @@ class HintSelectorTest {
         var run = new IncidentRun(play);
         long events = run.stage().history().count();
 
-        assertThat(readAll(play.lab(), run)).containsExactly(1, 2, 3, 4, 5, 6);
+        assertThat(readAll(play.lab(), run)).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
         assertThat(run.stage().history().count()).isEqualTo(events);
         assertThat(run.check().isSolved()).isFalse();
     }
@@ -46,7 +47,7 @@ class HintSelectorTest {
         run.stage().hint("incident", 1);
         draw.detailsOf(draw.causes().getFirst()).repair().forEach(run::run);
 
-        assertThat(readAll(play.lab(), run)).containsExactly(4, 5, 6);
+        assertThat(readAll(play.lab(), run)).containsExactly(5, 6, 7, 8);
     }
 
     @Test
@@ -59,7 +60,7 @@ class HintSelectorTest {
 
         assertThat(EvidenceOutput.of(noWitness.mainEvidence(), run.stage()).showsCause())
                 .isTrue();
-        assertThat(readAll(play.lab(), run)).containsExactly(4, 5, 6);
+        assertThat(readAll(play.lab(), run)).containsExactly(5, 6, 7, 8);
     }
 
     @Test
@@ -80,6 +81,9 @@ class HintSelectorTest {
     private void check(IncidentDraw draw) {
         Play play = play(draw);
         var broken = new IncidentRun(play);
+        int first = hintCount(draw, 0);
+        List<Integer> all =
+                IntStream.rangeClosed(1, first + hintCount(draw, 1)).boxed().toList();
         for (int index = 0; index < 2; index++) {
             CauseDetails details = draw.detailsOf(draw.causes().get(index));
             assertThat(EvidenceOutput.of(details.mainEvidence(), broken.stage()).showsCause())
@@ -89,9 +93,13 @@ class HintSelectorTest {
             details.repair().forEach(run::run);
             assertThat(readAll(play.lab(), run))
                     .as("%s, after repair %s", draw, index + 1)
-                    .isEqualTo(index == 0 ? List.of(4, 5, 6) : List.of(1, 2, 3));
+                    .isEqualTo(index == 0 ? all.subList(first, all.size()) : all.subList(0, first));
         }
-        assertThat(readAll(play.lab(), broken)).as("%s", draw).hasSize(6);
+        assertThat(readAll(play.lab(), broken)).as("%s", draw).isEqualTo(all);
+    }
+
+    private static int hintCount(IncidentDraw draw, int cause) {
+        return draw.detailsOf(draw.causes().get(cause)).repairHint().isPresent() ? 4 : 3;
     }
 
     private static List<Integer> readAll(Lab lab, IncidentRun run) {

@@ -17,6 +17,7 @@ class ShippedCourseTest {
         CourseLint.Report report = CourseLint.check(library);
 
         assertThat(report.findings()).isEmpty();
+        assertThat(report.warnings()).isEmpty();
         assertThat(report.firstRun()).containsKey("Get-WinEvent");
     }
 

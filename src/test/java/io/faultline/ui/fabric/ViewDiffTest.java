@@ -60,6 +60,9 @@ class ViewDiffTest {
                 before.volumes(),
                 before.migrations(),
                 null,
+                null,
+                null,
+                null,
                 null);
         assertThat(ViewDiff.between(before, after).toString()).isEqualTo("{\"vms\":{\"SQL01\":{\"host\":\"HV03\"}}}");
     }
@@ -95,6 +98,9 @@ class ViewDiffTest {
                 null,
                 new TreeMap<>(),
                 new TreeMap<>(),
+                null,
+                null,
+                null,
                 null,
                 null);
     }

@@ -159,7 +159,7 @@ class CourseFlowTest extends BrowserlessFlow {
         assertThat(learner.open("/summary").text()).contains("Submitted").doesNotContain("Not passed yet");
 
         JdbcClient sql = beans.getBean(JdbcClient.class);
-        sql.sql("update attempt_sheet set earned = possible where attempt_id = ?")
+        sql.sql("update attempt_sheet set earned = possible, health = '' where attempt_id = ?")
                 .param(Long.valueOf(exam.substring("/bench/".length())))
                 .update();
         assertThat(learner.open("/").texts(".units .note"))

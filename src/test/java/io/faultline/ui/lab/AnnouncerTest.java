@@ -53,7 +53,7 @@ class AnnouncerTest {
 
             assertThat(attempt.look().join().sheet().orElseThrow().open()).contains("drive");
             assertThat(said).noneMatch(text -> text.contains("lost communication"));
-            assertThat(said.contains("A drive in the storage pool has failed")).isEqualTo(mode == Mode.GUIDED);
+            assertThat(said).contains("A drive in the storage pool has failed");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
+import io.faultline.lab.view.UserOutages;
 import io.faultline.testing.Fabrics;
 import io.faultline.testing.Story;
 import io.faultline.testing.VmPlan;
@@ -91,6 +92,7 @@ class StoppedClockTest {
                 view.sheet(),
                 notices,
                 view.newCommands(),
-                typed);
+                typed,
+                UserOutages.NONE);
     }
 }

@@ -62,7 +62,7 @@ class TaskProgressTest {
                                 "Invoke-Fault -PowerLoss HV02",
                                 "Repair-Fault -PowerLoss HV02")
                         .map(line -> progress(played.type(line).settle()).finished()))
-                .containsExactly(9, 9, 11, 12);
+                .containsExactly(9, 9, 10, 11);
     }
 
     @Test

@@ -144,7 +144,7 @@ public final class FaultCmdlets {
                 new Cmdlet(
                         "Repair-Fault",
                         Module.FAULTLINE,
-                        "Repairs an injected fault, such as a failed host, network or witness.",
+                        "Repairs an injected fault as a technician would, for example by replacing a drive.",
                         "Repair-Fault -Name HV02",
                         with(
                                 both(NetworkFaults.toMend(), ReplicaFaults.toMend()),

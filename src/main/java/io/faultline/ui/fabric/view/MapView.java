@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// @param brokers    the Hyper-V Replica Broker roles, drawn like VMs on their owner nodes; none without any
 /// @param migrations by VM
 /// @param parts      of a cut network; none while it is whole
+/// @param drives     by host; none if no host has local drives
+/// @param pooled     the volumes that are in storage pools, by name
+/// @param replicas   by their two sides; none if nothing is replicated
 public record MapView(
         ClockView clock,
         @Nullable String title,
@@ -27,10 +30,18 @@ public record MapView(
         SortedMap<String, VolumeView> volumes,
         SortedMap<String, MigrationView> migrations,
         @Nullable WitnessView witness,
-        @Nullable SortedMap<String, PartView> parts) {
+        @Nullable SortedMap<String, PartView> parts,
+        @Nullable SortedMap<String, HostDrivesView> drives,
+        @Nullable SortedMap<String, PoolVolumeView> pooled,
+        @Nullable SortedMap<String, ReplicaArrowView> replicas) {
 
     /// The same, later: only what flows has changed.
-    public MapView at(long micros, SortedMap<String, VolumeView> volumes, SortedMap<String, MigrationView> migrations) {
+    public MapView at(
+            long micros,
+            SortedMap<String, VolumeView> volumes,
+            SortedMap<String, MigrationView> migrations,
+            @Nullable SortedMap<String, HostDrivesView> drives,
+            @Nullable SortedMap<String, ReplicaArrowView> replicas) {
         return new MapView(
                 clock.at(micros),
                 title,
@@ -44,6 +55,9 @@ public record MapView(
                 volumes,
                 migrations,
                 witness,
-                parts);
+                parts,
+                drives,
+                pooled,
+                replicas);
     }
 }

@@ -2,6 +2,7 @@ package io.faultline.ui.lab.actions;
 
 import io.faultline.console.CommandText;
 import io.faultline.console.Shell;
+import io.faultline.fabric.HostId;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.VolumeId;
 import io.faultline.fabric.command.Command;
@@ -82,6 +83,20 @@ public sealed interface Action {
         @Override
         public String unless() {
             return "";
+        }
+    }
+
+    /// Shows the replication health that the host of a VM reports; changes nothing.
+    record ViewReplicationHealth(VmId vm, HostId host, String unless) implements Action {
+        @Override
+        public String words() {
+            return "View Replication Health…";
+        }
+
+        @Override
+        public String line() {
+            return "Measure-VMReplication -VMName " + CommandText.quote(vm.title()) + " -ComputerName "
+                    + CommandText.quote(host.name());
         }
     }
 

@@ -44,11 +44,15 @@ final class HostActions {
         if (node == null) {
             return found;
         }
-        if (node.state() == NodeState.UP) {
+        boolean undrained = node.state() == NodeState.PAUSED
+                && state.vmsOn(host.id()).stream().anyMatch(Vm::isClustered);
+        if (node.state() == NodeState.UP || undrained) {
             found.add(new Plain(
                     "Pause > Drain Roles",
                     new OperatorCommand.SuspendNode(host.id(), true, false, null),
                     silent(host)));
+        }
+        if (node.state() == NodeState.UP) {
             found.add(new Plain(
                     "Pause > Do Not Drain Roles",
                     new OperatorCommand.SuspendNode(host.id(), false, false, null),

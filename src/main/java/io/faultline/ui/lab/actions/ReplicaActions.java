@@ -20,6 +20,7 @@ import io.faultline.ui.lab.wizards.VmReplicationWizard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /// What can be done to the replication of a VM, on the side on which it makes sense.
 public final class ReplicaActions {
@@ -28,7 +29,11 @@ public final class ReplicaActions {
     static List<Action> of(FabricState state, Vm vm) {
         return state.replicas()
                 .of(vm.id())
-                .map(r -> r.isPrimary(vm.id()) ? primary(state, r) : replica(state, r))
+                .map(r -> Stream.concat(
+                                (r.isPrimary(vm.id()) ? primary(state, r) : replica(state, r)).stream(),
+                                Stream.of(
+                                        new Action.ViewReplicationHealth(vm.id(), vm.owner(), lost(state, vm.owner()))))
+                        .toList())
                 .orElseGet(() -> none(state, vm));
     }
 
@@ -63,6 +68,7 @@ public final class ReplicaActions {
     private static List<Action> primary(FabricState state, Replication r) {
         VmId vm = r.primary();
         String unless = lost(state, state.vm(vm).owner());
+        String unlessFailedOver = unless.isEmpty() && r.failover() != null ? "The replica has failed over." : unless;
         List<Action> found = new ArrayList<>();
         switch (r.ends().primary()) {
             case READY_FOR_INITIAL_REPLICATION ->
@@ -79,7 +85,7 @@ public final class ReplicaActions {
             case SUSPENDED, ERROR, RESYNCHRONIZE_SUSPENDED ->
                 found.add(new Plain("Resume Replication", new ResumeReplication(vm, false, null), unless));
             case WAITING_FOR_START_RESYNCHRONIZE ->
-                found.add(new Plain("Resynchronize", new ResumeReplication(vm, true, null), unless));
+                found.add(new Plain("Resynchronize", new ResumeReplication(vm, true, null), unlessFailedOver));
             case RESYNCHRONIZING ->
                 found.add(new Plain("Cancel Resynchronization", new StopResynchronization(vm), unless));
             case PREPARED_FOR_FAILOVER -> found.add(cancel(state, r, vm));

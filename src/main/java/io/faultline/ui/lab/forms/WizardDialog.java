@@ -35,7 +35,7 @@ public final class WizardDialog {
         dialog = new FormModal(
                 wizard.title(),
                 wizard.finishLabel(),
-                (bench.allows(Aid.SIMULATOR_HELP)
+                (bench.allows(Aid.SIMULATOR_HELP) && bench.allows(Aid.BEYOND_WINDOWS)
                                 ? wizard.form()
                                 : wizard.form().withoutAdvice())
                         .defaults(),

@@ -37,7 +37,7 @@ public final class IncidentHelp extends Dialog {
         }
         var content = new Div(
                 new Paragraph(
-                        "Find the cause and repair it in PowerShell. Any repair counts if it meets the ticket and damages nothing else. "
+                        "Find the cause and repair it. Any repair counts if it meets the ticket and damages nothing else. "
                                 + (attempt.mode() == Mode.EXAM
                                         ? "Your work is tested only when you submit it."
                                         : "Check my fix tests a copy of the environment, as often as you like, and submits the incident when everything passes.")),
@@ -53,7 +53,7 @@ public final class IncidentHelp extends Dialog {
             content.addComponentAtIndex(
                     2,
                     new Paragraph(
-                            "If you are stuck, select Hint below the ticket. Each cause has three hints: where to look, which command, and what to notice."));
+                            "If you are stuck, select Hint below the ticket. The hints say where to look, which command to run and what to notice. The last one can name the repair."));
         }
         content.getElement().setAttribute("tabindex", "0");
         add(content);

@@ -113,7 +113,8 @@ final class ResourceTables {
                         .map(vm -> new Item(
                                 vm.title(),
                                 ReplicaWords.health(pair, vm, view.now()),
-                                ReplicationMode.of(pair, vm).toString())))
+                                ReplicationMode.of(pair, vm).toString(),
+                                Optional.of(Things.vm(vm.name())))))
                 .toList();
     }
 }

@@ -12,12 +12,14 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.ui.fabric.Glyph;
+import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.menus.ObjectMenu;
 import io.faultline.ui.lab.menus.Place;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.pane.PaneTabs;
 import io.faultline.ui.lab.words.ReplicaWords;
+import io.faultline.ui.lab.words.Things;
 import io.faultline.workbench.model.BenchView;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +32,14 @@ import org.jspecify.annotations.Nullable;
 public final class StatusPanel extends Section implements Pane {
     private final PaneTabs tabs = new PaneTabs("Status");
     private final Optional<ObjectMenu> menu;
+    private final boolean clusterMenus;
 
     /// Creates the panel.
     ///
     /// @param menu opens when the name of an object is selected; if empty, names are plain text
-    public StatusPanel(Optional<ObjectMenu> menu) {
+    /// @param clusterMenus whether the name of a cluster has a menu too
+    public StatusPanel(Optional<ObjectMenu> menu, boolean clusterMenus) {
+        this.clusterMenus = clusterMenus;
         this.menu = menu;
         addClassName("incident-status");
         getElement().setAttribute("aria-label", "Status");
@@ -110,7 +115,8 @@ public final class StatusPanel extends Section implements Pane {
             for (StatusTable table : tables) {
                 if (!table.scope().equals(scope)) {
                     scope = table.scope();
-                    add(new H2(scope));
+                    Optional<Thing> cluster = clusterNamed(scope);
+                    add(openMenuOn("contextmenu", new H2(name(scope, cluster)), cluster));
                 }
                 add(table.rows().isEmpty() ? new Paragraph(table.note()) : render(table));
             }
@@ -124,34 +130,51 @@ public final class StatusPanel extends Section implements Pane {
             NativeTableRow header = html.getHead().addRow();
             table.columns().forEach(column -> header.addHeaderCell().setText(column));
             for (StatusTable.Item item : table.rows()) {
-                var row = new StatusRow(name(item));
+                var row = openMenuOn("contextmenu", new StatusRow(name(item.name(), item.target())), item.target());
                 rows.add(row);
                 html.getBody().add(row);
             }
             return html;
         }
 
-        private Component name(StatusTable.Item item) {
-            if (menu.isEmpty() || item.target().isEmpty()) {
-                return new Text(item.name());
+        private Optional<Thing> clusterNamed(String scope) {
+            return Objects.requireNonNull(latest).view().state().clusters().stream()
+                    .filter(cluster -> clusterMenus && cluster.id().name().equals(scope))
+                    .map(_ -> Things.cluster(scope))
+                    .findFirst();
+        }
+
+        private Component name(String name, Optional<Thing> target) {
+            if (menu.isEmpty() || target.isEmpty()) {
+                return new Text(name);
             }
-            var button = new NativeButton(item.name());
-            button.setAriaLabel("Actions for " + item.name());
-            button.getElement()
-                    .setAttribute("aria-haspopup", "menu")
-                    .addEventListener(
-                            "click",
-                            click -> menu.orElseThrow()
-                                    .open(
-                                            item.target().orElseThrow(),
-                                            Objects.requireNonNull(latest),
-                                            click.getEventData().get(Place.LEFT).asInt(),
-                                            click.getEventData()
-                                                    .get(Place.BELOW)
-                                                    .asInt()))
-                    .addEventData(Place.LEFT)
-                    .addEventData(Place.BELOW);
+            var button = new NativeButton(name);
+            button.setAriaLabel("Actions for " + name);
+            button.getElement().setAttribute("aria-haspopup", "menu");
+            openMenuOn("click", button, target);
             return button;
+        }
+
+        private <T extends Component> T openMenuOn(String event, T source, Optional<Thing> target) {
+            if (menu.isPresent() && target.isPresent()) {
+                source.getElement()
+                        .addEventListener(
+                                event,
+                                click -> menu.get()
+                                        .open(
+                                                target.get(),
+                                                Objects.requireNonNull(latest),
+                                                click.getEventData()
+                                                        .get(Place.LEFT)
+                                                        .asInt(),
+                                                click.getEventData()
+                                                        .get(Place.BELOW)
+                                                        .asInt()))
+                        .addEventData(Place.LEFT)
+                        .addEventData(Place.BELOW)
+                        .preventDefault();
+            }
+            return source;
         }
     }
 

@@ -15,13 +15,15 @@ import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.lab.pane.Segments;
 import io.faultline.ui.lab.words.ReplicaWords;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The middle of the bench: the living map, its list twin, the pages of its pool and of what is replicated, the switch
@@ -52,13 +54,14 @@ public final class MapPane extends Div implements Pane {
 
     private final Map<Mark, Span> rare = new EnumMap<>(Mark.class);
     private final List<Span> clusterOnly = new ArrayList<>();
+    private final UsersStatus users = new UsersStatus();
     private final Div legend = legend();
     private final LocalTime startsAt;
     private Way way = Way.LOGICAL;
     private boolean showsActualState;
     private boolean simplified;
     private final Paragraph withheld = new Paragraph("The map is hidden until you have answered the open questions.");
-    private BooleanSupplier showsMap = () -> true;
+    private Supplier<LearnerView> viewer = () -> LearnerView.SANDBOX;
     /// The view of the current step, until it can be shown or the user selects another.
     private @Nullable Way requested;
 
@@ -76,10 +79,8 @@ public final class MapPane extends Div implements Pane {
         actualState.addClassNames("btn", "small", "quiet");
         actualState.setTitle("Show what is really happening instead of what the cluster has detected");
         actualState.getElement().setAttribute("aria-pressed", "false");
-        Span gap = new Span();
-        gap.addClassName("grow");
         ways.setTitle("Press Shift+W for the next view");
-        tools.add(ways, gap, actualState);
+        tools.add(ways, users, actualState);
         tools.add(buttons);
         ways.offer(Way.STORAGE, false);
         ways.offer(Way.REPLICA, false);
@@ -106,9 +107,9 @@ public final class MapPane extends Div implements Pane {
         addComponentAtIndex(1, bar);
     }
 
-    /// Offers only the list while the drawn views would answer a question.
-    public void showOnlyListUnless(BooleanSupplier condition) {
-        showsMap = condition;
+    /// Hides what would answer an open question. Without the map, only the list is offered.
+    public void showAsAllowedBy(Supplier<LearnerView> view) {
+        viewer = view;
     }
 
     /// Replaces the sentence that is shown while the map is withheld.
@@ -181,7 +182,8 @@ public final class MapPane extends Div implements Pane {
     public void show(Glance glance) {
         last = glance;
         FabricState state = glance.view().state();
-        boolean drawn = showsMap.getAsBoolean();
+        boolean drawn = viewer.get().allows(Aid.MAP);
+        users.show(glance.view(), viewer.get());
         withheld.setVisible(!drawn);
         ways.offer(Way.LOGICAL, drawn);
         boolean pooled = drawn && !state.storage().pools().isEmpty();
@@ -207,7 +209,7 @@ public final class MapPane extends Div implements Pane {
     }
 
     private void draw(Glance glance) {
-        MapView view = MapViews.of(glance, startsAt);
+        MapView view = MapViews.of(glance, startsAt, viewer.get());
         shown = view;
         send(view, glance);
         showViewSwitch();
@@ -218,9 +220,10 @@ public final class MapPane extends Div implements Pane {
     @Override
     public void pass(Glance later) {
         last = later;
+        users.pass(later.view(), viewer.get());
         MapView before = shown;
         if (before != null && way == Way.LOGICAL) {
-            shown = MapViews.later(before, later);
+            shown = MapViews.later(before, later, viewer.get());
             send(shown, later);
         }
     }

@@ -3,6 +3,7 @@ package io.faultline.ui.lab.map;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.Dice;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.view.UserOutages;
 import io.faultline.law.FirstState;
 import io.faultline.pool.SpeedHistory;
 import io.faultline.ui.fabric.view.MapView;
@@ -37,7 +38,8 @@ public final class MapPreview {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                UserOutages.NONE);
         return MapViews.withEmptySites(Glance.after(null, view), LocalTime.MIDNIGHT);
     }
 }

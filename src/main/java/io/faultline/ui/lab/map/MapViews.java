@@ -39,6 +39,8 @@ import io.faultline.ui.lab.words.States;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import io.faultline.workbench.model.BenchView;
+import io.faultline.workbench.view.Aid;
+import io.faultline.workbench.view.LearnerView;
 import java.time.LocalTime;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,15 +57,20 @@ public final class MapViews {
     private MapViews() {}
 
     public static MapView of(Glance glance, LocalTime startsAt) {
-        return of(glance, startsAt, new Grounds(glance.view().state(), false));
+        return of(glance, startsAt, LearnerView.SANDBOX);
+    }
+
+    /// Leaves out what would answer an open question.
+    static MapView of(Glance glance, LocalTime startsAt, LearnerView viewer) {
+        return of(glance, startsAt, new Grounds(glance.view().state(), false), viewer);
     }
 
     /// Also draws the sites without hosts, which would only take up space in a running lab.
     static MapView withEmptySites(Glance glance, LocalTime startsAt) {
-        return of(glance, startsAt, new Grounds(glance.view().state(), true));
+        return of(glance, startsAt, new Grounds(glance.view().state(), true), LearnerView.SANDBOX);
     }
 
-    private static MapView of(Glance glance, LocalTime startsAt, Grounds grounds) {
+    private static MapView of(Glance glance, LocalTime startsAt, Grounds grounds, LearnerView viewer) {
         FabricState state = glance.view().state();
         Optional<Cluster> cluster = state.clusters().stream().findFirst();
         boolean alone = state.clusters().size() == 1;
@@ -87,7 +94,10 @@ public final class MapViews {
                 volumes(glance.view()),
                 migrations(glance),
                 cluster.filter(c -> alone).map(c -> witness(state, c)).orElse(null),
-                parts(glance, cluster.filter(c -> alone), grounds));
+                parts(glance, cluster.filter(c -> alone), grounds),
+                PoolDrawing.drives(glance.view()),
+                PoolVolumeViews.of(state, viewer.allows(Aid.FORECASTS)),
+                ReplicaArrows.of(glance.view(), viewer));
     }
 
     /// The parts of a cluster that is cut, else the places.
@@ -98,13 +108,15 @@ public final class MapViews {
     }
 
     /// Only time has passed since then, and what flows has flowed.
-    static MapView later(MapView before, Glance glance) {
+    static MapView later(MapView before, Glance glance, LearnerView viewer) {
         BenchView view = glance.view();
         boolean flows = !view.flows().isEmpty();
         return before.at(
                 view.now().micros(),
                 flows ? volumes(view) : before.volumes(),
-                flows ? migrations(glance) : before.migrations());
+                flows ? migrations(glance) : before.migrations(),
+                flows ? PoolDrawing.drives(view) : before.drives(),
+                ReplicaArrows.of(view, viewer));
     }
 
     private static @Nullable WitnessView witness(FabricState state, Cluster cluster) {

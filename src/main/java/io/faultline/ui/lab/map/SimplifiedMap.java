@@ -26,7 +26,7 @@ public final class SimplifiedMap {
                 volumes.computeIfPresent(volume.id().name(), (_, view) -> csv(view, state, volume, cluster));
             }
         }
-        MapView simplified = map.at(map.clock().at(), volumes, map.migrations());
+        MapView simplified = map.at(map.clock().at(), volumes, map.migrations(), map.drives(), map.replicas());
         return hasQuorumFault(state) ? simplified : withoutVotes(simplified);
     }
 
@@ -51,7 +51,10 @@ public final class SimplifiedMap {
                 map.volumes(),
                 map.migrations(),
                 map.witness(),
-                parts == null ? null : each(parts, SimplifiedMap::site));
+                parts == null ? null : each(parts, SimplifiedMap::site),
+                map.drives(),
+                map.pooled(),
+                map.replicas());
     }
 
     private static boolean hasQuorumFault(FabricState state) {

@@ -8,6 +8,7 @@ import io.faultline.ui.lab.forms.CpuTable;
 import io.faultline.ui.lab.forms.ForecastPanel;
 import io.faultline.ui.lab.forms.LogonTable;
 import io.faultline.ui.lab.forms.PrerequisiteDialog;
+import io.faultline.ui.lab.forms.ReplicationHealthDialog;
 import io.faultline.ui.lab.forms.WizardDialog;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
@@ -41,6 +42,7 @@ public final class Doer {
             case Action.Choose _, Action.Move _, Action.MoveVolume _, Action.MoveHost _, Action.SaveScript _ ->
                 ActionWizards.of(action, glance.view().state(), glance.view().now())
                         .ifPresent(wizard -> new WizardDialog(bench, glance, wizard).open());
+            case Action.ViewReplicationHealth health -> new ReplicationHealthDialog(glance.view(), health).open();
             case Action.Logons all ->
                 LogonTable.of(glance.view().state())
                         .dialog("Migration authentication matrix", LogonTable.INTRO, "migration.kerberos")

@@ -60,7 +60,7 @@ final class ForecastFilter {
             case Action.Move it -> Stream.of(new Action.Move(it.words(), it.vm(), it.type(), unless));
             case Action.MoveVolume it -> Stream.of(new Action.MoveVolume(it.words(), it.volume(), unless));
             case Action.MoveHost it -> Stream.of(new Action.MoveHost(it.words(), it.vm(), unless));
-            case Action.SaveScript it -> Stream.of(it);
+            case Action.SaveScript _, Action.ViewReplicationHealth _ -> Stream.of(action);
             case Action.Processors _, Action.Logons _ -> Stream.empty();
         };
     }

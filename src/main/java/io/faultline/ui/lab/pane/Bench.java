@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.shared.Registration;
 import io.faultline.fabric.VmId;
 import io.faultline.lab.Step;
+import io.faultline.lab.reader.TaughtCommand;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.workbench.model.UndoPoint;
 import io.faultline.workbench.tries.DeadEndAdvice;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// What the parts of the bench may ask of it. Where nothing can be done, what would do something does nothing.
 public interface Bench {
@@ -95,6 +97,11 @@ public interface Bench {
     default void findWayBack(String check, List<String> remaining, Consumer<DeadEndAdvice> found) {}
 
     default void undoTo(UndoPoint point) {}
+
+    /// Returns the source of **Commands so far**, if the page offers that list.
+    default Optional<Supplier<List<TaughtCommand>>> taughtCommands() {
+        return Optional.empty();
+    }
 
     /// Returns the button to show below a step, if there is one.
     default Optional<Component> stepAction(Step step) {

@@ -117,7 +117,7 @@ final class ReplicaPage extends Div implements Pane {
         if (glance.view().full()) {
             tales = new Tales();
         }
-        tales.hear(glance.events(), state.replicas());
+        tales.hear(glance.events(), state.replicas(), glance.view().outages());
         Optional<Failover> next = Failover.of(state, tales, chosen(state));
         failover.setVisible(next.isPresent());
         toFailover.setVisible(next.filter(one -> !one.offers().isEmpty()).isPresent());

@@ -2,7 +2,6 @@ package io.faultline.ui.lab.replica;
 
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.event.Event;
-import io.faultline.fabric.event.HostEvent;
 import io.faultline.fabric.event.ReplicationEvent.FailoverPreparationStarted;
 import io.faultline.fabric.event.ReplicationEvent.InitialReplicationCompleted;
 import io.faultline.fabric.event.ReplicationEvent.ReplicaFailoverCancelled;
@@ -14,6 +13,8 @@ import io.faultline.fabric.event.ReplicationEvent.TestFailoverStarted;
 import io.faultline.fabric.event.VmEvent;
 import io.faultline.fabric.replica.Replicas;
 import io.faultline.kernel.Recorded;
+import io.faultline.kernel.SimTime;
+import io.faultline.lab.view.UserOutages;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// The last failover of each VM, written event by event.
 final class Tales {
     private final Map<Integer, Tale> last = new TreeMap<>();
-    /// When a VM ended, by its index.
-    private final Map<Integer, Long> ended = new TreeMap<>();
+    private UserOutages outages = UserOutages.NONE;
     private long heard;
 
     /// Of a relationship, by its number.
@@ -32,7 +32,8 @@ final class Tales {
         return Optional.ofNullable(last.get(replication));
     }
 
-    void hear(List<Recorded<Event>> events, Replicas replicas) {
+    void hear(List<Recorded<Event>> events, Replicas replicas, UserOutages measured) {
+        outages = measured;
         for (Recorded<Event> recorded : events) {
             if (recorded.seq() > heard) {
                 heard = recorded.seq();
@@ -43,21 +44,11 @@ final class Tales {
 
     private void hear(long at, Event event, Replicas replicas) {
         switch (event) {
-            case HostEvent.HostPowerLost e -> ended(at, e.vms());
-            case HostEvent.HostHung e -> ended(at, e.vms());
-            case HostEvent.HostCrashed e -> ended(at, e.vms());
-            case HostEvent.HostShutDown e -> ended(at, e.vms());
-            case VmEvent.VmStopped e -> ended(at, List.of(e.vm()));
-            case VmEvent.VmTurnedOff e -> ended(at, List.of(e.vm()));
             case VmEvent.VmStarted e -> started(at, e.vm());
             case VmEvent.VmHeartbeatOk e -> answered(at, e.vm());
             case ReplicatedVmEvent e -> failover(at, e, replicas);
             default -> {}
         }
-    }
-
-    private void ended(long at, List<VmId> vms) {
-        vms.forEach(vm -> ended.put(vm.index(), at));
     }
 
     private void started(long at, VmId vm) {
@@ -81,18 +72,18 @@ final class Tales {
         int id = event.replication();
         Tale tale = last.get(id);
         switch (event) {
-            case FailoverPreparationStarted e -> last.put(id, begin(Tale.Kind.PLANNED, e.vm(), other(replicas, e)));
+            case FailoverPreparationStarted e -> last.put(id, begin(at, Tale.Kind.PLANNED, e.vm(), other(replicas, e)));
             case ReplicaFailoverStarted e -> {
                 Tale now = tale != null && e.planned() && tale.isOpen()
                         ? tale
-                        : begin(e.planned() ? Tale.Kind.PLANNED : Tale.Kind.UNPLANNED, e.vm(), e.replica());
+                        : begin(at, e.planned() ? Tale.Kind.PLANNED : Tale.Kind.UNPLANNED, e.vm(), e.replica());
                 now.decided = at;
                 now.lostMicros = e.lostMillis() * 1_000;
                 now.lostBytes = e.lostBytes();
                 last.put(id, now);
             }
             case TestFailoverStarted e -> {
-                Tale test = begin(Tale.Kind.TEST, e.vm(), e.test());
+                Tale test = begin(at, Tale.Kind.TEST, e.vm(), e.test());
                 test.decided = at;
                 last.put(id, test);
             }
@@ -119,9 +110,10 @@ final class Tales {
         }
     }
 
-    private Tale begin(Tale.Kind kind, VmId from, VmId to) {
+    private Tale begin(long at, Tale.Kind kind, VmId from, VmId to) {
         Tale tale = new Tale(kind, from, to);
-        tale.away = kind == Tale.Kind.TEST ? null : ended.get(from.index());
+        SimTime since = outages.of(from.title()).until(new SimTime(at)).since();
+        tale.away = kind == Tale.Kind.TEST || since == null ? null : since.micros();
         return tale;
     }
 

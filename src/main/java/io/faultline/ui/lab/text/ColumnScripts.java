@@ -16,7 +16,9 @@ final class ColumnScripts {
               const free = at.matches('body, article, h1, .asked-card, h3.task-words')
                 || pointed && at.matches('time-controls, bench-dock, .lab-text :is(button, vaadin-radio-button, input[type=radio])');
               if (event.key !== 'Enter' || event.defaultPrevented || !free) return;
-              const next = [...pane.querySelectorAll('.run.next, .skip-wait.next')].find(run => !run.closest('[hidden]'));
+              const next = [...pane.querySelectorAll('.run.next, .blank-run.next, .skip-wait.next')].find(run => !run.closest('[hidden]'));
+              const blank = next?.form?.querySelector('input:invalid');
+              if (blank) { event.preventDefault(); blank.focus(); return; }
               if (next) { event.preventDefault(); next.click(); next.classList.remove('next'); } // once, however late the answer
             };
             listen(true);

@@ -3,6 +3,7 @@ package io.faultline.ui.lab.text;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Step;
 import io.faultline.lab.Tense;
+import io.faultline.lab.TextBlock;
 import io.faultline.workbench.view.CheckView;
 import io.faultline.workbench.view.LearnerView;
 import io.faultline.workbench.view.Pacing;
@@ -52,31 +53,35 @@ record CommandHistory(List<CommandLog.Line> lines, int early) {
     }
 
     /// Returns whether a command has been run as often as the lab has asked for it, and in time.
-    boolean contains(String command, int times) {
-        return lines.stream().filter(line -> line.typed().equals(command)).count() >= times
+    boolean contains(TextBlock.Run command, int times) {
+        return lines.stream().filter(line -> command.matches(line.typed())).count() >= times
                 && lastIndexOf(command) >= early;
     }
 
     /// Returns whether a command has run without an error since the lab asked for it that often. An earlier request may
-    /// have been meant to fail.
-    boolean hasSucceeded(String command, int times) {
+    /// have been meant to fail. With other values in its blanks, only the task's result shows a success.
+    boolean hasSucceeded(TextBlock.Run command, int times) {
         return lines.stream()
-                .filter(line -> line.typed().equals(command))
+                .filter(line -> command.matches(line.typed()))
                 .skip(times - 1L)
-                .anyMatch(line -> !line.failed());
+                .anyMatch(line -> !line.failed() && line.typed().equalsIgnoreCase(command.line()));
     }
 
     /// Returns whether a command was last run before a position in the history, and had no effect there.
-    boolean wasPremature(String command, int position) {
+    boolean wasPremature(TextBlock.Run command, int position) {
         int last = lastIndexOf(command);
         return last >= 0 && last < position && !lines.get(last).hadEffect();
     }
 
-    int lastIndexOf(String command) {
-        return lines.stream().map(CommandLog.Line::typed).toList().lastIndexOf(command);
+    int lastIndexOf(TextBlock.Run command) {
+        int last = lines.size() - 1;
+        while (last >= 0 && !command.matches(lines.get(last).typed())) {
+            last--;
+        }
+        return last;
     }
 
-    boolean endsWith(String command) {
-        return !lines.isEmpty() && lines.getLast().typed().equals(command);
+    boolean endsWith(TextBlock.Run command) {
+        return !lines.isEmpty() && command.matches(lines.getLast().typed());
     }
 }

@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.Div;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
+import io.faultline.ui.lab.commands.CommandsSoFar;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.workbench.Attempt;
@@ -27,6 +28,7 @@ final class LabColumn {
     private final Article article = new Article();
     private final StepList steps = new StepList(this::reopen);
     private final TaskActions actions;
+    private final CommandsSoFar reference;
     private final HouseRules constraints;
     private final Div links = new Div();
     private final CommandLog commands = new CommandLog();
@@ -51,6 +53,8 @@ final class LabColumn {
                 ? Optional.of(new DeadEndNotice(bench, attempt.startsAt(), commands, this::repeatTask))
                 : Optional.empty();
         actions = new TaskActions(lab, attempt, bench, this::refresh, this::endWaitInVain);
+        reference = new CommandsSoFar(bench);
+        actions.addAfterHint(reference.button());
         actions.onHint(() -> deadEnd.ifPresent(DeadEndNotice::check));
         constraints = new HouseRules(lab);
         article.getElement().setAttribute("tabindex", "0").setAttribute("aria-labelledby", "step-title");
@@ -62,7 +66,7 @@ final class LabColumn {
         column.addClassName("has-tasks");
         column.add(article);
         deadEnd.ifPresent(column::add);
-        column.add(actions, end);
+        column.add(reference, actions, end);
         column.addAttachListener(_ -> {
             column.getElement().executeJs(ColumnScripts.ENTER);
             article.getElement().executeJs(ColumnScripts.FOLLOW);
@@ -128,6 +132,7 @@ final class LabColumn {
         Step step = lab.steps().get(shown);
         steps.show(view, shown, bench.isReadOnly());
         constraints.show(view);
+        reference.refresh();
         WaitOffer.Activity activity = activity(now);
         text.show(view, commands.lines(), activity);
         if (activity != activity(now)) { // the task that was awaited in vain is over

@@ -3,11 +3,12 @@ package io.faultline.ui.lab.text;
 import com.vaadin.flow.component.Svg;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.ui.lab.commands.CommandControl;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.CommandCode;
 
 /// A line of the text that a click gives to the console, or copies into the command line.
-final class RunLine extends NativeButton {
+final class RunLine extends NativeButton implements CommandControl {
     /// Whoever has clicked finds the next line under Enter; whoever has pressed a key stays where they are.
     private static final String LET_GO = "this.addEventListener('click', click => click.detail > 0 && this.blur())";
     private static final String PLAY = "<path d=\"M3 1.4l7 4.6-7 4.6z\" fill=\"currentColor\"/>";
@@ -57,9 +58,8 @@ final class RunLine extends NativeButton {
         return mark;
     }
 
-    /// @param given it was given, here or in the console
-    /// @param held  whether its step must be started first; what was given all the same is held no more
-    void show(boolean given, boolean held) {
+    @Override
+    public void show(boolean given, boolean held) {
         run = given;
         waits = held && !given;
         setClassName("ran", run);
@@ -72,18 +72,19 @@ final class RunLine extends NativeButton {
         }
     }
 
-    /// Says where the output is, which the style sheet shows only where the console is on another tab.
-    void showOutputNote(boolean latest) {
+    @Override
+    public void showOutputNote(boolean latest) {
         output.setVisible(latest);
         setClassName("latest", latest);
     }
 
-    /// It could be given now and has not been.
-    boolean isDue() {
+    @Override
+    public boolean isDue() {
         return !run && !waits && !bench.isReadOnly();
     }
 
-    void next(boolean isNext) {
+    @Override
+    public void next(boolean isNext) {
         setClassName("next", isNext);
         key.setVisible(isNext);
     }

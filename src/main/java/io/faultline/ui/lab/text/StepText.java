@@ -1,9 +1,11 @@
 package io.faultline.ui.lab.text;
 
+import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
 import io.faultline.grading.Answered;
 import io.faultline.grading.TestResult;
 import io.faultline.lab.Check;
@@ -12,6 +14,7 @@ import io.faultline.lab.Mode;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.ui.glossary.TermMarker;
+import io.faultline.ui.lab.commands.CommandControl;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.text.TaskSequence.Display;
 import io.faultline.workbench.view.Aid;
@@ -69,7 +72,7 @@ final class StepText extends Div {
         this.startsAt = startsAt;
         this.hints = new HintsRead(step.id(), bench);
         this.terms = bench.allows(Aid.SIMULATOR_HELP) ? new TermMarker() : TermMarker.none();
-        this.situation = new Passage(mode, bench, terms);
+        this.situation = new Passage(step.id(), mode, bench, terms);
         this.waits = new StepWaitNotice(step, bench);
         addClassName("step-text");
         getElement().setAttribute("data-step", step.id());
@@ -79,6 +82,13 @@ final class StepText extends Div {
         title.setId("step-title");
         Div intro = new Div(title, waits, hiddenCommands, situation);
         intro.addClassName("step-situation");
+        if (!lab.scoring().essential().isEmpty() && lab.steps().getFirst().id().equals(step.id())) {
+            var goals = new Paragraph(
+                    new Span("Required to pass: "),
+                    new Text(String.join(" ", lab.scoring().goalsOf(_ -> true))));
+            goals.addClassName("essential-goals");
+            intro.add(goals);
+        }
         if (step.hidden()) {
             intro.add(new Paragraph(whenItAppears()));
         }
@@ -122,7 +132,7 @@ final class StepText extends Div {
         for (int i = from; i < step.text().size(); i++) {
             TextBlock block = step.text().get(i);
             if (block instanceof TextBlock.Task task) {
-                var passage = new Passage(mode, bench, terms);
+                var passage = new Passage(step.id(), mode, bench, terms);
                 int total = step.allTasks().size();
                 tasks.add(new TaskLine(
                         task, tasks.size() + 1, total, passage, lab, bench, startsAt, () -> showAgain.run()));
@@ -140,8 +150,7 @@ final class StepText extends Div {
                 .takeWhile(above -> !above.id().equals(step.id()))
                 .flatMap(above -> above.text().stream());
         return (int) Stream.concat(earlierSteps, step.text().stream().limit(index + 1L))
-                .filter(block ->
-                        block instanceof TextBlock.Run other && other.line().equals(command.line()))
+                .filter(block -> block instanceof TextBlock.Run other && command.matches(other.line()))
                 .count();
     }
 
@@ -211,7 +220,7 @@ final class StepText extends Div {
             var own = new CommandHistory(typed, Math.max(earlyCommands, repeatedAfter.getOrDefault(task, 0)));
             task.passage().follow(open ? own.forOpenTask(task.state(view), view) : history, choices, open);
         }
-        hiddenCommands.setVisible(passages().flatMap(Passage::commands).anyMatch(Passage.Part::isWithheld));
+        hiddenCommands.setVisible(passages().flatMap(Passage::commands).anyMatch(TextCommand::isWithheld));
         situation.showAll();
         showTasks(view, history);
         hints.show(view, hint -> bench.isReadOnly() || hint.isFor(currentChecks()));
@@ -240,7 +249,7 @@ final class StepText extends Div {
         return passages()
                 .flatMap(Passage::commands)
                 .filter(part -> part.changesSomething() && !part.isRun())
-                .map(Passage.Part::command)
+                .map(command -> command.block().line())
                 .toList();
     }
 
@@ -322,37 +331,37 @@ final class StepText extends Div {
     private void showCommands(CommandHistory history, boolean done) {
         passages()
                 .flatMap(Passage::commands)
-                .forEach(part -> part.button().ifPresent(button -> {
+                .forEach(part -> part.control().ifPresent(button -> {
                     button.show(part.isRun(), waits.isWorkLost() && part.changesSomething());
-                    button.showOutputNote(part.isRun() && history.endsWith(part.command()));
+                    button.showOutputNote(part.isRun() && history.endsWith(part.block()));
                 }));
-        Optional<Passage.Part> next = nextCommand(done).filter(_ -> !wait.first());
+        Optional<TextCommand> next = nextCommand(done).filter(_ -> !wait.first());
         passages()
                 .flatMap(Passage::commands)
-                .forEach(part -> part.button().ifPresent(button -> button.next(next.equals(Optional.of(part)))));
+                .forEach(part -> part.control().ifPresent(button -> button.next(next.equals(Optional.of(part)))));
     }
 
     /// Returns the command that Enter runs: first what is still needed above the current task, then that task's own.
     /// An action that is finished may have been done in another way, so only its queries are left. Commands that
     /// have failed come last, in turn.
-    private Optional<Passage.Part> nextCommand(boolean done) {
+    private Optional<TextCommand> nextCommand(boolean done) {
         int current = sequence.current().orElse(tasks.size());
-        List<Passage.Part> due = new ArrayList<>();
+        List<TextCommand> due = new ArrayList<>();
         for (int i = -1; i < tasks.size(); i++) {
             TaskLine owner = tasks.isEmpty() ? null : tasks.get(Math.max(i, 0));
             boolean own = Math.max(i, 0) == current || (i > current && sequence.display(i) == Display.TEXT);
             boolean changesDue = !done && (own || owner == null || owner.onlyAsks());
-            for (Passage.Part part :
+            for (TextCommand part :
                     (i < 0 ? situation : tasks.get(i).passage()).commands().toList()) {
                 if (part.isRun() && !own && i <= current) {
                     due.clear();
-                } else if (part.button().filter(RunLine::isDue).isPresent()
+                } else if (part.control().filter(CommandControl::isDue).isPresent()
                         && (changesDue || !part.changesSomething())
                         && (own || (i < current && (i >= 0 || part.changesSomething())))) {
                     due.add(part);
                 }
             }
         }
-        return due.stream().min(Comparator.comparingInt(Passage.Part::failedAt));
+        return due.stream().min(Comparator.comparingInt(TextCommand::failedAt));
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.ui.lab.text;
 
 import com.vaadin.flow.component.ClickEvent;
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Footer;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
@@ -52,6 +53,10 @@ final class TaskActions extends Footer {
         next.addClassNames("btn", "go-on");
         next.addClickListener(this::goOn);
         add(note, wait, hint, next, skip);
+    }
+
+    void addAfterHint(Component button) {
+        addComponentAtIndex(indexOf(hint) + 1, button);
     }
 
     void onHint(Runnable listener) {

@@ -305,12 +305,18 @@ final class TaskLine extends ListItem {
 
     private void showQuestions(LearnerView view) {
         if (questions.isEmpty()) {
+            Div cards = new Div();
             for (Check check : checks) {
                 check.question().ifPresent(question -> {
                     var card = new QuestionCard(check, question, bench, startsAt);
-                    body.addComponentAtIndex(questions.size(), card);
+                    cards.add(card);
                     questions.add(card);
                 });
+            }
+            if (isPrediction()) { // its text appears only once it is saved
+                body.addComponentAsFirst(cards);
+            } else if (!questions.isEmpty()) {
+                passage.ask(cards);
             }
         }
         questions.forEach(card -> card.show(view));

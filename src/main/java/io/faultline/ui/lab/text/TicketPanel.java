@@ -14,6 +14,7 @@ import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Step;
 import io.faultline.lab.incident.Ticket;
+import io.faultline.ui.lab.commands.CommandsSoFar;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.pane.Glance;
@@ -36,6 +37,7 @@ public final class TicketPanel extends Div implements Pane {
     private final Paragraph origin = new Paragraph();
     private final HintBar hintOffer;
     private final HintsRead hints;
+    private final CommandsSoFar reference;
 
     public TicketPanel(Bench bench, Attempt attempt) {
         this.attempt = attempt;
@@ -44,6 +46,10 @@ public final class TicketPanel extends Div implements Pane {
         step = lab.steps().getFirst();
         hintOffer = new HintBar(lab, bench, attempt);
         hints = new HintsRead(step.id(), bench);
+        reference = new CommandsSoFar(bench);
+        reference.button().removeClassName("quiet");
+        var aids = new Div(reference.button(), hintOffer);
+        aids.addClassName("ticket-aids");
         addClassName("ticket");
         getElement().setAttribute("tabindex", "0");
         origin.addClassNames("s", "faint");
@@ -70,7 +76,8 @@ public final class TicketPanel extends Div implements Pane {
                 tests,
                 constraints,
                 hints,
-                hintOffer);
+                reference,
+                aids);
     }
 
     /// Formats what is between backticks as a command.
@@ -90,6 +97,7 @@ public final class TicketPanel extends Div implements Pane {
         origin.setText("Ticket " + ticket.number() + " · "
                 + Shell.formatDate(attempt.startsAt(), opened).replaceFirst(":\\d+$", "") + " · "
                 + ticket.from());
+        reference.refresh();
         hintOffer.show(step, List.of(), false);
         hints.show(attempt.view(), _ -> true);
     }

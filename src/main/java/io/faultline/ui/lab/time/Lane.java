@@ -1,11 +1,13 @@
 package io.faultline.ui.lab.time;
 
+import io.faultline.lab.view.DowntimeLog;
 import io.faultline.ui.fabric.view.SegmentView;
 import io.faultline.ui.fabric.view.SegmentView.Look;
 import io.faultline.units.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What one thing has been, stretch after stretch; the last one is open.
@@ -84,26 +86,23 @@ final class Lane {
         return lively;
     }
 
-    List<SegmentView> segments(long from) {
+    /// Returns the segments that end after a time. The last one of each outage says how long that was.
+    List<SegmentView> segments(long from, DowntimeLog outages) {
         List<Stretch> shown = withWholeOutages();
         List<SegmentView> views = new ArrayList<>();
-        long downSince = -1;
+        boolean down = false;
         for (int i = 0; i < shown.size(); i++) {
             Stretch one = shown.get(i);
-            if (endsOutage(one)) {
-                downSince = -1;
-            } else if (downSince < 0 && (one.look == Look.AWAY || (i > 0 && isOnline(shown.get(i - 1))))) {
-                downSince = one.from;
-            }
+            down = !endsOutage(one) && (down || one.look == Look.AWAY || (i > 0 && isOnline(shown.get(i - 1))));
             if (i + 1 == shown.size()) {
                 views.add(SegmentView.open(one.from, one.look, one.label));
             } else if (shown.get(i + 1).from > from) {
                 Stretch next = shown.get(i + 1);
                 SegmentView past = SegmentView.past(one.from, next.from, one.look, one.label);
                 views.add(
-                        downSince >= 0 && endsOutage(next)
-                                ? past.withDowntime(Units.elapsed((next.from - downSince) / 1e6))
-                                : past);
+                        (down && endsOutage(next) ? outages.endingAt(next.from) : Optional.<DowntimeLog.Period>empty())
+                                .map(outage -> past.withDowntime(Units.elapsed(outage.micros() / 1e6)))
+                                .orElse(past));
             }
         }
         return views;

@@ -4,6 +4,7 @@ import io.faultline.fabric.VmId;
 import io.faultline.fabric.host.Host;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
+import io.faultline.lab.view.DowntimeLog;
 import io.faultline.ui.fabric.text.DisplayNames;
 import io.faultline.ui.fabric.view.LaneView;
 import io.faultline.ui.fabric.view.LanesView;
@@ -120,7 +121,12 @@ public final class LanesViews {
                 Mark mark = States.belief(state, state.vm(vm)).mark();
                 lanes.put(
                         DisplayNames.of(state).withVmTitles(vm.name()),
-                        lane(2_000 + vm.index(), mark, lane.lane, forecast.vms, vm.index(), from));
+                        lane(
+                                2_000 + vm.index(),
+                                mark,
+                                lane.lane.segments(from, view.outages().of(vm.title())),
+                                forecast.vms,
+                                vm.index()));
             }
         }
         SortedMap<String, MarkView> marks = new TreeMap<>();
@@ -172,7 +178,12 @@ public final class LanesViews {
 
     private static LaneView lane(
             int order, Mark mark, Lane lane, Map<Integer, List<SegmentView>> ghosts, int index, long from) {
-        List<SegmentView> segments = new ArrayList<>(lane.segments(from));
+        return lane(order, mark, lane.segments(from, DowntimeLog.NONE), ghosts, index);
+    }
+
+    private static LaneView lane(
+            int order, Mark mark, List<SegmentView> past, Map<Integer, List<SegmentView>> ghosts, int index) {
+        List<SegmentView> segments = new ArrayList<>(past);
         segments.addAll(ghosts.getOrDefault(index, List.of()));
         return new LaneView(order, mark, segments);
     }

@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.time;
 
+import io.faultline.lab.view.DowntimeLog;
 import io.faultline.ui.fabric.view.SegmentView;
 import io.faultline.ui.fabric.view.SegmentView.Look;
 import io.faultline.ui.lab.pane.Decision;
@@ -77,7 +78,7 @@ record TimelineWindow(long from, long to) {
     }
 
     private static void addChanges(Lane lane, long present, List<Activity> activities) {
-        for (SegmentView segment : lane.segments(lane.lively() - MAX_REACH)) {
+        for (SegmentView segment : lane.segments(lane.lively() - MAX_REACH, DowntimeLog.NONE)) {
             long start = Objects.requireNonNull(segment.from());
             if (IN_PROGRESS.contains(segment.look())) {
                 activities.add(new Activity(start, Objects.requireNonNullElse(segment.to(), present)));

@@ -7,6 +7,7 @@ import io.faultline.ui.fabric.view.MapView;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.NetworkView;
 import io.faultline.ui.fabric.view.PartView;
+import io.faultline.ui.fabric.view.PoolVolumeView;
 import io.faultline.ui.fabric.view.StateView;
 import io.faultline.ui.fabric.view.VolumeView;
 import io.faultline.ui.lab.map.MapViews;
@@ -47,7 +48,25 @@ final class TourMap {
                 volumes(map, state, terms),
                 map.migrations(),
                 null,
-                sites(map));
+                sites(map),
+                map.drives(),
+                pooled(map),
+                map.replicas());
+    }
+
+    /// What a volume tolerates, and why it is offline, depends on quorum.
+    private static @Nullable SortedMap<String, PoolVolumeView> pooled(MapView map) {
+        if (map.pooled() == null) {
+            return null;
+        }
+        SortedMap<String, PoolVolumeView> views = new TreeMap<>(map.pooled());
+        views.replaceAll((_, volume) ->
+                new PoolVolumeView(volume.pool(), volume.resiliency(), withoutCause(volume.status()), null));
+        return views;
+    }
+
+    private static StateView withoutCause(StateView state) {
+        return state.mark() == Mark.DOWN ? StateView.cut(Mark.DOWN, "Offline") : state;
     }
 
     private static SortedMap<String, NetworkView> withoutHeartbeats(MapView map, FabricState state) {
@@ -87,6 +106,8 @@ final class TourMap {
             VolumeView view = map.volumes().get(volume.id().name());
             if (view != null && terms.contains(MapTerm.CSV)) {
                 views.put(volume.id().name(), volume(view, "Cluster Shared Volume on " + volume.storage()));
+            } else if (view != null && map.pooled() != null) {
+                views.put(volume.id().name(), volume(view, ""));
             } else if (view != null) {
                 views.put(terms.contains(MapTerm.SAN) ? volume.storage() : "Storage", volume(view, ""));
             }
@@ -97,7 +118,7 @@ final class TourMap {
     private static VolumeView volume(VolumeView volume, String note) {
         return new VolumeView(
                 volume.order(),
-                volume.belief().mark() == Mark.DOWN ? StateView.cut(Mark.DOWN, "Offline") : volume.belief(),
+                withoutCause(volume.belief()),
                 volume.truth(),
                 note,
                 volume.usedText(),

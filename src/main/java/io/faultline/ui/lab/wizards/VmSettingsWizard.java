@@ -7,6 +7,7 @@ import io.faultline.fabric.command.HardwareCommand;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.ui.form.FieldSpec;
+import io.faultline.ui.form.FormFields;
 import io.faultline.ui.form.FormSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,13 +36,24 @@ public final class VmSettingsWizard {
                 .map(state::cluster)
                 .filter(Cluster::up)
                 .map(cluster -> new VmRoleSettings(cluster, vm));
-        FormSpec hardware = disks.addTo(processor.addTo(memory.addTo(FormSpec.propertySheet())))
+        String iso = vm.spec().hardware().iso();
+        FieldSpec<String> image = FormFields.text("image", "Image file")
+                .withDefault(iso)
+                .optional()
+                .inputHelp("Leave this empty to eject the file.");
+        FormSpec devices = disks.addTo(processor.addTo(memory.addTo(FormSpec.propertySheet())));
+        FormSpec hardware = (vm.spec().hardware().dvd() ? devices.page("DVD Drive", image) : devices)
                 .page("Network Adapter", virtualSwitch);
         FormSpec form = role.map(settings -> settings.addTo(hardware)).orElse(hardware);
         return new CommandWizard("Settings for " + id.title() + " on " + vm.owner(), "Apply", form, (values, print) -> {
                     List<String> lines = new ArrayList<>(memory.lines(values));
                     lines.addAll(processor.lines(values, print));
                     lines.addAll(disks.lines(values));
+                    if (vm.spec().hardware().dvd()
+                            && !values.find(image).orElse("").equals(iso)) {
+                        lines.add(print.apply(new HardwareCommand.SetDvd(
+                                id, values.find(image).orElse(""))));
+                    }
                     if (!values.get(virtualSwitch).equals(connected)) {
                         lines.add(print.apply(new HardwareCommand.ConnectVm(id, values.get(virtualSwitch))));
                     }

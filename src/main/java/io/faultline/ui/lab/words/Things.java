@@ -33,6 +33,10 @@ public final class Things {
         return new Thing("drive", name);
     }
 
+    public static Thing cluster(String name) {
+        return new Thing("cluster", name);
+    }
+
     public static Thing broker(String name) {
         return new Thing("broker", name);
     }

@@ -47,7 +47,7 @@ record Activities(List<AttemptRow> mine, Set<String> assigned, Restrictions rest
         Optional<String> open = openAttempt(lab);
         State state;
         if (results.passed()) {
-            state = results.unaided() ? State.UNAIDED : State.SOLVED;
+            state = results.unaided() ? State.UNAIDED : results.ownCommands() ? State.OWN_COMMANDS : State.SOLVED;
         } else if (attemptsAt(lab).stream()
                 .anyMatch(row -> row.given() && row.handedIn().isPresent())) {
             state = State.SUBMITTED;

@@ -47,6 +47,8 @@ public record Activity(
         SUBMITTED,
         /// Solved with guidance or help. A finished tour has this state too.
         SOLVED,
+        /// A lab that was passed with its instructions, but without **Show the command**.
+        OWN_COMMANDS,
         UNAIDED
     }
 
@@ -55,7 +57,7 @@ public record Activity(
     }
 
     public boolean isSolved() {
-        return state == State.SOLVED || state == State.UNAIDED;
+        return state == State.SOLVED || state == State.OWN_COMMANDS || state == State.UNAIDED;
     }
 
     /// Returns whether the visitor can work on it now, for practice or in an assignment.
@@ -80,6 +82,7 @@ public record Activity(
                     case LAB -> "Passed with guidance";
                     case INCIDENT -> "Solved with help";
                 };
+            case OWN_COMMANDS -> "Passed with your own commands";
             case UNAIDED -> kind == Kind.LAB ? "Passed unaided" : "Solved unaided";
         };
     }

@@ -95,7 +95,8 @@ public final class CourseSummaryView extends Div implements BeforeEnterObserver 
     private static Paragraph footnote(List<AttemptRow> mine, boolean hasOpenAssignment) {
         boolean exams = mine.stream().anyMatch(row -> row.mode() == Mode.EXAM);
         boolean assignments = hasOpenAssignment || mine.stream().anyMatch(AttemptRow::given);
-        return dim("A lab is unaided if it was passed in " + (exams ? "Unaided or Exam" : "Unaided")
+        return dim("“With your own commands” means without Show the command. A lab is unaided if it was passed in "
+                + (exams ? "Unaided or Exam" : "Unaided")
                 + " mode without a hint, and an incident if it was solved without a hint or a wrong Repair-Fault"
                 + " guess. "
                 + (assignments ? "Submitted work belongs to an assignment, which has its own grade. " : "")

@@ -24,6 +24,7 @@ import java.util.function.Function;
 /// @param best     percent of the best attempt that was handed in
 /// @param passed   one of those passes
 /// @param unaided  one of those passes in Unaided or Exam mode, without a hint
+/// @param ownCommands one of those passes the present revision, which has blanks, without **Show the command**
 /// @param closed   there are attempts, and none of them is of any more use
 public record LabProgress(
         Optional<AttemptRow> open,
@@ -32,6 +33,7 @@ public record LabProgress(
         OptionalInt best,
         boolean passed,
         boolean unaided,
+        boolean ownCommands,
         boolean closed) {
     private static final List<Mode> UNAIDED_MODES = List.of(Mode.CHALLENGE, Mode.EXAM);
 
@@ -39,12 +41,14 @@ public record LabProgress(
     /// @param standings of these attempts
     /// @param checks    how their checks stand
     /// @param withHints those in which a hint was read
+    /// @param withCommands those in which **Show the command** was used
     public static LabProgress of(
             Lab lab,
             List<AttemptRow> mine,
             List<Standing> standings,
             List<CheckStanding> checks,
-            Set<AttemptId> withHints) {
+            Set<AttemptId> withHints,
+            Set<AttemptId> withCommands) {
         List<AttemptRow> here = mine.stream()
                 .filter(row -> row.task().equals(new Task.OfLab(lab.id())))
                 .toList();
@@ -63,6 +67,10 @@ public record LabProgress(
                 !passing.isEmpty(),
                 passing.stream()
                         .anyMatch(one -> UNAIDED_MODES.contains(one.mode()) && !withHints.contains(one.attempt())),
+                passing.stream().anyMatch(one -> one.hash().equals(lab.hash()) && !withCommands.contains(one.attempt()))
+                        && lab.steps().stream()
+                                .flatMap(step -> step.commands().stream())
+                                .anyMatch(run -> run.blanks().isPresent()),
                 !here.isEmpty() && open.isEmpty());
     }
 
@@ -75,8 +83,10 @@ public record LabProgress(
                 .toList();
         var checks = standings.checks(submitted);
         var withHints = standings.withHints(submitted);
+        var withCommands = standings.withShownCommands(withHints);
         Map<String, LabProgress> progress = new HashMap<>();
-        return lab -> progress.computeIfAbsent(lab.id(), _ -> of(lab, attempts, scores, checks, withHints));
+        return lab ->
+                progress.computeIfAbsent(lab.id(), _ -> of(lab, attempts, scores, checks, withHints, withCommands));
     }
 
     /// Something can still be done in it.
@@ -102,6 +112,7 @@ public record LabProgress(
             }
         }
         return !standing.voided()
+                && standing.health().missed().checks().isEmpty()
                 && 100 * (standing.earned() - earnedApart) >= lab.scoring().pass() * (standing.possible() - apart);
     }
 
@@ -110,7 +121,7 @@ public record LabProgress(
     }
 
     public String passLabel() {
-        return unaided ? "Passed unaided" : "Passed with guidance";
+        return unaided ? "Passed unaided" : ownCommands ? "Passed with your own commands" : "Passed with guidance";
     }
 
     public boolean isBegun() {

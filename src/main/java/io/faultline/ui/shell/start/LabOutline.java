@@ -38,6 +38,9 @@ final class LabOutline extends Div {
                 "Objectives",
                 item.entry().objectives().stream().map(ListItem::new).toList());
         addList(
+                "Required to pass",
+                lab.scoring().goalsOf(_ -> true).stream().map(ListItem::new).toList());
+        addList(
                 "Prerequisites",
                 prerequisites.stream().map(one -> prerequisite(one, visitor)).toList());
         add(start);

@@ -123,11 +123,12 @@ class ActionsTest {
     }
 
     @Test
-    void aPausedNodeCanBeResumedInTwoWays() {
+    void aPausedNodeWithRolesCanBeDrainedOrResumedInTwoWays() {
         story.when(new OperatorCommand.SuspendNode(story.host("HV01"), false, false, null));
 
         assertThat(lines(Things.host("HV01")))
                 .startsWith(
+                        "Suspend-ClusterNode -Name HV01 -Drain",
                         "Resume-ClusterNode -Name HV01 -Failback NoFailback",
                         "Resume-ClusterNode -Name HV01 -Failback Immediate");
     }
@@ -278,6 +279,7 @@ class ActionsTest {
             }
             case Action.Processors show -> Optional.empty();
             case Action.Logons show -> Optional.empty();
+            case Action.ViewReplicationHealth show -> Optional.empty();
             case Action.SaveScript ask -> Optional.empty();
             case Action.MoveHost move -> Optional.empty();
             case Action.Choose choose ->

@@ -21,6 +21,7 @@ import io.faultline.ui.fabric.view.VolumeView;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Glances;
 import io.faultline.units.Units;
+import io.faultline.workbench.view.LearnerView;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.List;
@@ -86,7 +87,7 @@ class MapViewsTest {
             MapView anew = MapViews.of(now, START);
             if (now.isOnlyLaterThan(before)) {
                 reused++;
-                assertThat(MapViews.later(map, now)).isEqualTo(anew);
+                assertThat(MapViews.later(map, now, LearnerView.SANDBOX)).isEqualTo(anew);
             }
             map = anew;
             before = now;

@@ -36,7 +36,8 @@ public final class Glances {
                         whole.sheet(),
                         whole.notices(),
                         whole.newCommands(),
-                        whole.newConsole()));
+                        whole.newConsole(),
+                        whole.outages()));
     }
 
     public static BenchView view(Story story) {
@@ -56,6 +57,7 @@ public final class Glances {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                story.outages());
     }
 }

@@ -28,7 +28,7 @@ class FailoverTest {
 
     private Failover card() {
         Tales tales = new Tales();
-        tales.hear(story.simulation().history().since(0), story.state().replicas());
+        tales.hear(story.simulation().history().since(0), story.state().replicas(), story.outages());
         return Failover.of(story.state(), tales, Optional.empty()).orElseThrow();
     }
 

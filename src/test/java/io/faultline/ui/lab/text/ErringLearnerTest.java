@@ -2,6 +2,7 @@ package io.faultline.ui.lab.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.vaadin.flow.component.Component;
 import io.faultline.Sweep;
 import io.faultline.console.CommandTraits;
 import io.faultline.lab.Mode;
@@ -9,6 +10,7 @@ import io.faultline.lab.TextBlock;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.rehearsal.LearnerCommands;
 import io.faultline.rehearsal.SolutionPlayback;
+import io.faultline.ui.lab.commands.CommandControl;
 import io.faultline.workbench.view.LearnerView;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,8 +136,9 @@ class ErringLearnerTest {
     }
 
     private static Stream<String> commandsFrom(String line, GuidedPage page) {
-        return page.visible(RunLine.class)
-                .map(button -> button.getElement().getChild(2).getTextRecursively())
+        return page.visible(Component.class)
+                .filter(CommandControl.class::isInstance)
+                .map(ScreenLearner::commandOf)
                 .dropWhile(other -> !other.equals(line));
     }
 

@@ -23,6 +23,7 @@ import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.UndoPoint;
 import io.faultline.workbench.tries.DeadEndAdvice;
 import io.faultline.workbench.view.LearnerView;
+import io.faultline.workbench.view.ResultTotals;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -171,6 +172,13 @@ final class GuidedPage implements Bench, AutoCloseable {
     @Override
     public void undoTo(UndoPoint point) {
         background.add(() -> reopenAfterUndo(Optional.of(point)));
+    }
+
+    /// Submits the attempt, and returns its totals.
+    ResultTotals submit() {
+        var _ = attempt.handIn();
+        update();
+        return view().totals();
     }
 
     /// Presses Undo, and returns false if there is nothing to undo.

@@ -251,7 +251,7 @@ class QuestionCardTest {
                 new TextBlock.Task(1, "Count", List.of("nodes")),
                 1,
                 1,
-                new Passage(Mode.GUIDED, bench, TermMarker.none()),
+                new Passage("step", Mode.GUIDED, bench, TermMarker.none()),
                 lab,
                 bench,
                 LocalTime.NOON,

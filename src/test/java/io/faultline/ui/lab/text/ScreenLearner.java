@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.text;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.NativeButton;
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.blueprint.Wait;
@@ -8,6 +9,8 @@ import io.faultline.lab.Question;
 import io.faultline.lab.Step;
 import io.faultline.rehearsal.LearnerCommands;
 import io.faultline.testing.Screens;
+import io.faultline.ui.lab.commands.BlankCommand;
+import io.faultline.ui.lab.commands.CommandControl;
 import io.faultline.workbench.model.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +21,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/// A beginner who does what the page highlights, guesses every answer and accepts every offer of Undo.
+/// A beginner who does what the page highlights, has each missing command shown, guesses every answer and accepts every
+/// offer of Undo.
 @NullMarked
 final class ScreenLearner {
     private static final int MAX_ACTIONS = 400;
@@ -71,12 +75,36 @@ final class ScreenLearner {
         return page.view().lab().steps().stream().map(Step::id).toList().indexOf(id);
     }
 
-    /// Returns the highlighted command.
+    /// Returns the highlighted command, with the right values in its blanks.
     Optional<String> nextCommand() {
-        return page.visible(RunLine.class)
-                .filter(line -> line.hasClassName("next"))
+        return page.visible(Component.class)
+                .filter(control -> control instanceof CommandControl)
+                .filter(control -> Screens.all(control, NativeButton.class).stream()
+                        .anyMatch(button -> button.hasClassName("next")))
                 .findFirst()
-                .map(line -> line.getElement().getChild(2).getTextRecursively());
+                .map(ScreenLearner::commandOf);
+    }
+
+    /// Returns the line of a run button, or of a form that is filled in correctly.
+    static String commandOf(Component control) {
+        if (!(control instanceof BlankCommand form)) {
+            return control.getElement().getChild(2).getTextRecursively();
+        }
+        var line = new StringBuilder(form.command().texts().getFirst());
+        for (int i = 0; i < form.command().blanks().size(); i++) {
+            line.append(form.command().blanks().get(i).value())
+                    .append(form.command().texts().get(i + 1));
+        }
+        return line.toString();
+    }
+
+    /// Returns **Show the command** of a current task that has no command to fill in.
+    Optional<NativeButton> showCommandButton() {
+        return page.visible(NativeButton.class)
+                .filter(button ->
+                        button.hasClassName("show-command") && button.findAncestor(BlankCommand.class) == null)
+                .filter(button -> page.currentTask().equals(Optional.of(button.findAncestor(TaskLine.class))))
+                .findFirst();
     }
 
     void run(String command) {
@@ -142,6 +170,8 @@ final class ScreenLearner {
             run(command.get());
         } else if (question.isPresent()) {
             answer(question.get());
+        } else if (showCommandButton().isPresent()) {
+            click(showCommandButton().orElseThrow());
         } else {
             // It tries the plain wait button too, but not for ever.
             Optional<NativeButton> button = page.button("skip-wait", "next")

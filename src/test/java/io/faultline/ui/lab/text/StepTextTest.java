@@ -142,7 +142,7 @@ class StepTextTest {
 
     @Test
     void theOutcomeOfAnActionAppearsOnlyAfterItsLastCommand() {
-        var passage = new Passage(Mode.GUIDED, bench, TermMarker.none());
+        var passage = new Passage("step", Mode.GUIDED, bench, TermMarker.none());
         passage.append(new TextBlock.Html("<p>Pause the node.</p>"), 0);
         passage.append(new TextBlock.Run("Suspend-ClusterNode HV04", TextBlock.Run.USUAL), 1);
         passage.append(new TextBlock.Html("<p>It keeps its vote.</p>"), 0);

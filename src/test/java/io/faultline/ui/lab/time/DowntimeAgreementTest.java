@@ -6,6 +6,7 @@ import io.faultline.fabric.VmId;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.lab.view.LabView;
+import io.faultline.lab.view.UserOutages;
 import io.faultline.ui.fabric.view.SegmentView;
 import io.faultline.ui.lab.pane.ReferenceHistory;
 import io.faultline.units.Units;
@@ -30,6 +31,7 @@ class DowntimeAgreementTest {
         int outages = 0;
         for (ReferenceHistory history : ReferenceHistory.all()) {
             var book = new LaneBook(history.states().getLast());
+            UserOutages log = UserOutages.NONE;
             Set<VmId> wasOnline = new HashSet<>();
             Map<VmId, Long> downSince = new HashMap<>();
             for (int i = 0; i < history.events().size(); i++) {
@@ -40,6 +42,7 @@ class DowntimeAgreementTest {
                     continue;
                 }
                 FabricState state = history.states().get(i);
+                log = log.after(state, history.events().get(i).at());
                 for (Vm vm : state.vms()) {
                     if (!LabView.isOnline(state, vm)) {
                         if (wasOnline.remove(vm.id())) {
@@ -55,7 +58,7 @@ class DowntimeAgreementTest {
                         List<SegmentView> shown = Objects.requireNonNull(
                                         book.vms.get(vm.id().index()))
                                 .lane
-                                .segments(since);
+                                .segments(since, log.of(vm.id().title()));
                         if (shown.stream().noneMatch(one -> measured.equals(one.downtime()))) {
                             differences.add(
                                     history.lab() + ", " + vm.id() + ", " + measured + " from " + since + ": " + shown);

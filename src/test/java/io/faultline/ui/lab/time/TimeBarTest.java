@@ -3,6 +3,7 @@ package io.faultline.ui.lab.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.view.UserOutages;
 import io.faultline.testing.Fabrics;
 import io.faultline.testing.Story;
 import io.faultline.testing.VmPlan;
@@ -53,7 +54,8 @@ class TimeBarTest {
                 idle.sheet(),
                 idle.notices(),
                 idle.newCommands(),
-                idle.newConsole());
+                idle.newConsole(),
+                UserOutages.NONE);
         assertThat(TimeBar.nextEvent(waiting))
                 .contains(new TimeBar.NextEvent("the next change in this lab", 90_000_000L));
     }

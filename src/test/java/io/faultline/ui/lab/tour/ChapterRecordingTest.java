@@ -1,5 +1,6 @@
 package io.faultline.ui.lab.tour;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import io.faultline.fabric.event.StorageEvent.StorageMigrationCompleted;
 import io.faultline.fabric.event.VmEvent.VmHeartbeatOk;
 import io.faultline.rehearsal.Rehearsal;
 import io.faultline.testing.Scripted;
+import io.faultline.ui.fabric.view.MapView;
 import io.faultline.workbench.ScriptedRun;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +59,10 @@ class ChapterRecordingTest {
 
         assertThat(recording(3).downtime()).isEqualTo(outage(run));
         assertThat(recording(3).dataLoss()).isEqualTo("The last " + lost);
-        assertThat(readings(3, "failure")).contains(lost + " behind");
+        assertThat(requireNonNull(map(3, "failure").replicas()).values())
+                .singleElement()
+                .satisfies(arrow ->
+                        assertThat(arrow.details()).contains("The copy is " + lost.replace('\u00a0', ' ') + " behind"));
         assertThat(text(3, "changes")).startsWith("Every 5\u00a0min,");
     }
 
@@ -66,9 +71,9 @@ class ChapterRecordingTest {
         Scripted run = simulate(4, command(4, "drive"), "+1h " + command(4, "node"), "+10m");
 
         assertThat(recording(4).downtimeInDetail()).startsWith("None for a drive, " + outage(run));
-        assertThat(readings(4, "drive")).contains("3 of 3", "3 working");
-        assertThat(readings(4, "node")).contains("2 of 3", "0 working");
-        assertThat(readings(4, "limit")).contains("0 of 3");
+        assertThat(volumeStatus("drive")).containsExactly("Online, with 3 copies of all data");
+        assertThat(volumeStatus("node")).containsExactly("Online, with 2 of 3 complete copies");
+        assertThat(volumeStatus("limit")).containsExactly("Offline");
     }
 
     @Test
@@ -212,6 +217,15 @@ class ChapterRecordingTest {
         return recording(chapter).frames(scene(chapter, scene)).getLast().readings().stream()
                 .map(Frame.Reading::value)
                 .toList();
+    }
+
+    private static MapView map(int chapter, String scene) {
+        return recording(chapter).frames(scene(chapter, scene)).getLast().map();
+    }
+
+    private static Stream<String> volumeStatus(String scene) {
+        return requireNonNull(map(4, scene).pooled()).values().stream()
+                .map(volume -> volume.status().word());
     }
 
     private static String text(int chapter, String scene) {

@@ -121,7 +121,7 @@ class CourseProgressTest {
                 Optional.empty());
 
         Activity activity = new Activities(List.of(attempt), assigned ? Set.of(lab.id()) : Set.of(), restrictions)
-                .ofLab(lab, LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of()));
+                .ofLab(lab, LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of(), Set.of()));
 
         assertThat(activity.continuePath()).isEqualTo(continued ? "/bench/7" : "/?lab=no-san&mode=guided");
         assertThat(activity.isAvailable()).isEqualTo(assigned || !withheld);

@@ -138,7 +138,7 @@ class CoursePageTest {
     private static CatalogVisitor visitor(boolean signedIn) {
         return new CatalogVisitor(
                 signedIn,
-                lab -> LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of()),
+                lab -> LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of(), Set.of()),
                 Set.of(),
                 Optional.empty(),
                 Restrictions.NONE);

@@ -43,7 +43,7 @@ class LabCardTest {
     }
 
     private static String card(Lab lab) {
-        LabProgress fresh = LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of());
+        LabProgress fresh = LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of(), Set.of());
         return Screens.text(LabShelfTest.card(lab, fresh, (_, _) -> {}));
     }
 }

@@ -40,6 +40,7 @@ class LabProgressTest {
                 List.of(row(2, false), row(1, true)),
                 List.of(stands(1, 80, true), stands(2, 45, false)),
                 List.of(),
+                Set.of(),
                 Set.of());
         assertThat(progress.open()).map(AttemptRow::id).contains(new AttemptId(2));
         assertThat(progress.soFar()).isEqualTo("45 of 100 points");
@@ -51,7 +52,7 @@ class LabProgressTest {
     void withEverythingHandedInTheCardShowsTheResultAndOffersToStartAgain() {
         List<String> begun = new ArrayList<>();
         LabProgress progress =
-                LabProgress.of(lab, List.of(row(1, true)), List.of(stands(1, 80, true)), List.of(), Set.of());
+                LabProgress.of(lab, List.of(row(1, true)), List.of(stands(1, 80, true)), List.of(), Set.of(), Set.of());
         LabCard card = LabShelfTest.card(lab, progress, (which, mode) -> begun.add(which.id() + " " + mode));
         assertThat(progress.open()).isEmpty();
         assertThat(Screens.text(card)).contains("Submitted, 80%", "Result", "Start again");
@@ -62,7 +63,7 @@ class LabProgressTest {
 
     @Test
     void aLabThatNobodyBeganOpensItsSummary() {
-        LabProgress progress = LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of());
+        LabProgress progress = LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of(), Set.of());
         assertThat(href(progress, lab.title())).isEqualTo("/labs/everything");
         assertThat(Screens.text(LabShelfTest.card(lab, progress, (_, _) -> {}))).contains("Not started");
     }

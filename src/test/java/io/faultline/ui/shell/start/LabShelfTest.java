@@ -138,7 +138,7 @@ class LabShelfTest {
                 new CourseProgress("", List.of(), List.of(), List.of()),
                 new CatalogVisitor(
                         signedIn,
-                        lab -> LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of()),
+                        lab -> LabProgress.of(lab, List.of(), List.of(), List.of(), Set.of(), Set.of()),
                         assigned,
                         asGuest,
                         Restrictions.NONE),
