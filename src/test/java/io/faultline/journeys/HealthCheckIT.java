@@ -56,7 +56,8 @@ class HealthCheckIT extends Journey {
                 "Remove-ClusterGroup FILE01 -RemoveResources -Force; Stop-VM DC02, WEB02 -TurnOff -Force; 6 * 7007");
         assertThat(learner.locator("command-line")).containsText("42042");
         JoinIT.button(learner, "Submit").press("Enter");
-        assertThat(learner.locator(".hand-in ul").first()).containsText("FILE01");
+        assertThat(learner.locator(".hand-in ul").first()).containsText("drain another by yourself");
+        assertThat(learner.locator(".hand-in ul").nth(1)).containsText("FILE01");
         check(learner, "health-submit");
         JoinIT.button(learner, "Submit lab").click();
         assertThat(learner.locator(".health-findings")).containsText("−15 points");

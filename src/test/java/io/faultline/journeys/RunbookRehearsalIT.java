@@ -101,7 +101,7 @@ class RunbookRehearsalIT extends Journey {
         assertThat(status).containsText(Pattern.compile("3 of 3 running at the second site after .+; target 4.h"));
         assertThat(status).containsText("Data lost");
         assertThat(page.getByText("VMs down").and(page.locator(":visible"))).hasCount(0);
-        assertThat(page.locator("body")).containsText("3 VMs with 3 replicas");
+        assertThat(page.locator(".users-status")).containsText("all 3 VMs are online");
 
         check("runbook-rehearsal-passed");
     }

@@ -24,7 +24,7 @@ class TourIT extends Journey {
         assertThat(page.locator("fabric-map [data-key='host:HV02'] [data-key='vm:WEB01']"))
                 .isVisible();
         next(17);
-        assertThat(page.locator(".tour-readings")).containsText("2 of 3");
+        assertThat(page.locator("fabric-map")).containsText("2 of 3 complete copies");
         assertAccessible("a chapter of the tour");
         next(7);
         assertThat(page.locator(".tour-cards img")).hasCount(5);

@@ -96,12 +96,14 @@ class IncidentPageFlowTest extends AbstractBrowserlessFlow {
         assertThat(learner.text()).doesNotContain("Get-VMDvdDrive", "points");
         awaitText(learner.press("Hint"), "Hint: which command");
         assertThat(learner.text()).contains("Get-VMDvdDrive").doesNotContain(evidence.text());
+        awaitText(learner.press("Hint"), "Hint: what to notice");
         awaitText(learner.press("Hint"), "No more hints.");
+        assertThat(learner.text()).contains("Hint: how to repair it");
         awaitText(learner.open(learner.path()), evidence.text());
 
         run(learner, incident.solution());
         awaitText(learner.press("Check my fix"), "Solved with help.");
-        assertThat(learner.text()).contains("3 hints were used.");
+        assertThat(learner.text()).contains("4 hints were used.");
         assertThat(learner.texts(".evidence mark")).containsExactly(evidence.marker());
         assertThat(learner.texts(".incident-meter").getFirst()).startsWith("0 of");
         assertThat(learner.open("/incidents").texts(".incident-history .st")).containsExactly("Solved with help");

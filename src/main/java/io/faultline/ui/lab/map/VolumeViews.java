@@ -166,7 +166,7 @@ final class VolumeViews {
     /// Returns a sentence on a fault or an operation in progress; null if there is neither.
     static @Nullable String notice(FabricState state, Volume volume, List<Vm> owners, Cluster cluster) {
         if (!cluster.up()) {
-            return "The data is intact, but no node can access it without quorum.";
+            return "The data is intact, but there is no quorum.";
         }
         Optional<String> trouble = VolumeTroubles.say(state, volume, owners, cluster);
         if (trouble.isPresent()) {
