@@ -130,6 +130,9 @@ final class OverviewTables {
         if (vm.isPaused()) {
             return StateView.of(Mark.PAUSED, "Paused");
         }
+        if (vm.isRunning() && vm.heartbeatOk() && !vm.wanted()) {
+            return StateView.of(Mark.BOOTING, "Stopping");
+        }
         return vm.isStalled() ? StateView.of(Mark.PAUSED, "Paused-Critical") : StateView.of(Mark.RUNNING, "Running");
     }
 }

@@ -2,6 +2,8 @@ package io.faultline.ui.lab.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.fabric.command.OperatorCommand;
+import io.faultline.fabric.vm.StopKind;
 import io.faultline.testing.Scripted;
 import io.faultline.testing.Story;
 import io.faultline.ui.lab.pane.Glances;
@@ -48,6 +50,16 @@ class StatusTablesTest {
                 .isEqualTo(
                         OverviewTables.of(Glances.view(story("standalone-hosts").failsPower("HV01"))));
         assertThat(lines(hung)).contains("Host HV01 Unreachable");
+    }
+
+    @Test
+    void aVmIsStoppingUntilItsGuestHasShutDown() throws IOException {
+        Story story = story("standalone-hosts");
+        Story stopping = story.when(
+                new OperatorCommand.StopVm(story.state().vms().getFirst().id(), StopKind.SHUTDOWN));
+
+        assertThat(lines(OverviewTables.of(Glances.view(stopping)))).contains("VM SQL01 Stopping", "VM DC01 Running");
+        assertThat(lines(OverviewTables.of(Glances.view(stopping.settle())))).contains("VM SQL01 Off");
     }
 
     @Test
