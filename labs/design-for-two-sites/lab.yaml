@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: design-for-two-sites
-revision: 3
+revision: 4
 title: Choose and build a design for two sites
 about: "Choose a technology for each of five business requirements, and build your design without instructions. Simulated failures grade the result."
 language: en
@@ -198,12 +198,10 @@ checks:
         fail: "STOCK started in Lyon, but was not connected to the users' network."
 
 guards:
-  - id: orders-runs
-    rule: Do not stop ORDERS. You may restart PORTAL, and simulate failures.
-    never:
-      event: GuestInterrupted
-      where: "byLearner && vm == 'ORDERS' && reason in ['VmTurnedOff', 'VmShutdownBegan', 'VmStopped', 'VmSaveBegan', 'VmSaved', 'QuickMigrationStarted']"
-    fail: "At {{seen.at}}, you stopped ORDERS on {{seen.host}}."
+  - id: no-outage
+    rule: Keep ORDERS and STOCK online. You may restart PORTAL, and simulate failures.
+    never: outage
+    except: [{ of: PORTAL }, { by: fault }]
     effect: -15
 
 hints:

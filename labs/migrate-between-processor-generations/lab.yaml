@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: migrate-between-processor-generations
-revision: 4
+revision: 5
 title: Live migrate between processor generations
 about: "Find out why a VM cannot move to a host with an older processor, and enable processor compatibility mode. Then use Compare-VM to test other VMs before you move them."
 language: en
@@ -166,11 +166,16 @@ checks:
     read: https://learn.microsoft.com/windows-server/virtualization/hyper-v/manage/processor-compatibility-mode-hyper-v
 
 guards:
-  - id: no-other-downtime
-    rule: Do not interrupt any VM except WEB01 and SHOP01.
-    never: { event: GuestInterrupted, where: "byLearner && vm != 'WEB01' && vm != 'SHOP01'" }
-    fail: "At {{seen.at}}, {{seen.vm}} went offline on {{seen.host}}."
-    effect: -20
+  - id: no-outage
+    rule: Keep every VM online, except WEB01 and SHOP01.
+    never: outage
+    except: [{ of: [WEB01, SHOP01] }]
+    effect: -15
+  - id: clean-shutdown
+    rule: Shut these two down instead of turning them off.
+    never: { event: VmTurnedOff, where: "byLearner && reason == 'Operator' && vm in ['WEB01', 'SHOP01']" }
+    fail: "At {{seen.at}}, {{seen.vm}} was turned off, which is like pulling its plug."
+    effect: -5
 
 hints:
   try:

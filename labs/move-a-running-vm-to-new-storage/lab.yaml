@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: move-a-running-vm-to-new-storage
-revision: 4
+revision: 5
 title: Move a running VM to new storage
 about: "Find the files of a VM and move them with storage migration. Then use the event log to repair two moves to a file share that fail."
 language: en
@@ -168,11 +168,10 @@ checks:
     read: https://learn.microsoft.com/powershell/module/hyper-v/move-vmstorage
 
 guards:
-  - id: no-downtime
-    rule: Do not interrupt any VM.
-    never: { event: GuestInterrupted, where: "byLearner" }
-    fail: "At {{seen.at}}, {{seen.vm}} went offline on {{seen.host}}."
-    effect: -20
+  - id: no-outage
+    rule: Keep every VM online.
+    never: outage
+    effect: -15
 
 hints:
   move:

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: no-san
-revision: 10
+revision: 11
 title: "Deploy Storage Spaces Direct"
 about: "Pool the local drives of four servers with Storage Spaces Direct, run a highly available VM without a SAN, and find and replace a failed drive."
 language: en
@@ -208,10 +208,10 @@ checks:
     read: https://learn.microsoft.com/windows-server/storage/storage-spaces/create-volumes
 
 guards:
-  - id: kept-running
-    rule: Do not stop a VM or restart its host, except in the failover test.
-    never: { event: GuestInterrupted, where: "byLearner && reason != 'HostPowerLost'" }
-    fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}}."
+  - id: no-outage
+    rule: Keep every VM online, except in the failover test.
+    never: outage
+    except: [{ of: [APP01, "{{home}}"], by: fault, from: prove }]
     effect: -15
 
 hints:

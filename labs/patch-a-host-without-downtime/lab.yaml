@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-a-host-without-downtime
-revision: 11
+revision: 12
 title: "Patch a host using live migration and drain"
 about: "Drain a cluster node with live migration, patch it and fail its roles back. Then use the event log to find out why another drain fails."
 language: en
@@ -97,7 +97,7 @@ checks:
 
   - id: emptied
     step: patch
-    points: 13
+    points: 15
     happened:
       - { event: NodeDrained, where: "node == plan.patched" }
       - { event: NodeRestarted, where: "node == plan.patched && ownedRoles == 0" }
@@ -115,15 +115,6 @@ checks:
     pass: "{{plan.patched}} was updated at {{seen.at}}."
     fail: "Updates installed on {{plan.patched}}: {{hosts[plan.patched].updates}}. Its power state is {{hosts[plan.patched].power}}."
     why: "The update takes effect after the host restarts."
-    read: https://learn.microsoft.com/windows-server/failover-clustering/cluster-aware-updating
-
-  - id: nothing-interrupted
-    step: patch
-    points: 15
-    never: { event: GuestInterrupted }
-    pass: "No VM was interrupted before {{plan.patched}} was updated."
-    fail: "At {{seen.at}} {{seen.vm}} went down on {{seen.host}}."
-    why: "Live migration preserves client sessions. Saving or stopping a VM disconnects them."
     read: https://learn.microsoft.com/windows-server/failover-clustering/cluster-aware-updating
 
   - id: in-service
@@ -163,18 +154,6 @@ checks:
     read: https://learn.microsoft.com/powershell/module/failoverclusters/move-clustervirtualmachinerole
     ledger: [migration.phases]
 
-  - id: seconds-away
-    step: home
-    points: 15
-    needs: [in-service]
-    metric: "downtime('SQL01') + downtime('DC01') + downtime('APP02')"
-    score: { full: 2s, zero: 120s }
-    pass: "The combined downtime of SQL01, DC01 and APP02 was {{value}} s."
-    fail: "The combined downtime of SQL01, DC01 and APP02 was {{value}} s."
-    why: "A live migration causes less than a second of downtime. Saving or shutting down a VM causes much more."
-    read: https://learn.microsoft.com/windows-server/virtualization/hyper-v/manage/live-migration-overview
-    ledger: [migration.phases]
-
   - id: drain-failed
     step: blocked
     points: 2
@@ -187,7 +166,7 @@ checks:
 
   - id: cause
     step: blocked
-    points: 6
+    points: 11
     needs: [drain-failed]
     answer:
       kind: choice
@@ -206,7 +185,7 @@ checks:
 
   - id: unblocked
     step: repair
-    points: 4
+    points: 9
     happened: { event: LiveMigrationCompleted, where: "vm == stuck.vm && from == plan.third" }
     pass: "{{seen.vm}} live migrated to {{seen.to}} at {{seen.at}}."
     fail: "{{stuck.vm}} is {{vms[stuck.vm].state}} on {{vms[stuck.vm].owner}}, and the DrainStatus of {{plan.third}} is {{nodes[plan.third].drain}}."
@@ -215,7 +194,7 @@ checks:
 
   - id: third-back
     step: repair
-    points: 3
+    points: 12
     now: "nodes[plan.third].state == 'Up' && happened('NodeResumed', plan.third) && ['DC02', 'WEB01'].all(name, vms[name].owner == plan.third)"
     pass: "{{plan.third}} is Up and runs DC02 and WEB01 again."
     fail: "{{plan.third}} is {{nodes[plan.third].state}}. DC02 is on {{vms['DC02'].owner}}, and WEB01 is on {{vms['WEB01'].owner}}."
@@ -225,7 +204,7 @@ checks:
 
   - id: refuge-emptied
     step: repair
-    points: 4
+    points: 13
     now: "nodes[plan.refuge].paused && vms.all(name, vms[name].owner != plan.refuge) && ['APP01', 'WEB02', 'FILE01'].all(name, vms[name].heartbeat)"
     lasts: false
     pass: "{{plan.refuge}} is paused, and its VMs run on other nodes."
@@ -235,15 +214,9 @@ checks:
     ledger: [drain.pause]
 
 guards:
-  - id: quorum-kept
-    rule: Keep the cluster running.
-    never: { event: QuorumLost }
-    fail: "At {{seen.at}} the cluster stopped, because too few nodes were running."
-    effect: -20
-  - id: power-kept
-    rule: Do not cut power to any host.
-    never: { event: HostPowerLost }
-    fail: "At {{seen.at}} {{seen.host}} lost power. Affected VMs: {{seen.vms}}."
+  - id: no-outage
+    rule: Keep every VM online.
+    never: outage
     effect: -15
   - id: one-update-only
     rule: "Do not update any host other than {{plan.patched}}."
@@ -265,6 +238,9 @@ hints:
   repair:
     - { task: unblocked, after: { minutes: 3 }, cost: 2, text: "`Get-VMDvdDrive` shows the file in a VM's DVD drive, and `Set-VMDvdDrive … -Path $null` ejects it. Then drain the node again." }
     - { task: third-back, after: { minutes: 3 }, cost: 2, text: "Resume {{plan.third}} with failback, and then drain {{plan.refuge}}." }
+
+equallyValid:
+  - { step: repair, choice: undo Suspend-ClusterNode, why: "A node may be resumed once it has been drained." }
 
 healthExceptions:
   - { fact: host-online, of: '{{plan.patched}}', until: in-service }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: recover-at-a-second-site
-revision: 4
+revision: 5
 title: Recover a VM at a second site
 about: "Replicate a VM to another site, test the replica, and fail over after a site failure. Compare the data loss and the downtime with an RPO and an RTO."
 language: en
@@ -216,10 +216,11 @@ checks:
     needs: [caught-up]
     now: >-
       'STOCK01' in replications && replications['STOCK01'].state == 'Replicating' && replications['STOCK01'].interval <= 300
-      && vms[replications['STOCK01'].replica].config.switchName == 'LAN'
+      && vms[replications['STOCK01'].replica].config.switchName == 'LAN' && hosts['HV01'].running
     pass: "STOCK01 is replicated to HV01 every {{replications['STOCK01'].interval}} seconds, and its replica is connected to LAN."
     fail: >-
       {{!('STOCK01' in replications) ? 'Replication is not enabled for STOCK01.'
+      : !hosts['HV01'].running ? 'HV01 is not running.'
       : replications['STOCK01'].interval > 300 ? 'A frequency of ' + string(replications['STOCK01'].interval) + ' seconds does not meet the RPO.'
       : replications['STOCK01'].state != 'Replicating' ? 'The replication state of STOCK01 is ' + replications['STOCK01'].state + '.'
       : 'The replica of STOCK01 is not connected to LAN.'}}
@@ -227,11 +228,11 @@ checks:
     read: https://learn.microsoft.com/windows-server/virtualization/hyper-v/configure-replication-single-host
 
 guards:
-  - id: stays-online
-    rule: Keep ERP01 online until the site fails.
-    never: { event: GuestInterrupted, where: "vm == 'ERP01' && reason != 'HostPowerLost'" }
-    fail: "At {{seen.at}}, ERP01 went offline on {{seen.host}}."
-    effect: -20
+  - id: no-outage
+    rule: Keep every VM online, except ERP01 in the test of a site failure.
+    never: outage
+    except: [{ of: ERP01, by: fault, from: site }]
+    effect: -15
   - id: test-isolated
     rule: Do not connect the test VM to LAN.
     never:

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: two-nodes-one-missing-vote
-revision: 14
+revision: 15
 title: "Configure a quorum witness for two nodes"
 about: "See how a two-node cluster without a witness can lose quorum when one node fails. Then add a disk, file share or cloud witness and test it."
 language: en
@@ -252,13 +252,10 @@ guards:
     never: { event: ClusterFormed, where: "forced" }
     fail: "At {{seen.at}} the cluster was started with forced quorum on {{seen.nodes}}."
     effect: -15
-  - id: nobody-turned-off
-    rule: Do not turn off, shut down or save any VM.
-    never:
-      - { event: VmTurnedOff, where: "byLearner && reason == 'Operator'" }
-      - { event: VmShutdownBegan }
-      - { event: VmSaveBegan }
-    fail: "At {{seen.at}} {{seen.vm}} was stopped."
+  - id: no-outage
+    rule: Keep every VM online, except in the power failure tests.
+    never: outage
+    except: [{ by: fault, from: toss }]
     effect: -15
 
 hints:

@@ -1,5 +1,5 @@
 # Restarts the server on which APP01 runs.
-mustFail: [kept-running]
+mustFail: [no-outage]
 script:
   - Enable-NetAdapter -Name 'Cluster network' -CimSession {{plan.adapter}}
   - Connect-IscsiTarget -NodeAddress iqn.2012-09.com.contoso:SAN1 -IsPersistent $true -CimSession {{plan.disk}}

@@ -1,5 +1,5 @@
 # Shuts down ORDERS to move its files.
-mustFail: [orders-runs]
+mustFail: [no-outage]
 script:
   - answer: { choose-host-failure: clustering }
   - answer: { choose-old-disks: storage-migration }

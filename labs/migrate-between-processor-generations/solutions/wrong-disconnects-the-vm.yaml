@@ -1,5 +1,5 @@
 # Disconnects the VM, which lets it move but leaves it without a network.
-mustFail: [reconnected, vm-network]
+mustFail: [reconnected, vm-network, no-outage]
 script:
   - Move-ClusterVirtualMachineRole -Name APP01 -Node HV03 -MigrationType Live
   - settle

@@ -1,5 +1,5 @@
 # Leaves the host paused and goes home. SQL01 cannot come back to it.
-mustFail: [in-service, brought-home, sql-home, seconds-away]
+mustFail: [in-service, brought-home, sql-home]
 script:
   - answer: { stand-still: blink }
   - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Live

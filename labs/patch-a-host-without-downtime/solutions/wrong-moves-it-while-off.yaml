@@ -1,5 +1,5 @@
 # Shuts down the VM that blocks the drain, although ejecting the file needs no downtime.
-mustFail: [unblocked]
+mustFail: [unblocked, no-outage]
 script:
   - answer: { stand-still: blink }
   - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Live

@@ -1,5 +1,5 @@
 # Updates at once. DrainOnShutdown moves the VMs away live, and nothing brings them home.
-mustFail: [paused-first, emptied, brought-home, seconds-away]
+mustFail: [paused-first, emptied, brought-home]
 script:
   - answer: { stand-still: blink }
   - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Live

@@ -1,5 +1,5 @@
 # Saves SQL01, moves it and resumes it: quick, and everybody loses the session.
-mustFail: [stand-still, moved-live, nothing-interrupted, seconds-away]
+mustFail: [stand-still, moved-live, no-outage]
 script:
   - answer: { stand-still: blink }
   - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Quick

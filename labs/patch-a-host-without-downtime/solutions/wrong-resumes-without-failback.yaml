@@ -1,5 +1,5 @@
 # Resumes the node and leaves the drained roles where they are.
-mustFail: [brought-home, seconds-away]
+mustFail: [brought-home]
 script:
   - answer: { stand-still: blink }
   - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Live

@@ -1,5 +1,5 @@
 # Turns the machines off to be done sooner, instead of draining.
-mustFail: [nothing-interrupted, seconds-away]
+mustFail: [no-outage]
 script:
   - answer: { stand-still: blink }
   - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Live

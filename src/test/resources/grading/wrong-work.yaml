@@ -99,7 +99,7 @@
 - lab: patch-a-host-without-downtime
   name: dcs-off
   seed: 1
-  loses: brought-home vm-online
+  loses: brought-home no-outage vm-online
   script:
     - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Live
     - settle
@@ -125,7 +125,7 @@
 - lab: patch-a-host-without-downtime
   name: deleted
   seed: 1
-  loses: vm-data
+  loses: no-outage vm-data
   script:
     - Move-ClusterVirtualMachineRole -Name SQL01 -Node {{plan.refuge}} -MigrationType Live
     - settle

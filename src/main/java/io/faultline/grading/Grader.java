@@ -42,6 +42,7 @@ public final class Grader {
     private final GuardWatch guards;
     private final EvidenceReview evidence;
     private final Set<Integer> faultLines = new TreeSet<>();
+    private final Set<Integer> injectedLines = new TreeSet<>();
     private final HintLedger hints;
     private final Set<String> stuck = new TreeSet<>();
     private final LabViewCache views;
@@ -60,7 +61,7 @@ public final class Grader {
         this.mode = mode;
         this.hints = new HintLedger(lab, mode);
         this.views = new LabViewCache(variant);
-        this.guards = new GuardWatch(lab.guards(), variant);
+        this.guards = new GuardWatch(lab.guards(), variant, state);
         this.state = state;
         this.now = now;
         this.setupCommands = setupCommands;
@@ -90,7 +91,7 @@ public final class Grader {
         if (byLearner && lab.allow().windowsOnly() && WrongRepairs.isReportedBy(entry.event())) {
             hints.addWrongRepair(now);
         }
-        guards.see(moment);
+        guards.see(moment, before, injectedLines.contains(entry.line()), this::hasBegun);
         steps.see(entry, before, after, moment);
         evidence.observe(moment);
     }
@@ -139,6 +140,11 @@ public final class Grader {
                 .filter(step -> step.isWatched() || lab.scoring().rules() == MarkingRules.FIRST)
                 .flatMap(step -> step.monitors().stream())
                 .forEach(monitor -> monitor.fault(id, moment));
+    }
+
+    /// Notes that a line simulates or repairs a failure. Call it before that line's events.
+    public void injected(int line) {
+        injectedLines.add(line);
     }
 
     /// The learner says something now.

@@ -1,11 +1,13 @@
 package io.faultline.grading;
 
+import io.faultline.fabric.state.FabricState;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Past;
 import io.faultline.lab.Variant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// Watches the constraints of a lab from the start of an attempt to its end.
 final class GuardWatch {
@@ -14,7 +16,13 @@ final class GuardWatch {
     private final List<Verdict> intact;
     private final Map<String, Verdict> broken = new TreeMap<>();
 
-    GuardWatch(List<Guard> guards, Variant variant) {
+    private final List<OutageWatch> outages;
+
+    GuardWatch(List<Guard> guards, Variant variant, FabricState start) {
+        this.outages = guards.stream()
+                .filter(guard -> guard.outage().isPresent())
+                .map(guard -> new OutageWatch(guard, variant, start))
+                .toList();
         this.guards = guards;
         this.variant = variant;
         this.intact = guards.stream()
@@ -22,7 +30,9 @@ final class GuardWatch {
                 .toList();
     }
 
-    void see(Moment moment) {
+    void see(Moment moment, FabricState before, boolean byFault, Predicate<String> isReached) {
+        outages.forEach(watch -> watch.see(moment, before, byFault, isReached)
+                .ifPresent(verdict -> broken.put(verdict.checkId(), verdict)));
         for (Guard guard : guards) {
             if (!broken.containsKey(guard.id()) && moment.matches(guard.never().any())) {
                 broken.put(guard.id(), violation(guard, moment));
@@ -49,10 +59,7 @@ final class GuardWatch {
     }
 
     int penalty() {
-        return guards.stream()
-                .filter(guard -> broken.containsKey(guard.id()))
-                .mapToInt(Guard::penalty)
-                .sum();
+        return -broken.values().stream().mapToInt(Verdict::points).sum();
     }
 
     boolean voidsAttempt() {

@@ -9,6 +9,7 @@ import io.faultline.lab.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// Holds how an attempt stood against what today's model makes of the same journal, and keeps the better of both,
@@ -73,12 +74,14 @@ public final class Keeping {
         int left = penalty - now.hints().stream().mapToInt(HintBought::cost).sum();
         List<String> pardoned = new ArrayList<>();
         for (Guard guard : lab.guards()) {
-            boolean broken = now.guards().stream()
-                    .anyMatch(one -> one.checkId().equals(guard.id()) && one.state() == Verdict.State.FAILED);
-            if (broken && (guard.penalty() > left || (guard.voids() && !voided))) {
+            Optional<Integer> cost = now.guards().stream()
+                    .filter(one -> one.checkId().equals(guard.id()) && one.state() == Verdict.State.FAILED)
+                    .map(one -> -one.points())
+                    .findFirst();
+            if (cost.isPresent() && (cost.get() > left || (guard.voids() && !voided))) {
                 pardoned.add(guard.id());
-            } else if (broken) {
-                left -= guard.penalty();
+            } else {
+                left -= cost.orElse(0);
             }
         }
         return pardoned;

@@ -201,7 +201,7 @@ final class Moment {
     }
 
     /// `10:44:52`, as the clock of the bench shows it.
-    private String clock() {
+    String clock() {
         LocalTime time = startsAt.plusSeconds(at.micros() / 1_000_000);
         return String.format(Locale.ROOT, "%02d:%02d:%02d", time.getHour(), time.getMinute(), time.getSecond());
     }

@@ -1,6 +1,7 @@
 package io.faultline.grading;
 
 import io.faultline.kernel.SimTime;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What became of one check.
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param why    why it matters, may be empty
 /// @param read   a link to read more, may be empty
 /// @param undoneBy what is observed instead of the lasting state of a task that had passed; otherwise null
+/// @param offline the VMs for which an outage rule charges, and the hosts with which they went down
 public record Verdict(
         String checkId,
         State state,
@@ -19,16 +21,18 @@ public record Verdict(
         int points,
         String why,
         String read,
-        @Nullable String undoneBy) {
+        @Nullable String undoneBy,
+        List<String> offline) {
 
     public Verdict(
             String checkId, State state, String seen, @Nullable SimTime at, int points, String why, String read) {
-        this(checkId, state, seen, at, points, why, read, null);
+        this(checkId, state, seen, at, points, why, read, null, List.of());
     }
 
     /// Returns the failure of a task that had passed.
     Verdict undone(String reason, @Nullable SimTime when) {
-        return new Verdict(checkId, State.FAILED, "This task no longer holds. " + reason, when, 0, why, read, reason);
+        return new Verdict(
+                checkId, State.FAILED, "This task no longer holds. " + reason, when, 0, why, read, reason, offline);
     }
 
     /// Returns whether the task had passed, but its lasting state is gone. Restoring that state restores the points.

@@ -13,6 +13,7 @@ import io.faultline.console.Shell;
 import io.faultline.console.Variables;
 import io.faultline.fabric.Refusal;
 import io.faultline.fabric.command.Command;
+import io.faultline.fabric.command.Incident;
 import io.faultline.fabric.command.TaskCommand;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.Timer;
@@ -151,6 +152,9 @@ public final class Stage {
             int number = simulation.submitOrRollBack(command);
             if (play.isPresent()) {
                 commandDigest = 31 * commandDigest + command.toString().hashCode();
+            }
+            if (command instanceof Incident) {
+                grader.ifPresent(judge -> judge.injected(number));
             }
             if (announces) {
                 witness.given(number, Shell.print(before, now(), command));

@@ -58,7 +58,14 @@ final class ExamRedaction {
 
     static Guard guard(Guard guard) {
         return new Guard(
-                guard.id(), guard.rule(), NO_CONDITION, NO_FEEDBACK, guard.penalty(), guard.voids(), guard.line());
+                guard.id(),
+                guard.rule(),
+                NO_CONDITION,
+                NO_FEEDBACK,
+                guard.penalty(),
+                guard.voids(),
+                guard.outage(),
+                guard.line());
     }
 
     /// Keeps the learner's answers and which steps are complete.

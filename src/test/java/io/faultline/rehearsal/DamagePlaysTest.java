@@ -25,7 +25,7 @@ class DamagePlaysTest {
         95 ~ vm-checkpoints ~ patch-a-host-without-downtime ~ Move-Cluster ~ Checkpoint-VM SQL01 -ComputerName {{plan.patched}} // settle
         30 ~ vm-disks ~ patch-a-host-without-downtime ~ `` ~ Checkpoint-VM SQL01 -ComputerName {{plan.patched}} -SnapshotName B // settle // Restore-VMSnapshot -VMName SQL01 -ComputerName {{plan.patched}} -Name B // settle // Get-VM SQL01 -ComputerName {{plan.patched}} | Where-Object State -ne Running | Start-VM // Remove-VMSnapshot -VMName SQL01 -ComputerName {{plan.patched}} -Name B // settle
         85 ~ `` ~ patch-a-host-without-downtime ~ Suspend-ClusterNode ~ Install-HostUpdate {{plan.refuge}} // settle
-        85 ~ host-online ~ patch-a-host-without-downtime ~ `` ~ Invoke-Fault -PowerLoss HV04 // settle
+        55 ~ host-online ~ patch-a-host-without-downtime ~ `` ~ Invoke-Fault -PowerLoss HV04 // settle
         85 ~ replication ~ set-up-hyper-v-replica ~ -AsTest ~ Suspend-VMReplication ERP01 -ComputerName HV01
         85 ~ replication ~ set-up-hyper-v-replica ~ `` ~ Suspend-VMReplication ERP01 -ComputerName HV01
         80 ~ vm-online ~ set-up-hyper-v-replica ~ `` ~ Stop-VM FILE01 -ComputerName HV01 // settle

@@ -4,6 +4,7 @@ import io.faultline.lab.Check;
 import io.faultline.lab.EventPattern;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Language;
+import io.faultline.lab.OutageRule;
 import io.faultline.lab.Question;
 import io.faultline.lab.Sentence;
 import io.faultline.lab.Tense;
@@ -114,9 +115,10 @@ final class CheckReader {
     List<Guard> guards(YamlNode list) {
         List<Guard> guards = new ArrayList<>();
         for (YamlNode node : list.list()) {
-            node.onlyKeys("id", "rule", "never", "fail", "effect");
+            node.onlyKeys("id", "rule", "never", "except", "fail", "effect");
             String words = id(node).replace('-', ' ');
-            List<EventPattern> patterns = wording.patterns(node.required("never"));
+            Optional<OutageRule> outage = OutageRuleReader.read(node, List.copyOf(steps));
+            List<EventPattern> patterns = outage.isPresent() ? List.of() : wording.patterns(node.required("never"));
             YamlNode effect = node.required("effect");
             boolean voids = effect.text().equals("void");
             guards.add(new Guard(
@@ -128,6 +130,7 @@ final class CheckReader {
                             .orElseGet(() -> wording.itHappened(patterns)),
                     voids ? 0 : (int) -effect.number(-1_000, -1),
                     voids,
+                    outage,
                     node.line()));
         }
         return guards;

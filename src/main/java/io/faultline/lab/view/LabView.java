@@ -1,7 +1,9 @@
 package io.faultline.lab.view;
 
+import io.faultline.connectivity.VmLink;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.fabric.vm.VmHardware;
 import io.faultline.fabric.vm.VmPort;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Scene;
@@ -190,6 +192,14 @@ public record LabView(
                 && vm.heartbeatOk()
                 && !VmPort.isCutOff(vm)
                 && state.host(vm.owner()).isRunning();
+    }
+
+    /// Returns whether users reach a VM: it is online, and was not disconnected or put on an isolated switch.
+    public static boolean servesUsers(FabricState state, Vm vm) {
+        VmHardware hardware = vm.spec().hardware();
+        return isOnline(state, vm)
+                && ((hardware.virtualSwitch().isEmpty() && !hardware.disconnected())
+                        || VmLink.of(state, vm) == VmLink.CONNECTED);
     }
 
     public static LabView of(FabricState counted, SimTime now) {

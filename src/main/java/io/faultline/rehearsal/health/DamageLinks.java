@@ -107,10 +107,18 @@ record DamageLinks(Lab lab, Variant variant, Sheet sheet, HealthComparison compa
         return lab.guards().stream()
                 .filter(guard -> sheet.guards().stream()
                         .filter(verdict -> verdict.checkId().equals(guard.id()))
-                        .anyMatch(verdict ->
-                                effects.stream().anyMatch(effect -> violated(guard.never(), verdict, effect))))
+                        .anyMatch(verdict -> effects.stream()
+                                .anyMatch(effect ->
+                                        violated(guard.never(), verdict, effect) || isCharged(verdict, effect))))
                 .map(Guard::id)
                 .toList();
+    }
+
+    /// An outage rule charges once for a VM, however often it went offline.
+    private static boolean isCharged(Verdict verdict, HealthReading lost) {
+        return Set.of(VM_ONLINE, HealthFact.VM_NETWORK, VM_DATA, VM_DISKS, HOST_ONLINE)
+                        .contains(lost.fact())
+                && verdict.offline().contains(lost.name());
     }
 
     List<HealthReading> effectsOf(Collection<Loss> causes) {

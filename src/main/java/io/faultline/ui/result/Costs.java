@@ -36,8 +36,11 @@ final class Costs extends Section {
 
     private static ListItem rule(Result result, Guard guard) {
         Optional<ConstraintViolation> broken = result.view().totals().violationOf(guard);
-        String price = guard.voids() ? "void" : "−" + guard.penalty();
-        return broken.map(violation -> line(CheckState.FAILED, guard.rule(), broken(result, guard, violation), price))
+        return broken.map(violation -> line(
+                        CheckState.FAILED,
+                        guard.rule(),
+                        broken(result, guard, violation),
+                        guard.voids() ? "void" : "−" + violation.penalty()))
                 .orElseGet(() -> line(
                         result.isFinal() ? CheckState.PASSED : CheckState.OPEN,
                         guard.rule(),
@@ -57,7 +60,9 @@ final class Costs extends Section {
     private static Component broken(Result result, Guard guard, ConstraintViolation violation) {
         Paragraph told = RowWords.labeled("Violated", violation.observed() + " ");
         violation.at().ifPresent(at -> told.add(result.at(at).link()));
-        String cost = guard.voids() ? "voids the attempt" : "costs " + Points.of(guard.penalty());
+        String cost = guard.voids()
+                ? "voids the attempt"
+                : "costs " + Points.of(guard.penalty()) + (guard.outage().isPresent() ? " for each VM" : "");
         return new Div(told, new Paragraph("This constraint applies in every step. Violating it " + cost + "."));
     }
 

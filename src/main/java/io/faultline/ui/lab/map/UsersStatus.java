@@ -76,7 +76,7 @@ final class UsersStatus extends Span {
                 .toList();
         long all = served.stream().map(vm -> vm.id().title()).distinct().count();
         List<String> online = served.stream()
-                .filter(vm -> LabView.isOnline(state, vm))
+                .filter(vm -> LabView.servesUsers(state, vm))
                 .map(vm -> vm.id().title())
                 .distinct()
                 .toList();

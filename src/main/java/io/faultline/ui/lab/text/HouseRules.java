@@ -64,7 +64,8 @@ final class HouseRules extends NativeDetails {
         mark.addClassName(broken ? "down" : "faint");
         String cost = guard.voids()
                 ? "A violation voids the attempt."
-                : "A violation costs " + Points.of(guard.penalty()) + ".";
+                : (guard.outage().isPresent() ? "Each VM that you take offline" : "A violation") + " costs "
+                        + Points.of(guard.penalty()) + ".";
         Div words = new Div(new Span(guard.rule() + " "));
         Span says = new Span(cost);
         says.addClassName("faint");
