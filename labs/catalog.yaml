@@ -84,6 +84,12 @@ units:
     lab: design-for-two-sites
     practice: [three-failures-three-answers, choose-for-the-scenario, build-for-host-failure, build-for-site-failure]
 
+# The final exam draws one incident from each pool. Its customers are the labs with the status exam.
+examIncidents:
+  - [local-iso, destination-memory, processor-compatibility, switch-on-one-node, destination-full, share-permission-missing]
+  - [vm-not-clustered, no-auto-start, no-witness, node-without-vote, witness-server-down, vm-on-local-disk]
+  - [drive-failed, drive-slow, replica-listener-blocked, replica-not-authorized, replica-disconnected]
+
 labs:
   - id: build-it-and-prove-it
     status: active
@@ -551,3 +557,10 @@ labs:
       - Justify the choice
     exams:
       - "AZ-802: Implement high availability for Hyper-V VMs"
+
+  - { id: customer-clinic, status: exam }
+  - { id: customer-bakery, status: exam }
+  - { id: customer-school, status: exam }
+  - { id: customer-law-firm, status: exam }
+  - { id: customer-factory, status: exam }
+  - { id: customer-hotel, status: exam }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: pull-the-plug
-revision: 11
+revision: 12
 title: "Measure and shorten an unplanned failover"
 about: "Measure VM downtime after a host loses power, then tune the cluster's resiliency period to meet an RTO of 2 minutes."
 language: en
@@ -122,11 +122,13 @@ checks:
   - id: booted
     step: parts
     points: 4
-    answer: { kind: number, unit: s, ask: "How many seconds did {{victim.vm}} take from being started until its guest responded?", tries: 3 }
-    truth: "double(boot)"
-    tolerance: 1
-    pass: "{{value}} s from the start of the VM to its first heartbeat."
-    fail: "You answered {{answer}} s. Measure from the start of {{victim.vm}} on its new node to its first heartbeat."
+    answer: { kind: number, unit: s, ask: "For how many seconds was {{victim.vm}} offline in all?", tries: 3 }
+    truth: >-
+      double(at('plug').cluster.settings['SameSubnetDelay'] * at('plug').cluster.settings['SameSubnetThreshold']) / 1000.0
+      + double(at('plug').cluster.settings['ResiliencyDefaultPeriod']) + double(boot)
+    tolerance: 2
+    pass: "{{value}} s from the power loss to the first heartbeat of the guest."
+    fail: "You answered {{answer}} s. Add up the three phases."
     why: "Startup time depends on the guest operating system and its services. No cluster setting shortens it."
     ledger: [times.guest-boot]
 

@@ -4,7 +4,7 @@
 - settle
 - answer: { silence: 20 }
 - answer: { waited: 240 }
-- answer: { booted: "{{boot}}" }
+- answer: { booted: "{{boot + 260}}" }
 - answer: { why-wait: alike }
 - Repair-Fault -PowerLoss {{victim.host}}
 - settle

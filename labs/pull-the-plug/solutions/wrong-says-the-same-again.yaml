@@ -6,7 +6,7 @@ script:
   - settle
   - answer: { silence: 20 }
   - answer: { waited: 240 }
-  - answer: { booted: "{{boot}}" }
+  - answer: { booted: "{{boot + 260}}" }
   - answer: { why-wait: alike }
   - Repair-Fault -PowerLoss {{victim.host}}
   - settle

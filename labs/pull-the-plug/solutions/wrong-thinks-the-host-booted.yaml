@@ -8,7 +8,7 @@ script:
   - answer: { waited: 10 }
   - answer: { silence: 20 }
   - answer: { waited: 240 }
-  - answer: { booted: "{{boot}}" }
+  - answer: { booted: "{{boot + 260}}" }
   - answer: { why-wait: host }
   - answer: { why-wait: storage }
   - Repair-Fault -PowerLoss {{victim.host}}

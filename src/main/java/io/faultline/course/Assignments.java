@@ -14,6 +14,7 @@ import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
+import io.faultline.course.assignments.AssignmentKind;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentResult;
 import io.faultline.course.assignments.AssignmentTerms;
@@ -29,6 +30,8 @@ import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
+import io.faultline.course.exams.ExamSettings;
+import io.faultline.course.exams.ExamTables;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.CourseTables;
 import io.faultline.lab.Lab;
@@ -62,6 +65,7 @@ public class Assignments {
     private static final BigDecimal MOST_WEIGHT = BigDecimal.valueOf(1_000);
 
     private final AssignmentTables tables;
+    private final ExamTables exams;
     private final CourseTables courses;
     private final Teaching teaching;
     private final AssignmentRemoval removal;
@@ -74,6 +78,7 @@ public class Assignments {
 
     Assignments(
             AssignmentTables tables,
+            ExamTables exams,
             CourseTables courses,
             Teaching teaching,
             AssignmentRemoval removal,
@@ -84,6 +89,7 @@ public class Assignments {
             CurrentPerson current,
             InstantSource clock) {
         this.tables = tables;
+        this.exams = exams;
         this.courses = courses;
         this.teaching = teaching;
         this.removal = removal;
@@ -158,6 +164,9 @@ public class Assignments {
         String title = title(plan, lab);
         var pinned = new PinnedLab(lab.id(), lab.revision(), lab.hash(), lab.points());
         var made = tables.add(into.id(), plan, title, pinned, clock.instant());
+        if (plan.kind() == AssignmentKind.FINAL_EXAM) {
+            exams.save(made, ExamSettings.ofFinalExam(lab));
+        }
         var became = title + ": " + pinned.id() + " r" + pinned.revision() + ", " + plan.mode() + ", "
                 + plan.dates().words();
         audit.append(into.course(), new Note(AuditKind.ASSIGNMENT_CREATED, AuditSubject.of(made), "", became, ""));
@@ -295,11 +304,17 @@ public class Assignments {
             return new AssignmentResult.Refused(fault.get());
         }
         return changing(own.course(), () -> {
-            var before = teaching.own(id, MANAGE).assignment().dates();
-            tables.change(id, dates);
-            audit.append(
-                    own.course(),
-                    new Note(AuditKind.DATES_CHANGED, AuditSubject.of(id), before.words(), dates.words(), ""));
+            for (Assignment part : tables.partsOf(teaching.own(id, MANAGE).assignment())) {
+                tables.change(part.id(), dates);
+                audit.append(
+                        own.course(),
+                        new Note(
+                                AuditKind.DATES_CHANGED,
+                                AuditSubject.of(part.id()),
+                                part.dates().words(),
+                                dates.words(),
+                                ""));
+            }
             return id;
         });
     }

@@ -37,7 +37,7 @@ final class Details {
         try {
             var lab = labs.lab(assignment.lab().id(), basis.standing().hash());
             return switch (regrader.judge(basis.attempt().id(), lab)) {
-                case Regrader.Outcome.Judged(var sheet) -> Optional.of(AutomaticResult.of(lab, sheet));
+                case Regrader.Outcome.Judged(var sheet, var played) -> Optional.of(AutomaticResult.of(played, sheet));
                 case Regrader.Outcome.Diverged _ -> Optional.empty();
             };
         } catch (ProblemException unreadable) {

@@ -11,6 +11,7 @@ import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Reason;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Allowance;
+import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
 /// Gives learners extra time or attempts in an assignment. Each call is one transaction with an audit entry for
@@ -60,6 +62,7 @@ public class Extensions {
             Optional<String> fault = validate(allowances, learners);
             if (fault.isEmpty()) {
                 store(own.course(), id, allowances);
+                otherParts(own).forEach(part -> store(own.course(), part, withOwnAttempts(part, allowances)));
             }
             return fault;
         });
@@ -68,19 +71,40 @@ public class Extensions {
     /// Removes the exceptions of the named learners, so that the settings of the class apply to them.
     @ForInstructors
     public void remove(AssignmentId id, Set<PersonId> learners) {
-        CourseId course = teaching.own(id, MANAGE).course();
-        audit.change(course, () -> {
+        var own = teaching.own(id, MANAGE);
+        audit.change(own.course(), () -> {
             List<Note> notes = new ArrayList<>();
-            for (Allowance before : tables.allowances(id)) {
-                if (learners.contains(before.learner())) {
-                    tables.withdraw(id, before.learner());
-                    var about = AuditSubject.of(id, before.learner());
-                    notes.add(new Note(AuditKind.ALLOWANCE_TAKEN_BACK, about, before.words(), "", ""));
+            for (Assignment part : tables.partsOf(own.assignment())) {
+                for (Allowance before : tables.allowances(part.id())) {
+                    if (learners.contains(before.learner())) {
+                        tables.withdraw(part.id(), before.learner());
+                        var about = AuditSubject.of(part.id(), before.learner());
+                        notes.add(new Note(AuditKind.ALLOWANCE_TAKEN_BACK, about, before.words(), "", ""));
+                    }
                 }
             }
-            audit.append(course, notes);
+            audit.append(own.course(), notes);
             return id;
         });
+    }
+
+    private Stream<AssignmentId> otherParts(Teaching.Own own) {
+        return tables.partsOf(own.assignment()).stream()
+                .map(Assignment::id)
+                .filter(part -> !part.equals(own.assignment().id()));
+    }
+
+    /// The parts of the final exam share an extension, but not further attempts.
+    private List<Allowance> withOwnAttempts(AssignmentId part, List<Allowance> allowances) {
+        return allowances.stream()
+                .filter(one -> one.extraMinutes() > 0
+                        || tables.allowance(part, one.learner()).isPresent())
+                .map(one -> new Allowance(
+                        one.learner(),
+                        one.extraMinutes(),
+                        tables.allowance(part, one.learner()).flatMap(Allowance::attempts),
+                        one.reason()))
+                .toList();
     }
 
     private static Optional<String> validate(List<Allowance> allowances, Set<PersonId> learners) {

@@ -42,6 +42,17 @@ final class GivenAttempts implements Givens {
     }
 
     @Override
+    public boolean isUngraded(AttemptId attempt) {
+        return sql.sql("""
+                        select 1 from assigned_attempt t join assignment a on a.id = t.assignment_id
+                        where t.attempt_id = ? and a.assignment_kind = 'PRACTICE'""")
+                .param(attempt.value())
+                .query(Integer.class)
+                .optional()
+                .isPresent();
+    }
+
+    @Override
     public void replace(AttemptId current, AttemptId retry) {
         new AssignedAttempts(sql).replace(current, retry);
     }

@@ -142,7 +142,7 @@ public class Gradebook {
             if (teaching.own(id, MANAGE).assignment().isReleased()) {
                 return new ReleaseResult.Refused("The grades have already been released.");
             }
-            markReleased(own.course(), id, waiting);
+            markReleased(own.course(), own.assignment(), waiting);
             return new ReleaseResult.Done(assignments.find(id).orElseThrow(), waiting);
         });
     }
@@ -170,7 +170,7 @@ public class Gradebook {
                     .findFirst()
                     .map(one -> "Nothing was changed, because “" + one.title() + "” has already been released.");
             if (refusal.isEmpty()) {
-                named.forEach(one -> markReleased(course, one.id(), waiting.getOrDefault(one.id(), 0L)));
+                named.forEach(one -> markReleased(course, one, waiting.getOrDefault(one.id(), 0L)));
             }
             return refusal;
         });
@@ -180,10 +180,14 @@ public class Gradebook {
         return queues(id).stream().mapToLong(MarkingQueue::unmarked).sum();
     }
 
-    private void markReleased(CourseId course, AssignmentId id, long waiting) {
-        assignments.release(id, Optional.of(clock.instant()));
+    private void markReleased(CourseId course, Assignment assignment, long waiting) {
         var note = waiting == 0 ? "" : waiting + " answers unread";
-        audit.append(course, new Note(AuditKind.RELEASED, AuditSubject.of(id), "", note, ""));
+        for (Assignment part : assignments.partsOf(assignment)) {
+            if (!part.isPartOfFinalExam() || !part.isReleased()) {
+                assignments.release(part.id(), Optional.of(clock.instant()));
+                audit.append(course, new Note(AuditKind.RELEASED, AuditSubject.of(part.id()), "", note, ""));
+            }
+        }
     }
 
     /// Learners see again what they saw before the release. Who has seen their grade has seen it.
@@ -198,8 +202,12 @@ public class Gradebook {
             if (!teaching.own(id, MANAGE).assignment().isReleased()) {
                 return new ReleaseResult.Refused("The grades have not been released.");
             }
-            assignments.release(id, Optional.empty());
-            audit.append(own.course(), new Note(AuditKind.RELEASE_TAKEN_BACK, AuditSubject.of(id), "", "", reason));
+            for (Assignment part : assignments.partsOf(own.assignment())) {
+                assignments.release(part.id(), Optional.empty());
+                audit.append(
+                        own.course(),
+                        new Note(AuditKind.RELEASE_TAKEN_BACK, AuditSubject.of(part.id()), "", "", reason));
+            }
             return new ReleaseResult.Done(assignments.find(id).orElseThrow(), 0);
         });
     }

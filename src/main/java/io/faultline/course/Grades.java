@@ -13,13 +13,17 @@ import io.faultline.course.grades.AutomaticResult;
 import io.faultline.course.grades.GradeInputs;
 import io.faultline.course.grades.GradeSheet;
 import io.faultline.course.grades.HealthGrade;
+import io.faultline.course.grades.PassMark;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.course.marks.ManualMark;
 import io.faultline.course.store.AssignedAttempts;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.Chunks;
 import io.faultline.course.store.MarkTables;
+import io.faultline.course.store.RegradeTables;
+import io.faultline.source.ProblemException;
 import io.faultline.workbench.Standings;
+import io.faultline.workbench.library.Labs;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Standing;
 import java.util.LinkedHashMap;
@@ -37,6 +41,8 @@ final class Grades {
     private final AutomaticResults results;
     private final MarkTables marks;
     private final ExamSchedules schedules;
+    private final RegradeTables regrades;
+    private final Labs labs;
 
     Grades(
             AssignedAttempts attempts,
@@ -44,7 +50,11 @@ final class Grades {
             Standings standings,
             AutomaticResults results,
             MarkTables marks,
-            ExamSchedules schedules) {
+            ExamSchedules schedules,
+            RegradeTables regrades,
+            Labs labs) {
+        this.regrades = regrades;
+        this.labs = labs;
         this.schedules = schedules;
         this.attempts = attempts;
         this.assignments = assignments;
@@ -75,7 +85,8 @@ final class Grades {
                             inputs.number(),
                             inputs.worth(),
                             inputs.late(),
-                            other.health()));
+                            other.health(),
+                            inputs.completion()));
         }
 
         /// As the machine alone would have it.
@@ -93,7 +104,8 @@ final class Grades {
                             inputs.number(),
                             inputs.worth(),
                             inputs.late(),
-                            inputs.health()));
+                            inputs.health(),
+                            inputs.completion()));
         }
 
         AutomaticResult automatic() {
@@ -129,6 +141,10 @@ final class Grades {
             overrides.putAll(marks.overrides(some));
         }
         var automatic = results.of(stands.values());
+        if (!all.isEmpty()) {
+            regrades.findLasting(assignment.id()).ifPresent(regrade -> automatic.replaceAll(regrade::appliedIfLater));
+        }
+        Optional<PassMark> completion = assignment.isPractice() ? Optional.of(passMark(assignment)) : Optional.empty();
         var allowances = assignments.allowances(assignment.id()).stream()
                 .collect(Collectors.toMap(Allowance::learner, Function.identity()));
         var schedule = all.size() == 1 ? schedules.of(assignment, all.getFirst().learner()) : schedule(assignment);
@@ -142,9 +158,18 @@ final class Grades {
                                         .orElse(new AutomaticResult(List.of(), List.of(), false, HealthGrade.NONE)),
                                 given.getOrDefault(attempt.id(), List.of()),
                                 overrides.getOrDefault(attempt.id(), List.of()),
+                                completion.filter(_ -> standing.handedIn().isPresent()),
                                 schedule.of(attempt, Optional.ofNullable(allowances.get(attempt.learner())))))
                         .stream())
                 .toList();
+    }
+
+    PassMark passMark(Assignment assignment) {
+        try {
+            return PassMark.of(labs.lab(assignment.lab().id(), assignment.lab().hash()));
+        } catch (ProblemException unreadable) {
+            return PassMark.of(Optional.empty());
+        }
     }
 
     private static Basis basis(
@@ -154,6 +179,7 @@ final class Grades {
             AutomaticResult automatic,
             List<ManualMark> given,
             List<GradeOverride> overrides,
+            Optional<PassMark> completion,
             LearnerTiming timing) {
         var late = standing.handedIn().flatMap(receipt -> timing.lateness(receipt.at()));
         return new Basis(
@@ -169,6 +195,7 @@ final class Grades {
                         attempt.number(),
                         assignment.attempts().factor(attempt.number()),
                         late,
-                        automatic.health()));
+                        automatic.health(),
+                        completion));
     }
 }

@@ -128,7 +128,8 @@ final class RegradeRunner implements PeriodicJob {
 
     private Replayed judged(AttemptId attempt, Lab lab, Optional<RegradedHealth> published) {
         return switch (regrader.judge(attempt, lab, published)) {
-            case Regrader.Outcome.Judged(var sheet) -> new Replayed.Judged(AutomaticResult.of(lab, sheet));
+            case Regrader.Outcome.Judged(var sheet, var played) ->
+                new Replayed.Judged(AutomaticResult.of(played, sheet));
             case Regrader.Outcome.Diverged(var _, var why) -> new Replayed.Diverged(why);
         };
     }

@@ -141,12 +141,16 @@ public class Regrades {
                         job.lab().possible());
     }
 
-    /// Returns the number of attempts that were submitted after a regrade began.
+    /// Returns the number of later submissions to which a regrade's credited and excluded checks do not apply.
     @ForInstructors
     public long countLaterSubmissions(RegradeId id) {
         var job = own(id);
         var assignment = teaching.own(job.assignment(), MANAGE).assignment();
-        return new RegradeRows(job.policy(), tables.replayed(id)).countMissing(grades.of(assignment));
+        return tables.findLasting(assignment.id())
+                        .filter(lasting -> lasting.id().equals(id))
+                        .isPresent()
+                ? 0
+                : new RegradeRows(job.policy(), tables.replayed(id)).countMissing(grades.of(assignment));
     }
 
     /// Returns the number of regraded attempts whose original revision cannot be read, so that its scoring rules are

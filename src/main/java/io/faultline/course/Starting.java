@@ -30,6 +30,7 @@ import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.AttemptRow;
 import io.faultline.workbench.model.Receipt;
 import io.faultline.workbench.model.RestrictedException;
+import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.model.Terms;
 import java.time.InstantSource;
@@ -184,7 +185,10 @@ final class Starting {
             return new StartResult.Unavailable(ExamPolicy.ARCHIVED);
         }
         // Read first, so that an exam that another server starts in between is not refused because of itself.
-        var closedByExam = workbench.restrictions().duringExam(given.lab().id());
+        var restrictions = workbench.restrictions();
+        var closedByExam = given.isPartOfFinalExam()
+                ? restrictions.ofNextPart(given.lab().id())
+                : restrictions.duringExam(given.lab().id()).or(() -> withheldForFinalExam(given));
         if (given.mode() != Mode.EXAM
                 || attempts.unsubmitted(given.id(), learner).isEmpty()) {
             RestrictedException.throwIf(closedByExam);
@@ -228,6 +232,20 @@ final class Starting {
         return rule.allows(number)
                 ? open(given, number, schedule.hasMakeUp(learner))
                 : new StartResult.NoneLeft(rule.most());
+    }
+
+    /// Any other assignment stays available while its lab is withheld.
+    private Optional<String> withheldForFinalExam(Assignment given) {
+        return assignments.of(given.classId()).stream()
+                .filter(part -> given.isPractice()
+                        && part.isPartOfFinalExam()
+                        && !part.isReleased()
+                        && !clock.instant().isBefore(part.dates().opensAt()))
+                .filter(part ->
+                        Restrictions.closeTogether(part.lab().id(), given.lab().id())
+                                && exams.settings(part).withholdLab())
+                .map(_ -> "Practice incidents are closed until the grades of the final exam are released.")
+                .findFirst();
     }
 
     private static boolean isLost(AssignedAttempt attempt, List<MyAttempt> tried) {

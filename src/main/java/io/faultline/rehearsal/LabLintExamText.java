@@ -3,16 +3,22 @@ package io.faultline.rehearsal;
 import io.faultline.console.CommandTraits;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.Question;
 import io.faultline.lab.Step;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.reader.LabFolder;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Warns about the Windows cmdlets that an exam would show outside its tasks and questions.
+/// Warns about the Windows cmdlets that an exam would show outside its tasks and questions, and about the hidden panels
+/// to which it would send the learner.
 @NullMarked
 final class LabLintExamText {
+
+    private static final Pattern PANEL =
+            Pattern.compile("<strong>(Timeline|Why|Map)</strong>|(?i:\\bthe (timeline|map|inspector))\\b");
 
     private LabLintExamText() {}
 
@@ -22,7 +28,28 @@ final class LabLintExamText {
         }
         for (Step step : lab.steps()) {
             List<String> lines = folder.read(step.file()).orElse("").lines().toList();
-            step.withoutExplanations().inMode(Mode.EXAM).text().stream()
+            List<TextBlock> shown = step.withoutExplanations().inMode(Mode.EXAM).text();
+            if (lab.steps().stream()
+                    .dropWhile(other -> !other.equals(step))
+                    .flatMap(later -> lab.checksOf(later).stream())
+                    .flatMap(check -> check.question().stream())
+                    .anyMatch(question -> question.kind() != Question.Kind.TEXT)) {
+                shown.stream()
+                        .flatMap(block -> block instanceof TextBlock.Html(String html)
+                                ? PANEL.matcher(html).results()
+                                : Stream.empty())
+                        .map(found -> found.group(1) == null ? found.group() : found.group(1))
+                        .forEach(
+                                panel -> findings.add(
+                                        "W033",
+                                        step.file(),
+                                        lineOf(panel, lines),
+                                        panel,
+                                        "An exam hides '" + panel
+                                                + "' while a question is open, but this text refers to it.",
+                                        "Make the question answerable with the console and the event logs, and mark the passage as an explanation."));
+            }
+            shown.stream()
                     .flatMap(block -> block instanceof TextBlock.Html(String html)
                             ? CommandTraits.windowsCmdlets(html).stream()
                             : Stream.empty())

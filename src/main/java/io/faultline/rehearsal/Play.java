@@ -5,16 +5,20 @@ import io.faultline.fabric.state.FabricState;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Variant;
+import io.faultline.lab.reader.CustomerSeries;
 import io.faultline.lab.reader.IncidentLabs;
 import io.faultline.source.Problem;
 import java.util.List;
+import java.util.Optional;
 
 /// A lab as it is played once.
 public record Play(Lab lab, Variant variant, Mode mode) {
 
-    /// Replaces an incident series with the incident that the seed draws.
+    /// Replaces a series with the incident or the customer that the seed draws.
     public Play {
-        lab = IncidentLabs.forSeed(lab, variant.seed());
+        Optional<Lab> customer = CustomerSeries.draw(lab, variant.seed());
+        lab = IncidentLabs.forSeed(customer.orElse(lab), variant.seed());
+        variant = customer.isPresent() ? lab.variant(variant.seed()) : variant;
     }
 
     public static Play of(Lab lab, long seed, Mode mode) {

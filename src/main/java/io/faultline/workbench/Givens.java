@@ -35,6 +35,11 @@ public interface Givens {
         return Optional.empty();
     }
 
+    /// Returns whether an assigned attempt counts only as done or not done.
+    default boolean isUngraded(AttemptId attempt) {
+        return false;
+    }
+
     /// Those of these that are no practice.
     Set<AttemptId> of(Collection<AttemptId> attempts);
 

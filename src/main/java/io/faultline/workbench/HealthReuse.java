@@ -3,7 +3,6 @@ package io.faultline.workbench;
 import io.faultline.grading.HealthResult;
 import io.faultline.lab.Lab;
 import io.faultline.lab.TaskEvidence;
-import io.faultline.lab.reader.IncidentLabs;
 import io.faultline.rehearsal.Play;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.model.Beginning;
@@ -61,7 +60,8 @@ final class HealthReuse {
             return false;
         }
         try {
-            Lab earlier = IncidentLabs.forSeed(tasks.revision(lab.id(), labHash), opening.seed());
+            Lab earlier = Play.of(tasks.revision(lab.id(), labHash), opening.seed(), opening.mode())
+                    .lab();
             return earlier.scoring().rules().checksHealth()
                     && earlier.scoring().rules().gradesDamageByLevel()
                             == lab.scoring().rules().gradesDamageByLevel()

@@ -7,6 +7,7 @@ import io.faultline.coordination.gate.WorkKind;
 import io.faultline.coordination.gate.WorkOwner;
 import io.faultline.coordination.gate.WorkRequest;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.lab.course.FinalExamPlan;
 import io.faultline.lab.reader.LabFolder;
 import io.faultline.rehearsal.Play;
 import io.faultline.rehearsal.SolutionPlayer;
@@ -37,7 +38,8 @@ public class ReferenceDesigns {
         /// The solution is being played.
         ///
         /// @param state fails if the server is busy or the solution is not valid
-        record Available(CompletableFuture<FabricState> state) implements Reference {}
+        /// @param scenario the same requirements as a scenario file for the advisor, if the lab has one
+        record Available(CompletableFuture<FabricState> state, Optional<String> scenario) implements Reference {}
     }
 
     private final Labs labs;
@@ -57,7 +59,8 @@ public class ReferenceDesigns {
     public Reference of(Attempt attempt) {
         Optional<Play> built = attempt.play()
                 .filter(play -> play.lab().hasAcceptanceTests() && !play.lab().isIncident())
-                .filter(play -> labs.folder(play.lab().id()).isPresent());
+                .filter(play -> labs.folder(play.lab().id()).isPresent()
+                        || play.lab().id().equals(FinalExamPlan.BUILD_ID));
         if (built.isEmpty() || attempt.handedIn().isEmpty()) {
             return new Reference.None();
         }
@@ -66,14 +69,15 @@ public class ReferenceDesigns {
             return new Reference.Withheld(withheld.get());
         }
         Play play = built.get();
-        Optional<LabFolder> folder = labs.folderOf(play.lab());
+        Optional<LabFolder> folder = labs.folderOf(play.lab(), play.variant().seed());
         if (folder.isEmpty()) {
             return new Reference.OtherRevision();
         }
         var request = WorkRequest.of(
                 WorkKind.TRY_COMPARISON, WorkOwner.account(current.require().id()));
         return new Reference.Available(
-                gate.submit(request, _ -> SolutionPlayer.finalState(folder.get(), play, SOLUTION)));
+                gate.submit(request, _ -> SolutionPlayer.finalState(folder.get(), play, SOLUTION)),
+                folder.get().read("scenario.yaml").map(play.variant()::text));
     }
 
     private Optional<String> withheldBecause(Attempt attempt) {

@@ -37,7 +37,7 @@ public final class Regrader {
     /// What came of it.
     public sealed interface Outcome {
         /// @param sheet as it would be under that revision
-        record Judged(Sheet sheet) implements Outcome {}
+        record Judged(Sheet sheet, Lab lab) implements Outcome {}
 
         /// What was done leads elsewhere under that revision, so that nobody can say what it would be worth.
         ///
@@ -79,7 +79,9 @@ public final class Regrader {
                                 0,
                                 "The learner changed a prediction, worked ahead or skipped a task, which the scoring"
                                         + " rules of this revision would not count.")
-                        : new Outcome.Judged(run.sheet().orElseThrow());
+                        : new Outcome.Judged(
+                                run.sheet().orElseThrow(),
+                                beginning.play().orElseThrow().lab());
             case Replay.Result.Diverged(var mark) ->
                 new Outcome.Diverged(
                         mark.lines(), "The simulation differs from the original attempt before " + mark.at() + ".");
@@ -161,7 +163,8 @@ public final class Regrader {
     private Outcome raised(AttemptId attempt, Beginning beginning, Written written) {
         Run run = Upgrade.again(around.replay(), beginning, written).run();
         run.keep(around.attempts().kept(attempt, beginning, run, Upgrade.WHENEVER));
-        return new Outcome.Judged(run.sheet().orElseThrow());
+        return new Outcome.Judged(
+                run.sheet().orElseThrow(), beginning.play().orElseThrow().lab());
     }
 
     /// An answer is worth nothing to another question than the one that was asked.

@@ -48,7 +48,8 @@ record RetryRules(OpenAttempts attempts, Surroundings around, Givens givens) {
     boolean hasUndo(Opening attempt) {
         boolean incident = attempt.task() instanceof Task.OfLab(var lab)
                 && IncidentSeries.ofId(lab).isPresent();
-        return (hasRetry(attempt) && !incident) || (attempt.mode() != Mode.EXAM && !isAssigned(attempt));
+        return (hasRetry(attempt) && !incident)
+                || (attempt.mode() != Mode.EXAM && (!isAssigned(attempt) || givens.isUngraded(attempt.id())));
     }
 
     private static boolean hasRetry(Opening attempt) {

@@ -106,6 +106,7 @@ public final class Bench {
                         bench cluster [--learners N --faults N --seed N --lease SECONDS]   three servers that fail
                         bench cluster --failover           only promotions of PostgreSQL standbys and stalled commits
                         bench desk [--baseline DIR]        exam deadline, regrade, grid and export of a large class
+                        bench desk --final-exam            only the deadline of 200 builds
                         bench advise [--baseline DIR]      compared with another checkout; ten times the workloads or VMs
                         bench advise --what-if             only what-if answers and their start, compared with a full assessment
                         bench advise --visible-failure --baseline DIR   only the visible failure of a card for 700 VMs

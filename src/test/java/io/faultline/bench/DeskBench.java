@@ -2,6 +2,7 @@ package io.faultline.bench;
 
 import io.faultline.course.DeadlineWorkload;
 import io.faultline.course.DeskLoad;
+import io.faultline.course.FinalExamWorkload;
 import io.faultline.course.RegradeWorkload;
 import java.io.File;
 import java.io.IOException;
@@ -20,6 +21,7 @@ final class DeskBench {
               ./faultline bench desk --baseline ../baseline""";
 
     private static final int EXAM_ATTEMPTS = 300;
+    private static final int FINAL_BUILDS = 200;
     /// The highest ratio to release 0b365305, which has no health check.
     private static final double HEALTH_CHECK_LIMIT = 1.5;
 
@@ -32,6 +34,10 @@ final class DeskBench {
         List<double[]> previous = new ArrayList<>();
         List<double[]> current = new ArrayList<>();
 
+        measureFinalExam();
+        if (options.has("--final-exam")) {
+            return;
+        }
         String baselineClassPath = baseline.isPresent() ? classPathOf(baseline.get()) : "";
         measureExam(times, baselineClassPath);
         for (int turn = 0; turn < times; turn++) {
@@ -70,6 +76,14 @@ final class DeskBench {
         Goal.report("gradebook of 2,000 attempts, sorted and filtered, s", grid[0] + grid[2]);
         Goal.report("CSV of 2,000 x 20, s", csv[0]);
         Goal.report("gradebook of 1,000 learners / gradebook of 100", matrix[3] / matrix[1]);
+    }
+
+    private static void measureFinalExam() throws IOException, InterruptedException {
+        double[] result =
+                FreshJvm.numbers(System.getProperty("java.class.path"), FinalExamWorkload.class, FINAL_BUILDS);
+        Goal.report("grading " + FINAL_BUILDS + " builds of the final exam at one deadline, s", result[0]);
+        Goal.atLeast("builds that the progress line counts at the deadline", result[1], FINAL_BUILDS);
+        Goal.atMost("builds without their right grade", result[2], 0);
     }
 
     /// Measures the deadline of an exam and its regrade, in turns with the baseline unless its class path is empty.

@@ -30,11 +30,23 @@ final class ExamClass {
     static final ExamSettings HOUR = new ExamSettings(Optional.of(60), true, false, false, true);
     static final Task LAB = new Task.OfLab(CourseRoom.LAB);
 
-    final CourseRoom room = new CourseRoom().started();
-    final Exams exams = room.get(Exams.class);
-    final Workbench workbench = room.bench.workbench;
-    final Instant opens = room.accounts.clock.instant();
-    final Admission zoe = room.learner("Zoë");
+    final CourseRoom room;
+    final Exams exams;
+    final Workbench workbench;
+    final Instant opens;
+    final Admission zoe;
+
+    ExamClass() {
+        this(new CourseRoom());
+    }
+
+    ExamClass(CourseRoom server) {
+        room = server.started();
+        exams = room.get(Exams.class);
+        workbench = room.bench.workbench;
+        opens = room.accounts.clock.instant();
+        zoe = room.learner("Zoë");
+    }
 
     Assignment assign(Mode mode, LateRule late) {
         room.atTheDesk();

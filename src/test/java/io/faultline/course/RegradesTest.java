@@ -197,6 +197,29 @@ class RegradesTest {
     }
 
     @Test
+    void anExcludedCheckIsExcludedForLaterSubmissionsUnlessAnEarlierReleasePublishedTheRegrade() {
+        var job = ready();
+        regrades.publish(
+                job.id(),
+                new RegradePolicy(RegradePolicy.Kind.EXACT, List.of(), List.of("empty")),
+                "Nobody could know.");
+        room.learner("Late");
+        AttemptId later = done(TaughtLab.MOVE);
+        room.atTheDesk();
+
+        assertThat(room.gradebook.sheet(later).sheet().possible()).isEqualByComparingTo("70");
+        assertThat(regrades.countLaterSubmissions(job.id())).isZero();
+
+        room.accounts
+                .database
+                .sql()
+                .sql("update regrade_job set lasting = false")
+                .update();
+        assertThat(room.gradebook.sheet(later).sheet().possible()).isEqualByComparingTo("120");
+        assertThat(regrades.countLaterSubmissions(job.id())).isOne();
+    }
+
+    @Test
     void whatGoesAnotherWayKeepsItsResult() {
         var job = begun(taught.elsewhere());
         room.work();

@@ -57,7 +57,7 @@ class SheetReplayTest {
             bench.pass(Duration.ofSeconds(2));
             Sheet last = seen.getLast();
             assertThat(last.handedIn()).isTrue();
-            assertThat(new Regrader(bench.around).judge(id, LAB)).isEqualTo(new Regrader.Outcome.Judged(last));
+            assertThat(new Regrader(bench.around).judge(id, LAB)).isEqualTo(new Regrader.Outcome.Judged(last, LAB));
             Standings standings = new Standings(JdbcClient.create(bench.sql), bench.attempts);
             assertThat(standings.of(List.of(id)).getFirst().earned())
                     .isEqualTo(last.score().earned());

@@ -23,7 +23,8 @@ public record Assignment(
         BigDecimal weight,
         String canvasId,
         Optional<Instant> releasedAt,
-        EditedRubrics rubrics) {
+        EditedRubrics rubrics,
+        AssignmentKind kind) {
 
     /// Creates an assignment that uses the rubrics of its lab.
     public Assignment(
@@ -52,7 +53,16 @@ public record Assignment(
                 weight,
                 canvasId,
                 releasedAt,
-                EditedRubrics.NONE);
+                EditedRubrics.NONE,
+                AssignmentKind.GRADED);
+    }
+
+    public boolean isPractice() {
+        return kind == AssignmentKind.PRACTICE;
+    }
+
+    public boolean isPartOfFinalExam() {
+        return kind == AssignmentKind.FINAL_EXAM;
     }
 
     public boolean isReleased() {

@@ -16,4 +16,19 @@ public record AssignmentPlan(
         AttemptRule attempts,
         LateRule late,
         SeedKind seeds,
-        BigDecimal weight) {}
+        BigDecimal weight,
+        AssignmentKind kind) {
+
+    /// Plans an ordinary graded assignment.
+    public AssignmentPlan(
+            String lab,
+            String title,
+            Mode mode,
+            Dates dates,
+            AttemptRule attempts,
+            LateRule late,
+            SeedKind seeds,
+            BigDecimal weight) {
+        this(lab, title, mode, dates, attempts, late, seeds, weight, AssignmentKind.GRADED);
+    }
+}

@@ -35,11 +35,16 @@ public final class ExamPolicy implements AttemptPolicy {
     private final RestrictionQuery restrictions;
     private final GradedRetries retries;
 
-    ExamPolicy(JdbcClient sql, ExamSchedules schedules, GradedRetries retries, InstantSource clock) {
+    ExamPolicy(
+            JdbcClient sql,
+            ExamSchedules schedules,
+            GradedRetries retries,
+            UnfinishedFinalExams finals,
+            InstantSource clock) {
         this.retries = retries;
         this.sql = sql;
         this.schedules = schedules;
-        this.restrictions = new RestrictionQuery(sql, clock);
+        this.restrictions = new RestrictionQuery(sql, finals, clock);
     }
 
     @Override

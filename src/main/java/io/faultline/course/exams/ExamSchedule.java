@@ -9,6 +9,7 @@ import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.model.AttemptId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class ExamSchedule {
 
     private final Assignment assignment;
     private final Optional<Integer> limitMinutes;
+    private final int otherPartsMinutes;
     private final Map<PersonId, Integer> extraPercent;
     private final Map<AttemptId, TimeLimit> attemptLimits;
     private final Map<Optional<PersonId>, List<ExamTables.Pause>> pauses;
@@ -32,6 +34,7 @@ public final class ExamSchedule {
     ExamSchedule(
             Assignment assignment,
             Optional<Integer> limitMinutes,
+            int otherPartsMinutes,
             Map<PersonId, Integer> extraPercent,
             Map<AttemptId, TimeLimit> attemptLimits,
             List<ExamTables.Pause> pauses,
@@ -40,6 +43,7 @@ public final class ExamSchedule {
             Instant now) {
         this.assignment = assignment;
         this.limitMinutes = limitMinutes;
+        this.otherPartsMinutes = otherPartsMinutes;
         this.extraPercent = extraPercent;
         this.attemptLimits = attemptLimits;
         this.pauses = pauses.stream().collect(Collectors.groupingBy(ExamTables.Pause::learner));
@@ -66,6 +70,10 @@ public final class ExamSchedule {
                 late,
                 minutes.map(limit -> new TimeLimit(limit, extraPercent(attempt.learner()))),
                 Optional.of(attempt.openedAt()));
+    }
+
+    LearnerTiming withDates(AssignedAttempt attempt, Optional<Allowance> allowance, Dates dates) {
+        return withSettings(attempt, allowance, dates, assignment.late(), limitMinutes);
     }
 
     /// Returns the deadlines that an open attempt would have with another percentage of extra time.
@@ -125,6 +133,13 @@ public final class ExamSchedule {
             PersonId learner, Dates dates, LateRule late, Optional<TimeLimit> limit, Optional<Instant> begun) {
         var own = new ArrayList<>(pauses.getOrDefault(Optional.<PersonId>empty(), List.of()));
         own.addAll(pauses.getOrDefault(Optional.of(learner), List.of()));
-        return new LearnerTiming(dates, late, limit, begun, own, downtime, now);
+        // Extra time in one part of the final exam must not shorten the others.
+        Duration extra = limit.map(time -> new TimeLimit(otherPartsMinutes, time.extraPercent()).extra())
+                .orElse(Duration.ZERO);
+        var later = new Dates(
+                dates.opensAt(),
+                dates.dueAt().map(due -> due.plus(extra)),
+                dates.closesAt().map(close -> close.plus(extra)));
+        return new LearnerTiming(later, late, limit, begun, own, downtime, now);
     }
 }

@@ -64,6 +64,7 @@ public final class ExamSchedules {
             return new ExamSchedule(
                     assignment,
                     Optional.empty(),
+                    0,
                     Map.of(),
                     Map.of(),
                     List.of(),
@@ -74,6 +75,10 @@ public final class ExamSchedules {
         return new ExamSchedule(
                 assignment,
                 tables.settings(assignment).limitMinutes(),
+                assignments.partsOf(assignment).stream()
+                        .filter(part -> !part.id().equals(assignment.id()))
+                        .mapToInt(part -> tables.settings(part).limitMinutes().orElse(0))
+                        .sum(),
                 tables.extraTime(assignment.classId()),
                 tables.attemptLimits(assignment.id(), learner),
                 tables.pauses(assignment.id()),

@@ -1,5 +1,6 @@
 package io.faultline.course.exams;
 
+import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.reader.DecisionLab;
 import java.util.Optional;
@@ -24,6 +25,12 @@ public record ExamSettings(
     /// Returns the settings of an assignment that has none stored. Existing exams depend on these values.
     public static ExamSettings defaults(Mode mode) {
         return new ExamSettings(Optional.empty(), mode == Mode.EXAM, false, false, mode == Mode.EXAM);
+    }
+
+    /// Returns the first settings of a part of the final exam: closed book, 20 minutes for an incident and 60 for the
+    /// build.
+    public static ExamSettings ofFinalExam(Lab part) {
+        return new ExamSettings(Optional.of(part.isIncident() ? 20 : 60), true, true, true, true);
     }
 
     /// Returns a copy that closes nothing else during an exam, or everything that its lab does not need.

@@ -163,10 +163,13 @@ public class Exams {
         }
         change(own.course(), () -> {
             Instant now = clock.instant();
-            if (paused ? tables.pause(id, learner, now) : tables.resume(id, learner, now)) {
-                var subject = learner.map(one -> AuditSubject.of(id, one)).orElseGet(() -> AuditSubject.of(id));
-                var kind = paused ? AuditKind.EXAM_PAUSED : AuditKind.EXAM_RESUMED;
-                audit.append(own.course(), new Audit.Note(kind, subject, "", "", ""));
+            for (Assignment part : assignments.partsOf(own.assignment())) {
+                if (paused ? tables.pause(part.id(), learner, now) : tables.resume(part.id(), learner, now)) {
+                    var subject = learner.map(one -> AuditSubject.of(part.id(), one))
+                            .orElseGet(() -> AuditSubject.of(part.id()));
+                    var kind = paused ? AuditKind.EXAM_PAUSED : AuditKind.EXAM_RESUMED;
+                    audit.append(own.course(), new Audit.Note(kind, subject, "", "", ""));
+                }
             }
         });
         return Optional.empty();

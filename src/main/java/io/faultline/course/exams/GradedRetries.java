@@ -27,6 +27,7 @@ public final class GradedRetries {
     private static final String OPENED = """
             select a.id from assignment a join course_class c on c.id = a.class_id
             where a.lab_id = ? and a.opens_at <= ? and a.removed_at is null and a.taken_back_at is null
+              and a.assignment_kind <> 'PRACTICE'
               and c.archived_at is null and c.deleted_at is null and\s""";
 
     private final JdbcClient sql;

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Finds out what exams keep from learners and guests.
@@ -23,8 +24,10 @@ final class RestrictionQuery {
 
     private static final String SOURCES = """
             select a.id, a.class_id, a.lab_id, a.title, s.close_advisor, s.close_sandbox,
+                (a.assignment_kind = 'FINAL_EXAM' and a.released_at is null and a.opens_at <= :now) as final_running,
                 (a.removed_at is null and coalesce(s.close_other_attempts, true)) as close_others,
                 (a.released_at is null and coalesce(s.withhold_lab, true)
+                    and (a.assignment_kind <> 'FINAL_EXAM' or a.opens_at <= :now)
                     and (not c.copied or exists (select 1 from assignment b
                         where b.class_id = c.id and b.taken_back_at is null and b.opens_at <= :now))) as withholds,
                 (coalesce(s.withhold_lab, true) and exists (
@@ -45,9 +48,15 @@ final class RestrictionQuery {
             String title,
             boolean withholds,
             boolean makeUpRunning,
+            boolean finalRunning,
             boolean others,
             boolean advisor,
-            boolean sandbox) {}
+            boolean sandbox) {
+
+        OpenExam toExam(AttemptId attempt, boolean betweenParts) {
+            return new OpenExam(attempt, lab, title, others, betweenParts);
+        }
+    }
 
     /// An attempt with its assignment, which is 0 for practice.
     private record OwnedAttempt(long owner, AttemptId id, String lab, long assignment) {
@@ -57,9 +66,11 @@ final class RestrictionQuery {
     }
 
     private final JdbcClient sql;
+    private final UnfinishedFinalExams finals;
     private final InstantSource clock;
 
-    RestrictionQuery(JdbcClient sql, InstantSource clock) {
+    RestrictionQuery(JdbcClient sql, UnfinishedFinalExams finals, InstantSource clock) {
+        this.finals = finals;
         this.sql = sql;
         this.clock = clock;
     }
@@ -81,6 +92,8 @@ final class RestrictionQuery {
                 var open = attempts("p.mode = 'EXAM' and p.handed_in_at is null", ids, withheld);
                 Map<Long, List<OwnedAttempt>> finished =
                         withheld.isEmpty() ? Map.of() : attempts(finishedAt(withheld), ids, withheld);
+                Map<Long, List<UnfinishedFinalExams.Part>> parts =
+                        sources.stream().anyMatch(Source::finalRunning) ? finals.find(ids) : Map.of();
                 ids.forEach(id -> restrictions.put(
                         new PersonId(id),
                         of(
@@ -88,6 +101,7 @@ final class RestrictionQuery {
                                 guests.containsKey(id),
                                 classes.getOrDefault(id, Set.of()),
                                 open.getOrDefault(id, List.of()),
+                                parts.getOrDefault(id, List.of()),
                                 finished.getOrDefault(id, List.of()))));
             }
         }
@@ -100,7 +114,7 @@ final class RestrictionQuery {
     }
 
     Restrictions ofGuests() {
-        return of(sources(), true, Set.of(), List.of(), List.of());
+        return of(sources(), true, Set.of(), List.of(), List.of(), List.of());
     }
 
     private static Restrictions of(
@@ -108,6 +122,7 @@ final class RestrictionQuery {
             boolean guest,
             Set<Long> classes,
             List<OwnedAttempt> open,
+            List<UnfinishedFinalExams.Part> submittedParts,
             List<OwnedAttempt> finished) {
         Map<String, String> withheld = new HashMap<>();
         Set<String> notSubmitted = new HashSet<>();
@@ -129,13 +144,21 @@ final class RestrictionQuery {
             if (guest && source.makeUpRunning()) {
                 withheld.putIfAbsent(group, subject + " is closed to guests while an exam is in progress.");
             }
-            for (OwnedAttempt attempt : open) {
-                if (attempt.assignment() == source.id()) {
-                    exams.add(new OpenExam(attempt.id(), source.lab(), source.title(), source.others()));
-                    String until = " closed until you submit the exam “" + source.title() + "”.";
-                    advisor = source.advisor() ? Optional.of("The advisor and workshops are" + until) : advisor;
-                    sandbox = source.sandbox() ? Optional.of("The sandbox is" + until) : sandbox;
-                }
+            List<OpenExam> own = Stream.concat(
+                            open.stream()
+                                    .filter(attempt -> attempt.assignment() == source.id())
+                                    .map(attempt -> source.toExam(attempt.id(), false)),
+                            submittedParts.stream()
+                                    .filter(part -> part.assignmentId() == source.id())
+                                    .map(part -> source.toExam(new AttemptId(part.attemptId()), true)))
+                    .distinct()
+                    .toList();
+            for (OpenExam exam : own) {
+                exams.add(exam);
+                advisor = source.advisor()
+                        ? Optional.of("The advisor and workshops are closed " + exam.until())
+                        : advisor;
+                sandbox = source.sandbox() ? Optional.of("The sandbox is closed " + exam.until()) : sandbox;
             }
         }
         Set<AttemptId> reviewable = finished.stream()
@@ -155,6 +178,7 @@ final class RestrictionQuery {
                         row.getString("title"),
                         row.getBoolean("withholds"),
                         row.getBoolean("make_up_running"),
+                        row.getBoolean("final_running"),
                         row.getBoolean("close_others"),
                         row.getBoolean("close_advisor"),
                         row.getBoolean("close_sandbox")))

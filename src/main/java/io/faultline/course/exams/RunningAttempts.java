@@ -67,9 +67,11 @@ public class RunningAttempts {
     @ForInstructors
     public List<EndingAttempt> endedBySettings(
             AssignmentId id, Dates dates, LateRule late, Optional<Integer> limitMinutes) {
-        return findEnded(
-                teaching.own(id, ClassPermission.MANAGE).assignment(),
-                (schedule, attempt, allowance) -> schedule.withSettings(attempt, allowance, dates, late, limitMinutes));
+        return findEndedInParts(
+                id,
+                (schedule, attempt, allowance) -> attempt.assignment().equals(id)
+                        ? schedule.withSettings(attempt, allowance, dates, late, limitMinutes)
+                        : schedule.withDates(attempt, allowance, dates));
     }
 
     /// Returns the attempts that would end if these learners had this extension instead of their current one.
@@ -77,8 +79,8 @@ public class RunningAttempts {
     /// @param minutes 0 for no extension
     @ForInstructors
     public List<EndingAttempt> endedByExtension(AssignmentId id, Set<PersonId> learners, int minutes) {
-        return findEnded(
-                teaching.own(id, ClassPermission.MANAGE).assignment(),
+        return findEndedInParts(
+                id,
                 (schedule, attempt, allowance) -> schedule.of(
                         attempt,
                         learners.contains(attempt.learner())
@@ -102,6 +104,12 @@ public class RunningAttempts {
     public List<EndingAttempt> endedByArchiving(ClassId id) {
         return assignments.of(teaching.own(id, ClassPermission.ADMINISTER).id()).stream()
                 .flatMap(assignment -> findEnded(assignment, Optional.empty()).stream())
+                .toList();
+    }
+
+    private List<EndingAttempt> findEndedInParts(AssignmentId id, Change change) {
+        return assignments.partsOf(teaching.own(id, ClassPermission.MANAGE).assignment()).stream()
+                .flatMap(part -> findEnded(part, change).stream())
                 .toList();
     }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 ///
 /// @param number  of the attempt, counted from 1
 /// @param worth   of an attempt of this number, 0 to 1
+/// @param completion for submitted practice, what decides between all points and none
 public record GradeInputs(
         List<CheckResult> checks,
         List<Deduction> deductions,
@@ -21,13 +22,28 @@ public record GradeInputs(
         int number,
         BigDecimal worth,
         Optional<Lateness> late,
-        HealthGrade health) {
+        HealthGrade health,
+        Optional<PassMark> completion) {
 
     public GradeInputs {
         checks = List.copyOf(checks);
         deductions = List.copyOf(deductions);
         marks = List.copyOf(marks);
         overrides = List.copyOf(overrides);
+    }
+
+    /// Creates the inputs of a graded attempt.
+    public GradeInputs(
+            List<CheckResult> checks,
+            List<Deduction> deductions,
+            boolean voided,
+            List<ManualMark> marks,
+            List<GradeOverride> overrides,
+            int number,
+            BigDecimal worth,
+            Optional<Lateness> late,
+            HealthGrade health) {
+        this(checks, deductions, voided, marks, overrides, number, worth, late, health, Optional.empty());
     }
 
     /// Creates the inputs of an attempt without a health check.
@@ -55,7 +71,14 @@ public record GradeInputs(
     }
 
     GradeInputs withChecks(List<CheckResult> others) {
-        return new GradeInputs(others, deductions, voided, marks, overrides, number, worth, late, health);
+        return new GradeInputs(others, deductions, voided, marks, overrides, number, worth, late, health, completion);
+    }
+
+    /// Returns whether submitted practice passes its lab. Neither lateness nor an unread answer counts against it.
+    public Optional<Boolean> isDone() {
+        return completion.map(mark -> mark.passes(GradeSheet.of(new GradeInputs(
+                        checks, deductions, voided, marks, overrides, 1, BigDecimal.ONE, Optional.empty(), health))
+                .bestCase()));
     }
 
     public Optional<ManualMark> mark(String check) {

@@ -89,6 +89,13 @@ public record GradeSheet(
         if (inputs.voided()) {
             lines.to(GradeLine.Kind.VOID, "Attempt voided by a constraint violation", BigDecimal.ZERO);
         }
+        inputs.isDone()
+                .ifPresent(done -> lines.to(
+                        GradeLine.Kind.LIMIT,
+                        done
+                                ? "Done: practice that passes earns all points"
+                                : "Not done: practice counts only if it passes",
+                        done ? possible : BigDecimal.ZERO));
         lines.times(GradeLine.Kind.ATTEMPT, attemptWords(inputs), inputs.worth());
         inputs.late().ifPresent(late -> lines.times(GradeLine.Kind.LATE, lateWords(late), late.factor()));
         lines.limit();

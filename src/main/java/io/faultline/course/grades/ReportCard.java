@@ -30,6 +30,14 @@ public record ReportCard(String className, List<Entry> entries, Optional<Weighte
             submissions = List.copyOf(submissions);
         }
 
+        /// Returns whether it is practice that was submitted, but has earned nothing.
+        public boolean isNotDone() {
+            return column.assignment().isPractice()
+                    && cell.flatMap(GradeCell::points)
+                            .filter(points -> points.signum() == 0)
+                            .isPresent();
+        }
+
         /// Returns the status as the learner sees it, who is not told how far a hidden grade is.
         public String statusLabel() {
             if (cell.isEmpty() && status.hasPoints()) {

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
@@ -73,18 +72,30 @@ public final class IncidentResults {
 
     private Map<AttemptId, IncidentStatus> judge(List<StoredIncident> submitted, List<StoredIncident> history) {
         Map<AttemptId, IncidentStatus> statuses = new HashMap<>();
-        var byId = submitted.stream().collect(Collectors.toMap(StoredIncident::id, Function.identity()));
-        var byDraw = history.stream().collect(Collectors.groupingBy(StoredIncident::draw));
+        var byOwner = history.stream().collect(Collectors.groupingBy(StoredIncident::owner));
+        Map<AttemptId, StoredIncident> byId = new HashMap<>();
+        for (StoredIncident one : submitted) {
+            byId.put(one.id(), one);
+            byOwner.getOrDefault(one.owner(), List.of()).stream()
+                    .filter(other -> one.repeats(other, true))
+                    .forEach(other -> byId.put(other.id(), other));
+        }
         for (List<AttemptId> ids : Chunks.of(byId.keySet())) {
             Set<AttemptId> aided = standings.withHints(ids);
             Map<AttemptId, Integer> wrongRepairs = standings.wrongRepairs(ids);
             for (Standing standing : standings.of(ids)) {
                 StoredIncident one = Objects.requireNonNull(byId.get(standing.attempt()));
-                IncidentStatus status =
-                        judge(one, standing, aided.contains(one.id()), wrongRepairs.getOrDefault(one.id(), 0));
-                boolean repeated = status == IncidentStatus.UNAIDED
-                        && byDraw.getOrDefault(one.draw(), List.of()).stream().anyMatch(one::repeats);
-                statuses.put(one.id(), repeated ? IncidentStatus.REPEATED : status);
+                statuses.put(
+                        one.id(),
+                        judge(one, standing, aided.contains(one.id()), wrongRepairs.getOrDefault(one.id(), 0)));
+            }
+        }
+        for (StoredIncident one : submitted) {
+            if (statuses.get(one.id()) == IncidentStatus.UNAIDED
+                    && byOwner.getOrDefault(one.owner(), List.of()).stream()
+                            .anyMatch(
+                                    other -> one.repeats(other, statuses.get(other.id()) == IncidentStatus.UNSOLVED))) {
+                statuses.put(one.id(), IncidentStatus.REPEATED);
             }
         }
         return statuses;

@@ -10,7 +10,7 @@ public enum IncidentStatus {
     UNAIDED("Solved unaided"),
     /// Solved after a hint or a wrong `Repair-Fault` guess.
     AIDED("Solved with help"),
-    /// Solved after the debrief of the same incident was available.
+    /// Solved after the debrief of the same incident, or the solution of the same cause, was shown.
     REPEATED("Solved after its debrief"),
     UNSOLVED("Not solved");
 

@@ -8,6 +8,7 @@ import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.workbench.model.AttemptId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,7 +54,9 @@ record StoredIncident(
     }
 
     /// Returns whether the debrief of another attempt of its owner gave this one away before it was submitted.
-    boolean repeats(StoredIncident other) {
+    ///
+    /// @param gaveUp whether the other one was not solved; its solution then gives away the cause on any object
+    boolean repeats(StoredIncident other, boolean gaveUp) {
         if (!owner.equals(other.owner) || submittedAt.isEmpty() || other.debriefAt.isEmpty()) {
             return false;
         }
@@ -61,6 +64,6 @@ record StoredIncident(
         return (order < 0 || (order == 0 && other.id.value() < id.value()))
                 && (seed == other.seed || other.isRememberedAt(startedAt))
                 && draw().isPresent()
-                && draw().equals(other.draw());
+                && (gaveUp ? !Collections.disjoint(causeIds(), other.causeIds()) : draw().equals(other.draw()));
     }
 }

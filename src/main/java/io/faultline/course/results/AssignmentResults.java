@@ -11,8 +11,14 @@ import java.util.Optional;
 /// @param submissions how many learners are counted
 /// @param tasks empty for incidents
 /// @param causes empty except for incidents
+/// @param ofFirstTries whether it is about first tries, as in practice
 public record AssignmentResults(
-        Optional<Lab> lab, int submissions, List<TaskResult> tasks, List<Cause> causes, List<DamageCount> damage) {
+        Optional<Lab> lab,
+        int submissions,
+        List<TaskResult> tasks,
+        List<Cause> causes,
+        List<DamageCount> damage,
+        boolean ofFirstTries) {
 
     /// The incidents with one cause. An incident with two causes counts under both.
     public record Cause(CauseSummary cause, OutcomeCounts counts) {}

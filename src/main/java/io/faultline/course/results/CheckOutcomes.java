@@ -13,11 +13,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.springframework.util.function.SingletonSupplier;
 
 /// Classifies the checks of one submitted attempt from its stored results, under the scoring rules of its lab.
 final class CheckOutcomes {
     private final Lab lab;
+    private final Submission submission;
+    private final Supplier<Lab> withValues;
     private final GradeSheet sheet;
     private final SimTime lastCommand;
     private final StepActivity activity;
@@ -25,13 +29,38 @@ final class CheckOutcomes {
 
     CheckOutcomes(Lab lab, Submission submission) {
         this.lab = lab;
+        this.submission = submission;
+        this.withValues = SingletonSupplier.of(() -> lab.filled(lab.variant(submission.seed())));
         this.sheet = submission.sheet();
         this.lastCommand = submission.activity().lastCommand();
         this.activity = new StepActivity(lab, submission);
     }
 
-    /// Returns the outcome after manual scores and overrides; empty if the attempt has no such check.
+    /// Returns the outcome after manual scores and overrides; empty if the attempt has no such check. In practice, it
+    /// is that of the first try, and empty for what a run button did.
     Optional<TaskOutcome> of(Check check) {
+        if (submission.firstTries().isEmpty()) {
+            return graded(check);
+        }
+        return graded(check)
+                .filter(_ -> FirstTries.isLearnersOwn(
+                        lab, check, submission.grade().standing().mode()))
+                .map(outcome -> outcome == TaskOutcome.CORRECT && neededHelp(check) ? TaskOutcome.WRONG : outcome);
+    }
+
+    private boolean neededHelp(Check check) {
+        return check.tense().isDeed()
+                && !check.isAcceptance()
+                && submission
+                        .firstTries()
+                        .orElseThrow()
+                        .neededHelp(
+                                withValues.get(),
+                                withValues.get().check(check.id()).orElseThrow(),
+                                submission);
+    }
+
+    private Optional<TaskOutcome> graded(Check check) {
         return sheet.check(check.id()).map(line -> {
             TaskOutcome automatic = automatic(check, line.result());
             if (!line.isByHand() || line.result().possible() == 0) {

@@ -9,6 +9,7 @@ import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Variant;
+import io.faultline.lab.reader.CustomerSeries;
 import io.faultline.lab.reader.IncidentLabs;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,8 @@ final class DamageTally {
         if (deducted == 0 && !inputs.voided()) {
             return List.of();
         }
-        Lab lab = IncidentLabs.forSeed(assigned, submission.seed());
+        Lab lab = CustomerSeries.draw(assigned, submission.seed())
+                .orElseGet(() -> IncidentLabs.forSeed(assigned, submission.seed()));
         int penalty = deducted - costOfHints(lab, submission);
         if (penalty <= 0 && !inputs.voided()) {
             return List.of();

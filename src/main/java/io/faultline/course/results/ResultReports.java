@@ -34,9 +34,10 @@ public final class ResultReports {
     /// Returns the results of an assignment by task, or for incidents by cause.
     public AssignmentResults ofAssignment(Assignment assignment, List<GradeRow> rows) {
         Optional<Lab> found = findLab(assignment);
-        List<Submission> counted = submissions.of(rows);
+        List<Submission> counted = submissions.of(assignment, rows);
         if (found.isEmpty()) {
-            return new AssignmentResults(found, counted.size(), List.of(), List.of(), List.of());
+            return new AssignmentResults(
+                    found, counted.size(), List.of(), List.of(), List.of(), assignment.isPractice());
         }
         Lab lab = found.get();
         return new AssignmentResults(
@@ -44,7 +45,8 @@ public final class ResultReports {
                 counted.size(),
                 lab.isIncident() ? List.of() : new TaskTally(lab, counted).ranked(),
                 rankCauses(lab, counted),
-                DamageTally.count(lab, counted));
+                DamageTally.count(lab, counted),
+                assignment.isPractice());
     }
 
     /// Returns the technologies that have submissions, with the highest share of wrong tasks first.
@@ -54,7 +56,8 @@ public final class ResultReports {
         Map<String, TechnologyTally> tallies = new LinkedHashMap<>();
         for (Assignment assignment : all) {
             findLab(assignment)
-                    .ifPresent(lab -> group(technologies, lab, submissions.of(rows.apply(assignment.id())))
+                    .filter(lab -> lab.isIncident() || !assignment.isPartOfFinalExam()) // The build has all subjects.
+                    .ifPresent(lab -> group(technologies, lab, submissions.of(assignment, rows.apply(assignment.id())))
                             .forEach((name, counted) -> {
                                 TechnologyTally tally = tallies.computeIfAbsent(name, _ -> new TechnologyTally());
                                 tally.add(assignment, lab, counted);

@@ -13,13 +13,15 @@ import java.util.Set;
 /// @param hints the hints that were read, each as `step#number`
 /// @param firstAnswers the first answer to each question in this try, by check ID
 /// @param responses the last answer to each check, or its skip, by check ID
+/// @param firstTries present in practice
 record Submission(
         AttemptGrade grade,
         long seed,
         Activity activity,
         Set<String> hints,
         Map<String, String> firstAnswers,
-        Map<String, Response> responses) {
+        Map<String, Response> responses,
+        Optional<FirstTries> firstTries) {
 
     /// When the work on an attempt ended.
     ///

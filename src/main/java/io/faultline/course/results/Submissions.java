@@ -1,10 +1,13 @@
 package io.faultline.course.results;
 
+import io.faultline.course.assignments.Assignment;
 import io.faultline.course.grades.AttemptGrade;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.course.store.Chunks;
 import io.faultline.kernel.SimTime;
+import io.faultline.lab.Mode;
 import io.faultline.workbench.model.JournalLine;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +29,7 @@ final class Submissions {
     }
 
     /// Returns one for each enrolled learner, except those whose final grade is overridden.
-    List<Submission> of(List<GradeRow> rows) {
+    List<Submission> of(Assignment assignment, List<GradeRow> rows) {
         List<AttemptGrade> counted = rows.stream()
                 .filter(row -> row.learner().isIn() && row.award().isEmpty())
                 .flatMap(row -> row.counting().filter(AttemptGrade::isHandedIn).stream())
@@ -36,6 +39,7 @@ final class Submissions {
         Map<Long, Map<String, Submission.Response>> responses = new HashMap<>();
         Map<Long, Set<String>> hints = new HashMap<>();
         Map<Long, Map<String, String>> answers = new HashMap<>();
+        Map<Long, List<FirstTries.TypedCommand>> commands = new HashMap<>();
         for (List<AttemptGrade> chunk : Chunks.of(counted)) {
             Long[] ids =
                     chunk.stream().map(grade -> grade.attempt().id().value()).toArray(Long[]::new);
@@ -57,6 +61,9 @@ final class Submissions {
                                         .map(SimTime::new),
                                 new SimTime(row.getLong("handed_in_micros"))));
             });
+            if (assignment.isPractice() && assignment.mode() != Mode.CHALLENGE) {
+                loadCommands(ids, commands);
+            }
             // Only choices and numbers are compared, so written answers are cut.
             sql.sql("""
                             select attempt_id, seq, at_micros, kind, left(line, 300) as line from attempt_line
@@ -86,8 +93,28 @@ final class Submissions {
                             activities.getOrDefault(id, Submission.Activity.NONE),
                             hints.getOrDefault(id, Set.of()),
                             answers.getOrDefault(id, Map.of()),
-                            responses.getOrDefault(id, Map.of()));
+                            responses.getOrDefault(id, Map.of()),
+                            Optional.of(new FirstTries(commands.getOrDefault(id, List.of())))
+                                    .filter(_ -> assignment.isPractice()));
                 })
                 .toList();
+    }
+
+    /// Adds the commands of all tries of these attempts, the first try first.
+    private void loadCommands(Long[] ids, Map<Long, List<FirstTries.TypedCommand>> commands) {
+        sql.sql("""
+                        select c.id, t.attempt_id, t.at_micros, left(t.typed, 500) as typed from (
+                            select id, id as try_id from attempt where id = any(:ids)
+                            union select attempt_id, first_id from attempt_retry where attempt_id = any(:ids)
+                            union select r.attempt_id, e.attempt_id from attempt_retry r
+                              join attempt_retry e on e.first_id = r.first_id where r.attempt_id = any(:ids)) c
+                        join attempt_typed t on t.attempt_id = c.try_id order by t.attempt_id, t.typed_no""").param("ids", ids).query(row -> {
+            long id = row.getLong("id");
+            commands.computeIfAbsent(id, _ -> new ArrayList<>())
+                    .add(new FirstTries.TypedCommand(
+                            new SimTime(row.getLong("at_micros")),
+                            row.getString("typed"),
+                            row.getLong("attempt_id") != id));
+        });
     }
 }

@@ -4,6 +4,7 @@ import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
+import io.faultline.course.assignments.AssignmentKind;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentTerms;
 import io.faultline.course.assignments.AttemptRule;
@@ -37,7 +38,7 @@ public final class AssignmentTables {
     private static final String COLUMNS = """
             select a.id, a.class_id, a.title, a.lab_id, a.lab_revision, a.lab_hash, a.possible, a.mode, a.opens_at,
             a.due_at, a.closes_at, a.attempts, a.factors, a.late_percent, a.seed_kind, a.weight, a.canvas_id,
-            a.released_at, a.rubrics from assignment a
+            a.released_at, a.rubrics, a.assignment_kind from assignment a
             """;
 
     private static final int MAX_RUBRICS_LENGTH = 1_000_000;
@@ -53,9 +54,9 @@ public final class AssignmentTables {
         sql.sql("""
                         insert into assignment (class_id, title, lab_id, lab_revision, lab_hash, possible, mode,
                         opens_at, due_at, closes_at, attempts, factors, late_percent, seed_kind, weight, canvas_id,
-                        created_at)
+                        created_at, assignment_kind, released_at)
                         values (:class, :title, :lab, :revision, :hash, :possible, :mode, :opens, :due, :closes,
-                        :attempts, :factors, :late, :seeds, :weight, '', :now)""")
+                        :attempts, :factors, :late, :seeds, :weight, '', :now, :kind, :released)""")
                 .param("class", into.value())
                 .param("title", StoredText.of(title))
                 .param("lab", lab.id())
@@ -71,21 +72,26 @@ public final class AssignmentTables {
                 .param("late", percent(plan.late()))
                 .param("seeds", plan.seeds().name())
                 .param("weight", plan.weight())
+                .param("kind", plan.kind().name())
+                .param("released", plan.kind() == AssignmentKind.PRACTICE ? utc(now) : null)
                 .param("now", utc(now))
                 .update(keys, "id");
         return new AssignmentId(Objects.requireNonNull(keys.getKey()).longValue());
     }
 
-    /// Copies an assignment with its pinned lab, rubrics, terms and weight. The copy is not released and has no
-    /// Canvas ID, exceptions or attempts. The caller passes the returned ID to every `ClassCopier` in the same
-    /// transaction.
+    /// Copies an assignment with its pinned lab, rubrics, terms and weight. The copy has no Canvas ID, exceptions or
+    /// attempts, and is released only if it is practice. Within its class, a part of the final exam becomes an exam
+    /// of its own. The caller passes the returned ID to every `ClassCopier` in the same transaction.
     public AssignmentId copy(AssignmentId source, ClassId into, String title, Dates dates, Instant now) {
         var keys = new GeneratedKeyHolder();
         sql.sql("""
                         insert into assignment (class_id, title, lab_id, lab_revision, lab_hash, possible, mode,
-                        opens_at, attempts, factors, late_percent, seed_kind, weight, rubrics, canvas_id, created_at)
+                        opens_at, attempts, factors, late_percent, seed_kind, weight, rubrics, canvas_id, created_at,
+                        assignment_kind, released_at)
                         select :class, :title, lab_id, lab_revision, lab_hash, possible, mode,
-                        opens_at, attempts, factors, late_percent, seed_kind, weight, rubrics, '', :now
+                        opens_at, attempts, factors, late_percent, seed_kind, weight, rubrics, '', :now,
+                        case when assignment_kind = 'FINAL_EXAM' and class_id = :class then 'GRADED' else assignment_kind end,
+                        case when assignment_kind = 'PRACTICE' then created_at end
                         from assignment where id = :source""")
                 .param("source", source.value())
                 .param("class", into.value())
@@ -125,6 +131,15 @@ public final class AssignmentTables {
                 .param("class", id.value())
                 .query(AssignmentTables::assignment)
                 .list();
+    }
+
+    /// Returns all parts of the final exam for one of them, and any other assignment alone.
+    public List<Assignment> partsOf(Assignment assignment) {
+        return assignment.isPartOfFinalExam()
+                ? of(assignment.classId()).stream()
+                        .filter(Assignment::isPartOfFinalExam)
+                        .toList()
+                : List.of(assignment);
     }
 
     /// Those of the classes that a learner is in and has not left, without deleted classes.
@@ -301,7 +316,8 @@ public final class AssignmentTables {
                 row.getBigDecimal("weight"),
                 row.getString("canvas_id"),
                 instant(row, "released_at"),
-                RubricJson.read(row.getString("rubrics")));
+                RubricJson.read(row.getString("rubrics")),
+                AssignmentKind.valueOf(row.getString("assignment_kind")));
     }
 
     private static List<Double> factors(String text) {

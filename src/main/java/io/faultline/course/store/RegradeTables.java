@@ -5,6 +5,7 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.PinnedLab;
 import io.faultline.course.grades.AutomaticResult;
+import io.faultline.course.regrades.LastingRegrade;
 import io.faultline.course.regrades.RegradeId;
 import io.faultline.course.regrades.RegradeJob;
 import io.faultline.course.regrades.RegradeJob.State;
@@ -100,6 +101,24 @@ public final class RegradeTables {
                 .list();
     }
 
+    /// Returns the regrade in force, if it changes checks for later submissions too.
+    public Optional<LastingRegrade> findLasting(AssignmentId id) {
+        return sql.sql(JOBS + """
+                        where j.lasting and j.id = (select max(k.id) from regrade_job k
+                            where k.assignment_id = :id and k.state = 'PUBLISHED')""")
+                .param("id", id.value())
+                .query(RegradeTables::job)
+                .optional()
+                .filter(job -> job.policy().changesChecks())
+                .map(job -> new LastingRegrade(
+                        job.id(),
+                        job.policy(),
+                        sql.sql("select attempt_id from regrade_row where job_id = ?")
+                                .param(job.id().value())
+                                .query((row, _) -> new AttemptId(row.getLong(1)))
+                                .set()));
+    }
+
     public List<RegradeJob> running() {
         return sql.sql(JOBS + "where j.state = 'RUNNING' order by j.id")
                 .query(RegradeTables::job)
@@ -123,7 +142,7 @@ public final class RegradeTables {
     public void published(RegradeId id, RegradePolicy policy, String reason, Instant now) {
         sql.sql("""
                         update regrade_job set state = 'PUBLISHED', kind = :kind, awarded = :awarded,
-                        excluded = :excluded, reason = :reason, published_at = :now where id = :id""")
+                        excluded = :excluded, reason = :reason, published_at = :now, lasting = true where id = :id""")
                 .param("kind", policy.kind().name())
                 .param("awarded", String.join(" ", policy.awarded()))
                 .param("excluded", String.join(" ", policy.excluded()))

@@ -4,12 +4,17 @@ import java.util.List;
 import java.util.Optional;
 
 /// The core course of a lab library. It has no units if the catalog defines none.
-public record CoursePlan(String title, List<CourseUnit> units) {
+public record CoursePlan(String title, List<CourseUnit> units, Optional<FinalExamPlan> finalExam) {
 
     public static final CoursePlan NONE = new CoursePlan("", List.of());
 
     public CoursePlan {
         units = List.copyOf(units);
+    }
+
+    /// Creates a course without a final exam.
+    public CoursePlan(String title, List<CourseUnit> units) {
+        this(title, units, Optional.empty());
     }
 
     public boolean isEmpty() {

@@ -55,7 +55,7 @@ public record IncidentDraw(IncidentSymptom symptom, IncidentTarget target, List<
     }
 
     /// Picks evenly and by name, so that a new choice changes only the draws that it wins.
-    static <T> T pick(long seed, String kind, List<T> choices, Function<T, String> name) {
+    public static <T> T pick(long seed, String kind, List<T> choices, Function<T, String> name) {
         var dice = new Dice(seed);
         T best = choices.getFirst();
         double lowest = 1;

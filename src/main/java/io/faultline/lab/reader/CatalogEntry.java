@@ -44,7 +44,9 @@ public record CatalogEntry(
         DRAFT("draft"),
         BETA("beta"),
         ACTIVE("active"),
-        RETIRED("retired");
+        RETIRED("retired"),
+        /// A customer of the final exam, which is not offered on its own.
+        EXAM("exam");
 
         private final String label;
 

@@ -2,6 +2,7 @@ package io.faultline.lab.reader;
 
 import io.faultline.lab.course.CoursePlan;
 import io.faultline.lab.course.CourseUnit;
+import io.faultline.lab.course.FinalExamPlan;
 import io.faultline.lab.course.WhatIfLink;
 import io.faultline.source.YamlEntry;
 import io.faultline.source.YamlNode;
@@ -30,7 +31,7 @@ final class CourseReader {
         this.offered = offered;
     }
 
-    CoursePlan read(YamlNode catalog) {
+    CoursePlan read(YamlNode catalog, List<String> customers) {
         String title = catalog.optional("title").map(YamlNode::text).orElse("Course");
         List<CourseUnit> units = new ArrayList<>();
         for (YamlNode node : items(catalog, "units")) {
@@ -44,7 +45,37 @@ final class CourseReader {
                 units.add(unit);
             }
         }
-        return units.isEmpty() ? CoursePlan.NONE : new CoursePlan(title, units);
+        return units.isEmpty() ? CoursePlan.NONE : new CoursePlan(title, units, finalExam(catalog, customers, units));
+    }
+
+    private Optional<FinalExamPlan> finalExam(YamlNode catalog, List<String> customers, List<CourseUnit> units) {
+        if (customers.isEmpty()) {
+            return Optional.empty();
+        }
+        if (known.contains(FinalExamPlan.BUILD_ID)
+                || unitIds.stream().anyMatch(id -> id.startsWith(FinalExamPlan.INCIDENT_NAME))) {
+            catalog.report(
+                    "The final exam needs the lab ID '" + FinalExamPlan.BUILD_ID
+                            + "' and the unit IDs that start with '" + FinalExamPlan.INCIDENT_NAME + "'.",
+                    "Rename that lab or unit.");
+        }
+        List<String> taught =
+                units.stream().flatMap(unit -> unit.causes().stream()).toList();
+        Set<String> pooled = new HashSet<>();
+        List<List<String>> pools = new ArrayList<>();
+        for (YamlNode pool : items(catalog, "examIncidents")) {
+            for (YamlNode cause : pool.list()) {
+                if (!taught.contains(cause.text())) {
+                    cause.reportUnknown("The cause of a unit", taught);
+                } else if (!pooled.add(cause.text())) {
+                    cause.report(
+                            "The cause '" + cause.text() + "' is listed twice.",
+                            "Keep it in one pool, so that nobody draws it twice.");
+                }
+            }
+            pools.add(pool.list().stream().map(YamlNode::text).toList());
+        }
+        return Optional.of(new FinalExamPlan(customers, List.copyOf(pools)));
     }
 
     private CourseUnit unit(YamlNode node, int number) {

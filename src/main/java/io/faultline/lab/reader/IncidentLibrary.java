@@ -3,6 +3,7 @@ package io.faultline.lab.reader;
 import io.faultline.lab.Lab;
 import io.faultline.lab.course.CoursePlan;
 import io.faultline.lab.course.CourseUnit;
+import io.faultline.lab.course.FinalExamPlan;
 import io.faultline.lab.incident.Incident;
 import io.faultline.lab.incident.IncidentCatalog;
 import io.faultline.lab.incident.IncidentSeries;
@@ -15,6 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The `incidents` folder of a lab library, and the series that it gives with the library's course. The folder is
@@ -27,6 +31,7 @@ public final class IncidentLibrary {
     private final Content content;
     private final CoursePlan course;
     private @Nullable List<Lab> series;
+    private @Nullable List<Lab> examSeries;
 
     private IncidentLibrary(Content content, CoursePlan course) {
         this.content = content;
@@ -76,6 +81,22 @@ public final class IncidentLibrary {
         return series;
     }
 
+    /// Returns the series of the final exam, whose titles do not say what their pools have.
+    private synchronized List<Lab> examSeries() {
+        if (examSeries == null) {
+            List<List<String>> pools =
+                    course.finalExam().map(FinalExamPlan::incidentPools).orElse(List.of());
+            examSeries = findCatalog().stream()
+                    .flatMap(catalog -> IntStream.rangeClosed(1, pools.size())
+                            .mapToObj(number -> IncidentLabs.seriesOf(
+                                    catalog.forUnit(new UnitCauses("Final exam " + number, pools.get(number - 1))),
+                                    List.of(IncidentSeries.ofUnit(FinalExamPlan.INCIDENT_NAME + number)))))
+                    .flatMap(List::stream)
+                    .toList();
+        }
+        return examSeries;
+    }
+
     /// A unit draws those of its causes that exist. The course lint reports the others.
     private static List<Lab> seriesOf(CourseUnit unit, IncidentCatalog catalog) {
         return IncidentLabs.seriesOf(
@@ -86,8 +107,10 @@ public final class IncidentLibrary {
     /// Returns the series with a lab ID. The catalog is not read for other IDs.
     public Optional<Lab> find(String labId) {
         return IncidentSeries.ofId(labId)
-                .flatMap(_ ->
-                        series().stream().filter(lab -> lab.id().equals(labId)).findFirst());
+                .flatMap(_ -> Stream.<Supplier<List<Lab>>>of(this::series, this::examSeries)
+                        .flatMap(all -> all.get().stream())
+                        .filter(lab -> lab.id().equals(labId))
+                        .findFirst());
     }
 
     /// Returns the catalog; empty if it has no cause.

@@ -3,6 +3,7 @@ package io.faultline.lab.reader;
 import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
 import io.faultline.lab.course.CoursePlan;
+import io.faultline.lab.course.FinalExamPlan;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.Yaml;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,7 +91,9 @@ public final class LabLibrary {
     ///
     /// @throws ProblemException when this program cannot read it any more
     public static Lab kept(String id, SequencedMap<String, String> files) {
-        return IncidentLabs.readStored(id, files).orElseGet(() -> LabReader.read(LabFolder.held(id, files), id));
+        return IncidentLabs.readStored(id, files)
+                .or(() -> CustomerSeries.readStored(id, files))
+                .orElseGet(() -> LabReader.read(LabFolder.held(id, files), id));
     }
 
     /// Reads the files of a lab written in the browser. The given ID and revision replace those in its `lab.yaml`.
@@ -107,6 +111,8 @@ public final class LabLibrary {
         if (entries.stream().noneMatch(entry -> entry.id().equals(id))) {
             return incidents
                     .find(id)
+                    .or(() ->
+                            id.equals(FinalExamPlan.BUILD_ID) ? CustomerSeries.of(course, this::lab) : Optional.empty())
                     .orElseThrow(
                             () -> ProblemException.of(Problem.unknown(folder.named(CATALOG), 0, "The lab", id, ids())));
         }
@@ -165,16 +171,20 @@ public final class LabLibrary {
         return entries.stream()
                 .filter(entry -> switch (entry.status()) {
                     case ACTIVE, BETA -> true;
-                    case DRAFT, RETIRED -> false;
+                    case DRAFT, RETIRED, EXAM -> false;
                 })
                 .map(CatalogEntry::id)
                 .toList();
     }
 
     private static Catalog catalog(YamlNode root) {
-        List<CatalogEntry> entries = entries(root.onlyKeys("title", "units", "labs"));
+        List<CatalogEntry> entries = entries(root.onlyKeys("title", "units", "examIncidents", "labs"));
         List<String> ids = entries.stream().map(CatalogEntry::id).toList();
-        return new Catalog(entries, new CourseReader(ids, offered(entries)).read(root));
+        List<String> customers = entries.stream()
+                .filter(entry -> entry.status() == CatalogEntry.Status.EXAM)
+                .map(CatalogEntry::id)
+                .toList();
+        return new Catalog(entries, new CourseReader(ids, offered(entries)).read(root, customers));
     }
 
     private static List<CatalogEntry> entries(YamlNode root) {

@@ -38,6 +38,9 @@ public final class AssignmentHeader extends Div {
             addTab("Regrade", Desk.path(courseClass, "regrade", assignment.id()), current == Tab.REGRADE);
         }
         addTab("Assignment settings", path + "/settings", current == Tab.SETTINGS);
+        if (assignment.isPartOfFinalExam()) {
+            addTab("All parts", Desk.path(courseClass, "assignments", "final-exam"), false);
+        }
         var space = new Span();
         space.addClassName("grow");
         add(new H3(assignment.title()), tabs, space);

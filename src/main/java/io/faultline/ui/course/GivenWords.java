@@ -59,10 +59,10 @@ public final class GivenWords {
         String answers = " Correct answers stay hidden while a retry is possible.";
         return switch (mode) {
             case GUIDED ->
-                "Commands in the instructions run with a click. Hints are free. Each check gives immediate feedback."
+                "Gives the commands away: they run with a click, so the grade says little about skill. Hints are free. Each check gives immediate feedback."
                         + answers;
             case ASSISTED ->
-                "Commands are copied to the console, not run. Hints cost points. Each check gives immediate feedback."
+                "Gives the commands away: they are copied to the console, so the grade says little about skill. Hints cost points. Each check gives immediate feedback."
                         + answers;
             case CHALLENGE ->
                 "The commands that solve the tasks are hidden. Hints cost points. Checks show their status, with "

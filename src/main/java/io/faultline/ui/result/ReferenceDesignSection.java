@@ -1,6 +1,8 @@
 package io.faultline.ui.result;
 
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeTable;
@@ -11,6 +13,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.planning.workshop.link.Packed;
 import io.faultline.ui.shell.Later;
 import io.faultline.workbench.ReferenceDesigns.Reference;
 import java.util.List;
@@ -42,8 +45,9 @@ final class ReferenceDesignSection extends Section {
             case Reference.OtherRevision _ ->
                 Optional.of(new ReferenceDesignSection(
                         "It is not available, because the lab has changed since this attempt."));
-            case Reference.Available(var state) -> {
+            case Reference.Available(var state, var scenario) -> {
                 var section = new ReferenceDesignSection("Calculating…");
+                scenario.ifPresent(section::offerAdvisor);
                 Later.show(
                         ui,
                         orEmpty(state),
@@ -54,6 +58,11 @@ final class ReferenceDesignSection extends Section {
                 yield Optional.of(section);
             }
         };
+    }
+
+    private void offerAdvisor(String scenario) {
+        add(new Paragraph(new Anchor(
+                "/advisor?s=" + Packed.of(scenario), "Open this customer in the Advisor", AnchorTarget.BLANK)));
     }
 
     /// A failure must not take the rest of the result away.

@@ -3,12 +3,14 @@ package io.faultline.workbench.library;
 import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
 import io.faultline.lab.course.CoursePlan;
+import io.faultline.lab.course.FinalExamPlan;
 import io.faultline.lab.incident.CauseSummary;
 import io.faultline.lab.incident.Incident;
 import io.faultline.lab.incident.IncidentLevel;
 import io.faultline.lab.incident.IncidentSeries;
 import io.faultline.lab.incident.IncidentTopic;
 import io.faultline.lab.reader.CatalogEntry;
+import io.faultline.lab.reader.CustomerSeries;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.lab.reader.IncidentLibrary;
 import io.faultline.lab.reader.LabFolder;
@@ -116,6 +118,13 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         return incidentSeries().stream().filter(lab -> lab.id().equals(id)).findFirst();
     }
 
+    /// Returns the parts of the final exam in their order; none if the course has none, or a part cannot be read.
+    public List<Lab> finalExam() {
+        List<String> ids = course().finalExam().map(FinalExamPlan::partIds).orElse(List.of());
+        List<Lab> parts = ids.stream().flatMap(id -> readable(id).stream()).toList();
+        return parts.size() == ids.size() ? parts : List.of();
+    }
+
     /// Returns all causes of the incident catalog.
     public List<CauseSummary> incidentCauses() {
         return incidentSeries(IncidentTopic.ALL, IncidentLevel.STANDARD)
@@ -209,6 +218,9 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         }
         if (IncidentSeries.ofId(id).isPresent() && !library.ids().contains(id)) {
             return incidents.find(id).orElseThrow(() -> notOffered(id));
+        }
+        if (id.equals(FinalExamPlan.BUILD_ID) && !library.ids().contains(id)) {
+            return CustomerSeries.of(library.course(), this::lab).orElseThrow(() -> notOffered(id));
         }
         // Another server may have stored a newer revision, so only the content of each is cached.
         List<LabRevisions.Row> stored = DecisionLab.is(id) ? revisions.of(id) : List.of();
@@ -327,10 +339,10 @@ public final class Labs extends BeforeVisitors implements LabFinder {
         return library.ids().contains(id) ? Optional.of(library.folder(id)) : Optional.empty();
     }
 
-    /// Returns the folder of a catalog lab, with its solutions, if it still holds this revision.
-    public Optional<LabFolder> folderOf(Lab revision) {
+    /// Returns the folder of a catalog lab or a drawn customer, with its solutions, if it still holds this revision.
+    public Optional<LabFolder> folderOf(Lab revision, long seed) {
         try {
-            return folder(revision.id())
+            return folder(CustomerSeries.customerOf(revision, seed).orElse(revision.id()))
                     .filter(_ -> library.lab(revision.id()).hash().equals(revision.hash()));
         } catch (ProblemException changedAndUnreadable) {
             return Optional.empty();

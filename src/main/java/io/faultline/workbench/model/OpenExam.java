@@ -7,7 +7,13 @@ import java.util.Optional;
 ///
 /// @param title of the assignment
 /// @param closesOtherLabs whether it closes the attempts at all labs, and not only those at its own
-public record OpenExam(AttemptId attempt, String lab, String title, boolean closesOtherLabs) {
+/// @param betweenParts whether it is a submitted part of a final exam, of which another part can still be started
+public record OpenExam(AttemptId attempt, String lab, String title, boolean closesOtherLabs, boolean betweenParts) {
+
+    /// Returns the end of a sentence that says for how long something is closed.
+    public String until() {
+        return "until you submit " + (betweenParts ? "the last part of the final exam." : "the exam “" + title + "”.");
+    }
 
     /// Returns why this exam closes the other attempts and the results of a lab, if it does.
     Optional<String> closes(String otherLab) {
@@ -16,7 +22,7 @@ public record OpenExam(AttemptId attempt, String lab, String title, boolean clos
         }
         String scope =
                 IncidentSeries.ofId(lab).isPresent() ? "incidents and debriefs" : "attempts and results of this lab";
-        return Optional.of("Your other " + (closesOtherLabs ? "attempts and results" : scope)
-                + " are closed until you submit the exam “" + title + "”.");
+        return Optional.of(
+                "Your other " + (closesOtherLabs ? "attempts and results" : scope) + " are closed " + until());
     }
 }

@@ -52,13 +52,20 @@ public record Restrictions(
         return openExams.stream().flatMap(exam -> exam.closes(lab).stream()).findFirst();
     }
 
+    /// Returns why the next part of a final exam cannot be started, if so. Its submitted parts are no reason.
+    public Optional<String> ofNextPart(String lab) {
+        return openExams.stream()
+                .filter(exam -> !exam.betweenParts())
+                .flatMap(exam -> exam.closes(lab).stream())
+                .findFirst();
+    }
+
     /// Returns why a closed-book exam closes the simulation notes and the glossary, if so.
     public Optional<String> references() {
         return openExams.stream()
                 .filter(OpenExam::closesOtherLabs)
                 .findFirst()
-                .map(exam -> "The simulation notes and the glossary are closed until you submit the exam “"
-                        + exam.title() + "”.");
+                .map(exam -> "The simulation notes and the glossary are closed " + exam.until());
     }
 
     /// Returns why the person cannot see one of their attempts, if so. Open exams never close each other.

@@ -11,8 +11,6 @@ import io.faultline.course.assignments.Turnout;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.lab.reader.DecisionLab;
 import io.faultline.ui.course.Count;
-import io.faultline.ui.course.DateLine;
-import io.faultline.ui.course.DatePicture;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.shell.LocalTimes;
@@ -30,17 +28,23 @@ final class AssignmentCard extends Article {
         if (DecisionLab.is(given.lab().id())) {
             tags.add(tag("scenario"));
         }
-        if (given.isReleased()) {
+        if (given.isPractice()) {
+            tags.add(tag("practice"));
+        } else if (given.isReleased()) {
             tags.add(tag("released"));
         }
         if (given.weight().compareTo(BigDecimal.ONE) != 0) {
             tags.add(tag("weight " + Count.points(given.weight())));
         }
-        var due = new Paragraph(GivenWords.due(one, given, now));
+        var due = new Paragraph(GivenWords.due(one, given, now)
+                + given.dates()
+                        .deadline()
+                        .map(end -> " · " + times.words(end, now))
+                        .orElse(""));
         due.addClassNames("s", "due");
         var head = new Div(title, tags, due);
         head.addClassName("given-head");
-        add(head, new DatePicture(DateLine.of(given.dates(), given.late(), times, now)), turnout(one, given, turnout));
+        add(head, turnout(one, given, turnout));
     }
 
     private static Div turnout(CourseClass one, Assignment given, Turnout turnout) {

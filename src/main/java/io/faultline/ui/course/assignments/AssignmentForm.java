@@ -55,7 +55,9 @@ final class AssignmentForm extends Div {
                 context,
                 choice.fieldsWith(TITLE),
                 new ScoringFields(
-                        Optional.empty(), values -> AttemptRule.usual(choice.lab(values), choice.mode(values))),
+                        Optional.empty(),
+                        values -> AttemptRule.usual(choice.lab(values), choice.mode(values)),
+                        () -> true),
                 new RestrictionFields(values -> choice.lab(values).id(), choice::mode, Optional.empty()),
                 Optional.empty());
     }
@@ -65,7 +67,7 @@ final class AssignmentForm extends Div {
         this(
                 context,
                 List.of(TITLE.withDefault(stored.title())),
-                new ScoringFields(Optional.of(stored), _ -> stored.attempts()),
+                new ScoringFields(Optional.of(stored), _ -> stored.attempts(), () -> !stored.isPractice()),
                 new RestrictionFields(_ -> stored.lab().id(), _ -> stored.mode(), Optional.of(exam)),
                 Optional.of(stored.dates()));
     }
@@ -84,12 +86,13 @@ final class AssignmentForm extends Div {
         List<FieldSpec<?>> fields = new ArrayList<>(leading);
         fields.add(DATES);
         if (isNew) {
+            dates.keepTimeForLateWork();
             fields.add(FormFields.note(
                     "notice",
                     values ->
                             describeClosed(values).orElseGet(() -> dates.past().warning("due date"))));
         }
-        fields.addAll(scoring.fields(context.totalWeight(), () -> 1));
+        fields.addAll(scoring.fields(_ -> context.totalWeight(), () -> 1));
         fields.addAll(restrictions.fields(context.others(), context.withholding()));
         panel = new FormPanel(FormSpec.of(fields));
 

@@ -72,6 +72,11 @@ class AssignmentsView extends Div implements BeforeEnterObserver {
         var grow = new Span();
         grow.addClassName("grow");
         var tools = new Div(new H3(Plural.of(given.size(), "assignment", "assignments")), zone, grow);
+        if (given.stream().anyMatch(Assignment::isPartOfFinalExam)) {
+            var finalExam = new Anchor(Desk.path(one, "assignments", "final-exam"), "Final exam results");
+            finalExam.addClassName("btn");
+            tools.add(finalExam);
+        }
         if (editable) {
             tools.add(actions(one, false));
         }

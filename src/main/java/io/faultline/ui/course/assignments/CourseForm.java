@@ -3,6 +3,7 @@ package io.faultline.ui.course.assignments;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.assignments.AssignmentKind;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.Dates;
@@ -17,14 +18,17 @@ import io.faultline.ui.form.FormPanel;
 import io.faultline.ui.form.FormSpec;
 import io.faultline.ui.form.FormValues;
 import io.faultline.workbench.model.Restrictions;
+import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The form that assigns the core course or a selection of labs and incidents. It has the dates and scoring of an
-/// [AssignmentForm], but no exams or restrictions: those would close the rest of the course for practice.
+/// The form that assigns the core course or a selection of labs and incidents. The units of the course become
+/// practice, and the final exam is its only exam: any other would close the rest of the course for practice.
 @StyleSheet("assign-course.css")
 final class CourseForm extends Div {
 
@@ -46,19 +50,30 @@ final class CourseForm extends Div {
                             mode(Mode.GUIDED, "Commands in the instructions run with a click."),
                             mode(Mode.ASSISTED, "Commands are copied to the console, not run."),
                             mode(Mode.CHALLENGE, "The commands that solve the tasks are hidden.")))
-            .help("A lab or incident without this mode gets the nearest one. Assign an exam on its own.");
+            .help(
+                    "A lab or incident without this mode gets the nearest one. The units of the course are practice: done or not done, with any number of attempts.");
 
     private final ZoneId zone;
     private final CourseSelection selection;
     private final ScoringFields scoring;
     private final DateFields dates;
+    private final FinalExamFields finalExam;
+    private final ClassContext context;
     private final FormPanel panel;
 
     CourseForm(ClassContext context, CourseOutline outline) {
         zone = context.times().zone();
         selection = new CourseSelection(
                 outline, context.others().stream().map(one -> one.lab().id()).collect(Collectors.toSet()));
-        scoring = new ScoringFields(Optional.empty(), _ -> AttemptRule.ANY_NUMBER);
+        this.context = context;
+        scoring = new ScoringFields(
+                Optional.empty(),
+                _ -> AttemptRule.ANY_NUMBER,
+                () -> selection.selected().stream().anyMatch(item -> item.unit().isEmpty()));
+        finalExam = new FinalExamFields(
+                context.others().stream().anyMatch(Assignment::isPartOfFinalExam) ? List.of() : outline.finalExam(),
+                context.times(),
+                () -> selection.selected().stream().anyMatch(item -> item.unit().isPresent()));
         dates = new DateFields(context.times(), context.now());
         dates.set(DateFields.usual(context.times(), context.now()));
         dates.hidePicture();
@@ -72,18 +87,35 @@ final class CourseForm extends Div {
                         .orElseGet(() -> (dates.past().warning("first due date") + "\n"
                                         + describeOverlap(context.withholding()))
                                 .strip()));
-        List<FieldSpec<?>> fields = new ArrayList<>(
-                List.of(DATES, INTERVAL, STAGGERED, notice, FormFields.heading("Mode and late work"), MODE));
-        fields.addAll(
-                scoring.fields(context.totalWeight(), () -> selection.selected().size()));
+        List<FieldSpec<?>> fields = new ArrayList<>(List.of(DATES, INTERVAL, STAGGERED, notice));
+        fields.addAll(finalExam.fields());
+        fields.addAll(List.of(FormFields.heading("Mode and late work"), MODE));
+        fields.addAll(scoring.fields(
+                values -> {
+                    BigDecimal own = scoring.weight(values)
+                            .multiply(BigDecimal.valueOf(selection.selected().size()));
+                    return context.totalWeight()
+                            .add(weightOf(finalExam.plans(
+                                    values, context.totalWeight().add(own))));
+                },
+                () -> selection.selected().size()));
         panel = new FormPanel(FormSpec.of(fields));
         var schedule = new ScheduleTable(context.times(), context.now());
         panel.addAfter(DATES, dates);
         panel.addAfter(notice, schedule);
 
-        panel.onChange(_ -> schedule.show(plans()));
+        panel.onChange(values -> {
+            finalExam.follow(
+                    values,
+                    coursePlans().stream()
+                            .flatMap(plan -> plan.dates().deadline().stream())
+                            .max(Comparator.naturalOrder())
+                            .orElse(context.now()));
+            schedule.show(plans());
+        });
         // The notice and the share of the weight depend on input outside the panel.
         Runnable refresh = () -> panel.setValues(panel.values());
+        finalExam.addTo(panel, refresh);
         dates.onChange(refresh);
         selection.onChange(refresh);
         refresh.run();
@@ -101,7 +133,7 @@ final class CourseForm extends Div {
     }
 
     int count() {
-        return selection.selected().size();
+        return selection.selected().size() + finalExam.count(panel.values());
     }
 
     /// Marks the fields that cannot be saved, and returns a line for each.
@@ -110,7 +142,9 @@ final class CourseForm extends Div {
             selection.setOpen(true);
             return Optional.of("Select at least one lab or incident.");
         }
-        return AssignmentForm.validate(dates, panel).or(() -> describeClosed(panel.values()));
+        return AssignmentForm.validate(dates, panel)
+                .or(() -> describeClosed(panel.values()))
+                .or(() -> finalExam.validate(panel.values(), context.now()));
     }
 
     /// The first assignment has the earliest dates, so it is the only one to check.
@@ -120,6 +154,20 @@ final class CourseForm extends Div {
 
     /// Returns the assignments to create, in order; none while the input is not valid.
     List<AssignmentPlan> plans() {
+        return Stream.concat(coursePlans().stream(), examPlans().stream()).toList();
+    }
+
+    private List<AssignmentPlan> examPlans() {
+        return panel.values().isValid()
+                ? finalExam.plans(panel.values(), context.totalWeight().add(weightOf(coursePlans())))
+                : List.of();
+    }
+
+    private static BigDecimal weightOf(List<AssignmentPlan> plans) {
+        return plans.stream().map(AssignmentPlan::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    private List<AssignmentPlan> coursePlans() {
         FormValues values = panel.values();
         Optional<Dates> first = dates.dates().filter(entered -> entered.fault().isEmpty());
         if (first.isEmpty() || !values.isValid()) {
@@ -141,10 +189,11 @@ final class CourseForm extends Div {
                     values.get(STAGGERED)
                             ? shifted
                             : new Dates(first.get().opensAt(), shifted.dueAt(), shifted.closesAt()),
-                    scoring.attemptRule(values),
+                    item.unit().isPresent() ? AttemptRule.ANY_NUMBER : scoring.attemptRule(values),
                     scoring.lateRule(values),
                     SeedKind.PER_LEARNER,
-                    scoring.weight(values)));
+                    scoring.weight(values),
+                    item.unit().isPresent() ? AssignmentKind.PRACTICE : AssignmentKind.GRADED));
         }
         return plans;
     }

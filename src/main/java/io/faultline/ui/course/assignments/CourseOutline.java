@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 
 /// Everything that can be assigned in a class: the units of the course, then the other labs by section, then the
 /// other incidents.
-record CourseOutline(List<Group> groups) {
+///
+/// @param finalExam the parts of the final exam, if the course has one
+record CourseOutline(List<Group> groups, List<Lab> finalExam) {
 
     private static final List<Mode> MOST_HELP_FIRST = List.of(Mode.GUIDED, Mode.ASSISTED, Mode.CHALLENGE);
 
@@ -45,11 +47,12 @@ record CourseOutline(List<Group> groups) {
     }
 
     static CourseOutline of(Labs labs, ClassId classId) {
-        return of(
+        CourseOutline outline = of(
                 labs.course(),
                 Stream.concat(labs.offeredToClass(classId.value()).stream(), labs.incidentSeries().stream())
                         .toList(),
                 labs::sectionOf);
+        return new CourseOutline(outline.groups(), labs.finalExam());
     }
 
     /// Groups labs and incident series.
@@ -79,7 +82,7 @@ record CourseOutline(List<Group> groups) {
                     .add(other(lab));
         }
         sections.forEach((title, items) -> groups.add(new Group(title, List.copyOf(items))));
-        return new CourseOutline(List.copyOf(groups));
+        return new CourseOutline(List.copyOf(groups), List.of());
     }
 
     private static Item core(CourseUnit unit, Lab lab, String label, String name) {

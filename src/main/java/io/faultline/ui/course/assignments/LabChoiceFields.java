@@ -36,6 +36,11 @@ final class LabChoiceFields {
     private final FieldSpec<SeedKind> seeds;
 
     LabChoiceFields(List<Lab> labs, Lab selected) {
+        this(labs, selected, List.of());
+    }
+
+    /// Creates the fields with the labs under the headings of their groups.
+    LabChoiceFields(List<Lab> labs, Lab selected, List<CourseOutline.Group> groups) {
         this.labs = labs;
         List<IncidentSeries> series = labs.stream()
                 .flatMap(lab -> lab.incident().stream())
@@ -46,10 +51,15 @@ final class LabChoiceFields {
         if (!series.isEmpty()) {
             options.add(FieldOption.of(INCIDENT, "Incident (by topic and level)"));
         }
-        labs.stream()
-                .filter(lab -> !isTopicSeries(lab))
-                .forEach(lab -> options.add(
-                        FieldOption.of(lab.id(), lab.title() + (lab.isIncident() ? " (course unit)" : ""))));
+        for (CourseOutline.Group group : groups) {
+            List<FieldOption<String>> own = optionsOf(
+                    group.items().stream().map(CourseOutline.Item::lab).toList());
+            if (!own.isEmpty()) {
+                options.add(new FieldOption<>("*" + group.title(), group.title(), "", "", false));
+                options.addAll(own);
+            }
+        }
+        options.addAll(groups.isEmpty() ? optionsOf(labs) : List.of());
         IncidentSeries initial = selected.incident().map(Incident::series).orElse(Incidents.DEFAULT_SERIES);
         labId = FormFields.dropDown("lab", "Lab", options)
                 .withDefault(isTopicSeries(selected) ? INCIDENT : selected.id())
@@ -128,6 +138,13 @@ final class LabChoiceFields {
 
     SeedKind seeds(FormValues values) {
         return values.get(seeds);
+    }
+
+    private static List<FieldOption<String>> optionsOf(List<Lab> labs) {
+        return labs.stream()
+                .filter(lab -> !isTopicSeries(lab))
+                .map(lab -> FieldOption.of(lab.id(), lab.title() + (lab.isIncident() ? " (course unit)" : "")))
+                .toList();
     }
 
     private static boolean isTopicSeries(Lab lab) {

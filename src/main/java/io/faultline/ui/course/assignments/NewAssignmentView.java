@@ -120,7 +120,13 @@ class NewAssignmentView extends Div implements BeforeEnterObserver {
             add(new Nothing("This lab is not available in this class. Publish it to the class first."));
             return;
         }
-        showForm(one, new LabChoiceFields(offered, wanted.orElse(offered.getFirst())), Optional::of);
+        showForm(
+                one,
+                new LabChoiceFields(
+                        offered,
+                        wanted.orElse(offered.getFirst()),
+                        CourseOutline.of(labs, one.id()).groups()),
+                Optional::of);
     }
 
     static String coursePath(CourseClass one) {

@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +35,9 @@ final class ScoringFields {
     private final FieldSpec<BigDecimal> weight;
 
     /// Creates the fields with the values of a stored assignment, or else with the usual ones.
-    ScoringFields(Optional<Assignment> stored, Function<FormValues, AttemptRule> usual) {
+    ///
+    /// @param graded whether the attempts can be limited, which those of practice cannot
+    ScoringFields(Optional<Assignment> stored, Function<FormValues, AttemptRule> usual, BooleanSupplier graded) {
         Function<FormValues, AttemptRule> rule =
                 values -> stored.map(Assignment::attempts).orElseGet(() -> usual.apply(values));
         LateRule late = stored.map(Assignment::late).orElseGet(() -> new LateRule.PerDay(10));
@@ -57,6 +60,7 @@ final class ScoringFields {
                 .defaultFrom(values -> rule.apply(values).most())
                 .optional()
                 .help("Leave blank for unlimited. The best attempt counts.")
+                .visibleWhen(_ -> graded.getAsBoolean())
                 .halfWidth();
         weight = FormFields.decimal("weight", "Weight", new NumberRange(0, 1_000, 3, ""))
                 .withDefault(stored.map(Assignment::weight).orElse(BigDecimal.ONE))
@@ -77,20 +81,21 @@ final class ScoringFields {
                         .toList())
                 .required("Enter the credit for each attempt, such as 100.")
                 .help("The last value applies to all later attempts.")
-                .visibleWhen(values -> !hasOneAttempt(values) || values.get(reduced));
+                .visibleWhen(values -> graded.getAsBoolean() && (!hasOneAttempt(values) || values.get(reduced)));
     }
 
     /// Returns the fields.
     ///
     /// @param otherWeights the sum of the weights of the other assignments in the class
     /// @param count how many assignments get these values
-    List<FieldSpec<?>> fields(BigDecimal otherWeights, IntSupplier count) {
+    List<FieldSpec<?>> fields(Function<FormValues, BigDecimal> otherWeights, IntSupplier count) {
         return List.of(
                 acceptsLate,
                 penalty,
                 FormFields.heading("Attempts and weight"),
                 attempts,
-                weight.helpFrom(values -> describeShare(weight(values), Math.max(1, count.getAsInt()), otherWeights)),
+                weight.helpFrom(values ->
+                        describeShare(weight(values), Math.max(1, count.getAsInt()), otherWeights.apply(values))),
                 reduced,
                 credits);
     }
@@ -104,7 +109,7 @@ final class ScoringFields {
 
     AttemptRule attemptRule(FormValues values) {
         if (!values.isVisible(credits)) {
-            return AttemptRule.ONCE;
+            return values.isVisible(attempts) ? AttemptRule.ONCE : AttemptRule.ANY_NUMBER;
         }
         var factors = values.get(credits).stream()
                 .map(percent -> percent.movePointLeft(2).doubleValue())

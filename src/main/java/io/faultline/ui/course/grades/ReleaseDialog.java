@@ -112,7 +112,10 @@ final class ReleaseDialog {
 
     private List<Assignment> selected() {
         List<AssignmentId> ids = panel.values().find(choice).orElse(List.of());
-        return unreleased.stream().filter(one -> ids.contains(one.id())).toList();
+        boolean finalExam = unreleased.stream().anyMatch(one -> one.isPartOfFinalExam() && ids.contains(one.id()));
+        return unreleased.stream()
+                .filter(one -> ids.contains(one.id()) || (finalExam && one.isPartOfFinalExam()))
+                .toList();
     }
 
     private String describe(List<Assignment> selected) {

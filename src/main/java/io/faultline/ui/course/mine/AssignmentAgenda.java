@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// Divides a learner's assignments into those to work on next and those that are only summarized.
 ///
 /// Both lists are in the order of their due dates, and then in that of the course, a unit's lab before its incident.
-record AssignmentAgenda(List<MyAssignment> next, List<MyAssignment> others, Instant now) {
+record AssignmentAgenda(List<MyAssignment> next, List<MyAssignment> others, Set<AssignmentId> notDone, Instant now) {
 
     /// So few assignments are not summarized.
     private static final int FEW = 3;
@@ -43,25 +43,32 @@ record AssignmentAgenda(List<MyAssignment> next, List<MyAssignment> others, Inst
     }
 
     static AssignmentAgenda of(List<MyAssignment> assignments, CoursePlan course, Instant now) {
+        return of(assignments, course, Set.of(), now);
+    }
+
+    /// Creates the agenda, in which submitted practice that did not pass is still to do.
+    static AssignmentAgenda of(
+            List<MyAssignment> assignments, CoursePlan course, Set<AssignmentId> notDone, Instant now) {
         List<MyAssignment> sorted = assignments.stream()
-                .sorted(Comparator.comparing((MyAssignment one) -> stage(one, now))
+                .sorted(Comparator.comparing((MyAssignment one) -> stage(one, notDone, now))
                         .thenComparing(AssignmentAgenda::deadline)
                         .thenComparingInt(one -> position(one, course))
                         .thenComparingLong(one -> one.id().value()))
                 .toList();
-        List<MyAssignment> toDo =
-                sorted.stream().filter(one -> stage(one, now) == Stage.TO_DO).toList();
+        List<MyAssignment> toDo = sorted.stream()
+                .filter(one -> stage(one, notDone, now) == Stage.TO_DO)
+                .toList();
         List<MyAssignment> next = sorted.size() <= FEW || toDo.isEmpty()
                 ? sorted.stream().limit(FEW).toList()
                 : dueNext(toDo, now);
         return new AssignmentAgenda(
-                next, sorted.stream().filter(one -> !next.contains(one)).toList(), now);
+                next, sorted.stream().filter(one -> !next.contains(one)).toList(), notDone, now);
     }
 
     /// Returns those that are open and not submitted yet, the one due first at the start.
     List<MyAssignment> toDo() {
         return Stream.concat(next.stream(), others.stream())
-                .filter(one -> stage(one, now) == Stage.TO_DO)
+                .filter(one -> stage(one, notDone, now) == Stage.TO_DO)
                 .sorted(Comparator.comparing(AssignmentAgenda::deadline))
                 .toList();
     }
@@ -89,7 +96,7 @@ record AssignmentAgenda(List<MyAssignment> next, List<MyAssignment> others, Inst
     String summary(LocalTimes times, Set<AssignmentId> graded) {
         Map<Stage, List<MyAssignment>> byStage = others.stream()
                 .collect(Collectors.groupingBy(
-                        one -> stage(one, now), () -> new EnumMap<>(Stage.class), Collectors.toList()));
+                        one -> stage(one, notDone, now), () -> new EnumMap<>(Stage.class), Collectors.toList()));
         List<String> parts = new ArrayList<>();
         byStage.forEach((stage, all) -> {
             Optional<String> date = switch (stage) {
@@ -117,14 +124,16 @@ record AssignmentAgenda(List<MyAssignment> next, List<MyAssignment> others, Inst
                 + (grades == 0 ? "" : " · " + Plural.of(grades, "grade") + " available");
     }
 
-    private static Stage stage(MyAssignment one, Instant now) {
+    private static Stage stage(MyAssignment one, Set<AssignmentId> notDone, Instant now) {
         if (MineState.isOver(one, now) || MineState.endedBecause(one).isPresent()) {
             return Stage.CLOSED;
         }
         if (now.isBefore(one.dates().opensAt())) {
             return Stage.UPCOMING;
         }
-        return one.tried().isEmpty() || one.open().isPresent() ? Stage.TO_DO : Stage.SUBMITTED;
+        return one.tried().isEmpty() || one.open().isPresent() || notDone.contains(one.id())
+                ? Stage.TO_DO
+                : Stage.SUBMITTED;
     }
 
     private static Instant deadline(MyAssignment one) {

@@ -2,6 +2,7 @@ package io.faultline.ui.course.mine;
 
 import com.vaadin.flow.spring.annotation.SpringComponent;
 import io.faultline.course.Assignments;
+import io.faultline.course.FinalExamResults;
 import io.faultline.course.ReportCards;
 import io.faultline.workbench.TourProgress;
 import io.faultline.workbench.Workbench;
@@ -13,6 +14,7 @@ import java.time.InstantSource;
 record MineServices(
         Assignments assignments,
         ReportCards reportCards,
+        FinalExamResults finalExams,
         Workbench workbench,
         Labs labs,
         TourProgress tour,

@@ -44,6 +44,7 @@ class MyGradesView extends Div implements BeforeEnterObserver {
         if (cards.isEmpty()) {
             add(new Nothing("You have no assignments. Practice is not graded."));
         }
+        services.finalExams().mine().forEach(result -> add(new FinalExamSection(result)));
         cards.forEach(card -> add(new ReportCardSection(
                 card, LocalTimes.ofBrowser(), services.clock().instant())));
     }

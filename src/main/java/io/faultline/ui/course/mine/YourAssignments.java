@@ -42,7 +42,14 @@ final class YourAssignments extends Section {
                 .flatMap(card -> card.entries().stream())
                 .toList();
         CoursePlan course = services.labs().course();
-        var agenda = AssignmentAgenda.of(mine, course, now);
+        var agenda = AssignmentAgenda.of(
+                mine,
+                course,
+                grades.stream()
+                        .filter(ReportCard.Entry::isNotDone)
+                        .map(entry -> entry.column().assignment().id())
+                        .collect(Collectors.toSet()),
+                now);
         Optional<MyAssignment> first = agenda.next().stream()
                 .filter(given ->
                         primary && MineState.of(given, times, now).act().isPresent())

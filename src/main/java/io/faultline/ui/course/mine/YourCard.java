@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
+import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.MyAssignment;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// One assignment of a learner: until when, how it stands, and the one thing to do next.
 final class YourCard extends Article {
@@ -100,9 +102,15 @@ final class YourCard extends Article {
         standing.addClassName("your-standing");
         var grade = entry.flatMap(ReportCard.Entry::cell).flatMap(GradeCell::points);
         if (grade.isPresent()) {
-            var figure = new Span(Count.points(grade.get()));
-            figure.addClassName("count");
-            var words = new Span("of " + entry.orElseThrow().column().maximum() + " points, released");
+            int maximum = entry.orElseThrow().column().maximum();
+            boolean practice = is(Assignment::isPractice);
+            var figure = new Span(
+                    !practice ? Count.points(grade.get()) : entry.orElseThrow().isNotDone() ? "Not done" : "Done");
+            figure.setClassName("count", !practice);
+            var words = new Span(
+                    practice
+                            ? Count.pointsOf(grade.get(), maximum) + " points"
+                            : "of " + maximum + " points, released");
             words.addClassNames("dim", "s");
             standing.add(figure, words);
         }
@@ -123,6 +131,10 @@ final class YourCard extends Article {
             standing.add(both);
         });
         return standing;
+    }
+
+    private boolean is(Predicate<Assignment> kind) {
+        return entry.map(one -> one.column().assignment()).filter(kind).isPresent();
     }
 
     private Span state(ReportCard.Entry shown) {
@@ -172,6 +184,9 @@ final class YourCard extends Article {
             sheet.getElement().setAttribute("aria-label", sheet.getText() + ": " + given.title());
             acts.add(sheet);
         });
+        if (given.released() && is(Assignment::isPartOfFinalExam)) {
+            acts.add(new Anchor("/grades", "Result of the whole exam"));
+        }
         return acts;
     }
 
@@ -191,6 +206,10 @@ final class YourCard extends Article {
                 .orElse(given);
         var facts = new UnorderedList();
         ExamBriefing.of(current, lab, services.clock().instant()).forEach(fact -> facts.add(new ListItem(fact)));
+        if (is(Assignment::isPartOfFinalExam)) {
+            facts.add(new ListItem(
+                    "This is one part of the final exam. What it closes stays closed until you submit the last part."));
+        }
         facts.add(new ListItem("You have " + state.left() + "."));
         new Question("Start the exam “" + given.title() + "”?", facts, "Cancel", "Start exam", this::start).open();
     }

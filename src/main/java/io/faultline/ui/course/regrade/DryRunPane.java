@@ -159,7 +159,7 @@ final class DryRunPane extends Section {
                                 + " Manual scores and overrides are kept. New attempts will use revision "
                                 + job.lab().revision() + "."
                                 + (policy().changesChecks()
-                                        ? " Full points and exclusions apply only to the attempts submitted so far. Regrade again after the last submission."
+                                        ? " Full points and exclusions also apply to later submissions."
                                         : "")
                                 + " You can undo the regrade.",
                         "Cancel",

@@ -51,7 +51,9 @@ final class AssignmentResultsPane extends Div {
                 .filter(task -> task.counts().wrong() == 0)
                 .toList();
         String basis = Plural.of(results.submissions(), "submission")
-                + ", one per learner, after manual scores and overrides.";
+                + (results.ofFirstTries()
+                        ? ", each learner's first. Only first tries count, and nothing that a run button did."
+                        : ", one per learner, after manual scores and overrides.");
         if (lab.isIncident()) {
             add(
                     new H4("Causes, hardest first"),

@@ -49,6 +49,7 @@ public final class ManualSections {
             topic("instructor#results", "/teach/*/results", "/teach/*/answers", "/teach/*/assignments/*/results"),
             topic("instructor#assign-a-lab", "/give", "/teach/*/assignments", "/teach/*/assignments/new"),
             topic("instructor#gradebook", "/teach/*/grades"),
+            topic("exams#the-final-exam", "/teach/*/assignments/final-exam"),
             topic("assignments#the-assignment-page", "/teach/*/assignments/**", "/teach/*/grades/**"),
             topic("exams", "/teach/*/exam/*"),
             topic("instructor#grade-and-release", "/teach/*/marking/**"),

@@ -40,7 +40,7 @@ record Activities(List<AttemptRow> mine, Set<String> assigned, Restrictions rest
                 OptionalInt.empty());
     }
 
-    /// Describes a lab. Any other submitted assignment counts as done, because its grade is not for this page to tell.
+    /// Describes a lab. A submitted assignment counts as done as long as its grade is not for this page to tell.
     ///
     /// @param results of the attempts whose results the visitor may know
     Activity ofLab(Lab lab, LabProgress results) {
@@ -49,7 +49,9 @@ record Activities(List<AttemptRow> mine, Set<String> assigned, Restrictions rest
         if (results.passed()) {
             state = results.unaided() ? State.UNAIDED : results.ownCommands() ? State.OWN_COMMANDS : State.SOLVED;
         } else if (attemptsAt(lab).stream()
-                .anyMatch(row -> row.given() && row.handedIn().isPresent())) {
+                .anyMatch(row -> row.given()
+                        && row.handedIn().isPresent()
+                        && !results.judged().contains(row.id()))) {
             state = State.SUBMITTED;
         } else {
             state = unfinished(open, results.handedIn().isPresent());

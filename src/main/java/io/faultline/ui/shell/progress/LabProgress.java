@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// How far somebody is with a lab.
 ///
@@ -26,6 +27,7 @@ import java.util.function.Function;
 /// @param unaided  one of those passes in Unaided or Exam mode, without a hint
 /// @param ownCommands one of those passes the present revision, which has blanks, without **Show the command**
 /// @param closed   there are attempts, and none of them is of any more use
+/// @param judged   the submitted attempts whose results are known
 public record LabProgress(
         Optional<AttemptRow> open,
         Optional<Standing> stands,
@@ -34,7 +36,8 @@ public record LabProgress(
         boolean passed,
         boolean unaided,
         boolean ownCommands,
-        boolean closed) {
+        boolean closed,
+        Set<AttemptId> judged) {
     private static final List<Mode> UNAIDED_MODES = List.of(Mode.CHALLENGE, Mode.EXAM);
 
     /// @param mine      own attempts, the one last seen first
@@ -71,7 +74,8 @@ public record LabProgress(
                         && lab.steps().stream()
                                 .flatMap(step -> step.commands().stream())
                                 .anyMatch(run -> run.blanks().isPresent()),
-                !here.isEmpty() && open.isEmpty());
+                !here.isEmpty() && open.isEmpty(),
+                submitted.stream().map(Standing::attempt).collect(Collectors.toSet()));
     }
 
     /// Reads the results of these attempts once, and returns the progress that they make in each lab.

@@ -17,6 +17,7 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.course.incidents.Incidents;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.course.FinalExamPlan;
 import io.faultline.ui.admission.PageAdmission;
 import io.faultline.ui.shell.AssignedLabs;
 import io.faultline.ui.shell.FirstPagePart;
@@ -53,6 +54,7 @@ public class StartView extends Div implements BeforeEnterObserver {
 
     private static final String OPEN_SANDBOX = "Open the sandbox";
     private static final Task FREE = new Task.FreeBench("four-nodes-san");
+    private static final Task SELF_TEST = new Task.OfLab(FinalExamPlan.BUILD_ID);
     private static final Task INTRODUCTION = Task.FreeBench.TOUR;
 
     private final Visitor visitor;
@@ -155,6 +157,10 @@ public class StartView extends Div implements BeforeEnterObserver {
             add(new UnitList(course, viewer));
         }
         if (!visitor.isIn() || visitor.isGuest() || visitor.isLocalProfile()) {
+            labs.course()
+                    .finalExam()
+                    .filter(_ -> viewer.restrictions().ofPractice(SELF_TEST).isEmpty())
+                    .ifPresent(_ -> add(selfTest(viewer)));
             add(new JoinClassForm(viewer));
         }
         add(new LabShelf(labs.path(), course, viewer, this::startAgain, sandboxButton(viewer)));
@@ -178,6 +184,15 @@ public class StartView extends Div implements BeforeEnterObserver {
                 : viewer.opener(OPEN_SANDBOX, "/?free");
         button.addClassName("btn");
         return Optional.of(button);
+    }
+
+    private static Paragraph selfTest(CatalogVisitor viewer) {
+        Component start = viewer.opener("Start a self-test", "/?lab=" + FinalExamPlan.BUILD_ID);
+        start.addClassName("btn");
+        var offer = new Paragraph(
+                new Span("After the course, build a design for a customer from the final exam, without help."), start);
+        offer.addClassNames("shelf", "self-test");
+        return offer;
     }
 
     private static Paragraph unavailableBanner() {
@@ -264,6 +279,12 @@ public class StartView extends Div implements BeforeEnterObserver {
     }
 
     private boolean isOffered(Wish wish) {
+        if (wish.lab().equals(FinalExamPlan.BUILD_ID) && !labs.finalExam().isEmpty()) {
+            return !visitor.isIn()
+                    || visitor.isGuest()
+                    || visitor.isLocalProfile()
+                    || assigned.open().contains(wish.lab());
+        }
         return Stream.concat(labs.offered().stream(), labs.incidentSeries().stream())
                 .anyMatch(offered -> offered.id().equals(wish.lab()));
     }

@@ -1,0 +1,189 @@
+format: faultline/lab/1
+id: customer-clinic
+revision: 1
+title: "Final exam: a clinic with a laboratory"
+about: "Build a design for a customer's requirements, without instructions. Simulated failures grade the result."
+language: en
+minutes: 45
+level: 3
+concepts: [advice.choice-of-technology]
+blueprint: blueprint.yaml
+windows: 2025
+modes: [exam]
+interactiveConsole: true
+allow: { deny: [Set-VMLoad], why: "The workload is part of the requirements." }
+
+params:
+  hostRtoMinutes: { pick: [8, 10, 12] }
+  diskSize: { number: [30, 60], step: 10 }
+  rpoMinutes: { pick: [2, 3, 4] }
+  siteRtoMinutes: { pick: [20, 30] }
+  lun: { pick: [{ large: Cluster Disk 1, small: Cluster Disk 2, first: 2TB, second: 1GB }, { large: Cluster Disk 2, small: Cluster Disk 1, first: 1GB, second: 2TB }] }
+set:
+  "vms.CHARTS.disk": "{{diskSize}}GB"
+  "storage.SAN1.volumes.Cluster Disk 1.size": "{{lun.first}}"
+  "storage.SAN1.volumes.Cluster Disk 2.size": "{{lun.second}}"
+
+steps:
+  - { id: build, text: text/10-build.md }
+
+checks:
+  - id: failover-clustering
+    step: build
+    points: 24
+    why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
+    acceptance:
+      - title: CHARTS and BOOKING are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
+        points: 24
+        perVm: &vms { of: "['CHARTS', 'BOOKING']", count: 2 }
+        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+          - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
+          - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
+          - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
+          - +2m
+          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - +1m
+          - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
+          - +3m
+          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - Invoke-Fault -PowerLoss {{item}}
+          - +{{hostRtoMinutes}}m
+        condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
+        pass: Each host lost power in turn, and another one restarted its VMs in time.
+        fail: >-
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
+          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+  - id: quorum
+    step: build
+    points: 16
+    why: "Two nodes need a witness that is available whenever one of them can fail."
+    acceptance:
+      - title: The other hosts carry on when any one fails, also while the Internet line is down.
+        forEach: *nodes
+        script:
+          - { expect: "cluster.up && ['CHARTS', 'BOOKING'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+          - { if: "cluster.witness.kind == 'Cloud'", run: Invoke-Fault -Witness }
+          - +10m
+          - Invoke-Fault -PowerLoss {{item}}
+          - +5m
+        condition: "cluster.up"
+        pass: Each host lost power in turn, and the cluster kept quorum.
+        fail: "{{item}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}."
+  - id: live-migration
+    step: build
+    points: 12
+    why: "A drain live migrates the clustered VMs whose files the other nodes can reach."
+    acceptance:
+      - title: CHARTS and BOOKING stay online when their host is emptied.
+        points: 12
+        perVm: *vms
+        forEach: "cluster.members.size() > 0 ? [cluster.members[0]] : ['HV01']" # The next check tests the other processors.
+        script:
+          - *online
+          - *clustered
+          - *stop
+          - +2m
+          - *move
+          - +1m
+          - *start
+          - +3m
+          - *placed
+          - Suspend-ClusterNode {{item}} -Cluster {{nodes[item].cluster}} -Drain
+          - settle
+          - { expect: "vms[vm].owner != item", fail: "{{item}} was drained, but {{vm}} could not leave it." }
+        condition: "vms[vm].online && since('GuestInterrupted', vm) > since('NodePaused', item)"
+        pass: A host was drained, and its VMs stayed online.
+        fail: "{{vm}} went offline during the drain of {{item}}."
+  - id: processor-compatibility
+    step: build
+    points: 12
+    why: "A VM that was started on the newer processor needs compatibility mode to move to the older one."
+    acceptance:
+      - title: CHARTS and BOOKING can move between any of their hosts while they run.
+        points: 12
+        perVm: *vms
+        forEach: "cluster.members.size() > 0 ? [cluster.members[cluster.members.size() - 1]] : ['HV01']" # The hosts with the other processor are last.
+        script:
+          - *online
+          - *clustered
+          - *stop
+          - +2m
+          - *move
+          - +1m
+          - *start
+          - +3m
+          - *placed
+          - Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members[0]}} -MigrationType Live
+          - settle
+        condition: "vms[vm].online && vms[vm].owner != item"
+        pass: "The VMs were started on {{cluster.members[cluster.members.size() - 1]}}, and live migrated to {{cluster.members[0]}}."
+        fail: "{{vm}} was started on {{item}}, and could not be live migrated to {{cluster.members[0]}}."
+  - id: storage-migration
+    step: build
+    points: 12
+    why: "A VM has configuration files as well as virtual hard disks, and needs both."
+    acceptance:
+      - title: CHARTS and BOOKING run without the worn D drives.
+        points: 12
+        perVm: *vms
+        script:
+          - *online
+        condition: "(vms[vm].config.diskVolumes + [vms[vm].volume]).all(volume, !(volume in ['HV01-D', 'HV02-D']))"
+        pass: No VM had files on the worn drives.
+        fail: "{{vm}} still had files on a worn D: drive."
+  - id: hyper-v-replica
+    step: build
+    points: 24
+    why: "The replication frequency must be shorter than the RPO, and a replica is not connected to a virtual switch until you connect it."
+    acceptance:
+      - title: LAB loses at most {{rpoMinutes}} minutes of data when Leoben is lost.
+        points: 12
+        script:
+          - &atHome { expect: "vms['LAB'].online && vms['LAB'].owner == 'HV11'", fail: "LAB was not online in Leoben before the test." }
+          - &copied { expect: "'LAB' in replications && replications['LAB'].from == 'HV11'", fail: "Leoben was lost, and no other site had a copy of LAB." }
+          # The site fails when a whole cycle of changes has not arrived yet.
+          - { waitUntil: "replications['LAB'].wouldLose >= replications['LAB'].interval", limit: 16m }
+          - Invoke-Fault -Site Leoben
+          - &failOver Start-VMFailover -VMName LAB -ComputerName {{replications['LAB'].to}}
+          - &failedOver { expect: "replications['LAB'].failedOver", fail: "Leoben was lost, and LAB had no complete copy to fail over to." }
+        condition: "replications['LAB'].lost <= rpoMinutes * 60"
+        pass: &lost "Leoben was lost; LAB lost {{int(replications['LAB'].lost) / 60}} min {{int(replications['LAB'].lost) % 60}} s of data, with an RPO of {{rpoMinutes}} min."
+        fail: *lost
+      - title: Users reach LAB at another site within {{siteRtoMinutes}} minutes.
+        points: 12
+        script:
+          - *atHome
+          - *copied
+          - Invoke-Fault -Site Leoben
+          - +10m
+          - *failOver
+          - *failedOver
+          - Start-VM LAB -ComputerName {{replications['LAB'].to}}
+          - { waitUntil: "replications['LAB'].replicaOnline || elapsed >= siteRtoMinutes * 60", limit: 20m }
+          - { expect: "replications['LAB'].replicaOnline", fail: "LAB failed over, but did not start on {{replications['LAB'].to}} in time." }
+        condition: "[vms[replications['LAB'].replica]].all(copy, copy.networkConnected && copy.config.vlan == 0)"
+        pass: "Users reached LAB on {{replications['LAB'].to}} after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
+        fail: "LAB started on {{replications['LAB'].to}}, but was not connected to the users' network."
+
+guards:
+  - id: no-outage
+    rule: Keep every VM online, except that you may restart BOOKING. You may simulate failures.
+    never: outage
+    except: [{ of: BOOKING }, { by: fault }]
+    effect: -15
+
+equallyValid:
+  - { choice: Enable-VMReplication -ReplicationFrequencySec, why: "Any frequency that meets the RPO is correct." }
+  - { choice: Set-VMReplicationServer -AllowedAuthenticationType, why: "No authentication type is required." }
+  - { choice: New-VMReplicationAuthorizationEntry -TrustGroup, why: "The trust group can have any name." }
+
+healthExceptions:
+  - { fact: vm-online, of: BOOKING, until: failover-clustering }
+
+essential:
+  - { goal: "CHARTS and BOOKING survive the failures that the clinic names.", checks: [failover-clustering, quorum] }
+  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, processor-compatibility, storage-migration] }
+  - { goal: "LAB survives the loss of Leoben, within the limits for data loss and downtime.", checks: [hyper-v-replica] }
+
+scoring: { rules: 7, pass: 60 }

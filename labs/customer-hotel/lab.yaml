@@ -1,0 +1,165 @@
+format: faultline/lab/1
+id: customer-hotel
+revision: 1
+title: "Final exam: a hotel with two power circuits"
+about: "Build a design for a customer's requirements, without instructions. Simulated failures grade the result."
+language: en
+minutes: 45
+level: 3
+concepts: [advice.choice-of-technology]
+blueprint: blueprint.yaml
+windows: 2025
+modes: [exam]
+interactiveConsole: true
+allow: { deny: [Set-VMLoad], why: "The workload is part of the requirements." }
+
+params:
+  hostRtoMinutes: { pick: [8, 10, 12] }
+  diskSize: { number: [30, 60], step: 10 }
+set:
+  "vms.ROOMS.disk": "{{diskSize}}GB"
+
+steps:
+  - { id: build, text: text/10-build.md }
+
+checks:
+  - id: failover-clustering
+    step: build
+    points: 24
+    why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
+    acceptance:
+      - title: ROOMS, KEYS, KITCHEN and WEBSITE are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
+        points: 24
+        perVm: &vms { of: "['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE']", count: 4 }
+        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+          - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
+          - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
+          - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
+          - +2m
+          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - +1m
+          - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
+          - +3m
+          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - Invoke-Fault -PowerLoss {{item}}
+          - +{{hostRtoMinutes}}m
+        condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
+        pass: Each host lost power in turn, and another one restarted its VMs in time.
+        fail: >-
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
+          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+  - id: quorum
+    step: build
+    points: 20
+    why: "When half of the nodes fail at once, the others need the vote of a witness that does not fail with them."
+    acceptance:
+      - title: ROOMS, KEYS, KITCHEN and WEBSITE are online within {{hostRtoMinutes}} minutes if both hosts of either power circuit lose power at once.
+        forEach: "['HV01', 'HV03']"
+        script:
+          - { expect: "cluster.up && ['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+          - "Invoke-Fault -PowerLoss {{item}}, {{item == 'HV01' ? 'HV02' : 'HV04'}}"
+          - +{{hostRtoMinutes}}m
+          - { expect: "cluster.up", fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
+        condition: "['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].all(name, vms[name].online)"
+        pass: Each power circuit lost power in turn, and all VMs were back in time.
+        fail: >-
+          {{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster kept quorum, but {{['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].filter(name, !vms[name].online)[0]}} stayed down{{csvs.all(volume, csvs[volume].online) ? '' : ', because a volume was offline'}}.
+  - id: live-migration
+    step: build
+    points: 14
+    why: "A drain live migrates the clustered VMs whose files the other nodes can reach."
+    acceptance:
+      - title: ROOMS, KEYS, KITCHEN and WEBSITE stay online when their host is emptied.
+        points: 14
+        perVm: *vms
+        forEach: "cluster.members.size() > 0 ? [cluster.members[0]] : ['HV01']" # The next check tests the other processors.
+        script:
+          - *online
+          - *clustered
+          - *stop
+          - +2m
+          - *move
+          - +1m
+          - *start
+          - +3m
+          - *placed
+          - Suspend-ClusterNode {{item}} -Cluster {{nodes[item].cluster}} -Drain
+          - settle
+          - { expect: "vms[vm].owner != item", fail: "{{item}} was drained, but {{vm}} could not leave it." }
+        condition: "vms[vm].online && since('GuestInterrupted', vm) > since('NodePaused', item)"
+        pass: A host was drained, and its VMs stayed online.
+        fail: "{{vm}} went offline during the drain of {{item}}."
+  - id: processor-compatibility
+    step: build
+    points: 14
+    why: "A VM that was started on the newer processor needs compatibility mode to move to the older one."
+    acceptance:
+      - title: ROOMS, KEYS, KITCHEN and WEBSITE can move between any of their hosts while they run.
+        points: 14
+        perVm: *vms
+        forEach: "cluster.members.size() > 0 ? [cluster.members[cluster.members.size() - 1]] : ['HV01']" # The hosts with the other processor are last.
+        script:
+          - *online
+          - *clustered
+          - *stop
+          - +2m
+          - *move
+          - +1m
+          - *start
+          - +3m
+          - *placed
+          - Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members[0]}} -MigrationType Live
+          - settle
+        condition: "vms[vm].online && vms[vm].owner != item"
+        pass: "The VMs were started on {{cluster.members[cluster.members.size() - 1]}}, and live migrated to {{cluster.members[0]}}."
+        fail: "{{vm}} was started on {{item}}, and could not be live migrated to {{cluster.members[0]}}."
+  - id: storage-spaces-direct
+    step: build
+    points: 14
+    why: "A mirrored volume keeps copies of all data on different hosts."
+    acceptance:
+      - title: ROOMS, KEYS, KITCHEN and WEBSITE stay online when a data drive fails.
+        points: 14
+        perVm: *vms
+        forEach: "['HV01-1', 'HV02-4']"
+        script:
+          - *online
+          - { expect: "vms[vm].config.diskVolumes.all(volume, volume in virtualDisks)", fail: "{{vm}} was not stored on the data drives." }
+          - Invoke-Fault -Drive {{item}}
+          - +5m
+        condition: "vms[vm].online && !happened('GuestInterrupted', vm)"
+        pass: A data drive failed, and the VMs stayed online.
+        fail: "{{vm}} went offline when the drive {{item}} failed."
+  - id: storage-migration
+    step: build
+    points: 14
+    why: "A VM has configuration files as well as virtual hard disks, and needs both."
+    acceptance:
+      - title: ROOMS, KEYS, KITCHEN and WEBSITE run without the worn D drives.
+        points: 14
+        perVm: *vms
+        script:
+          - *online
+        condition: "(vms[vm].config.diskVolumes + [vms[vm].volume]).all(volume, !(volume in ['HV01-D', 'HV02-D', 'HV03-D', 'HV04-D']))"
+        pass: No VM had files on the worn drives.
+        fail: "{{vm}} still had files on a worn D: drive."
+
+guards:
+  - id: no-outage
+    rule: Keep every VM online, except that you may restart WEBSITE. You may simulate failures.
+    never: outage
+    except: [{ of: WEBSITE }, { by: fault }]
+    effect: -15
+
+equallyValid:
+  - { choice: New-Volume -Size, why: "Any volume that holds the VMs meets the requirements." }
+
+healthExceptions:
+  - { fact: vm-online, of: WEBSITE, until: failover-clustering }
+
+essential:
+  - { goal: "ROOMS, KEYS, KITCHEN and WEBSITE survive the failures that the hotel names.", checks: [failover-clustering, quorum, storage-spaces-direct] }
+  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, processor-compatibility, storage-migration] }
+
+scoring: { rules: 7, pass: 60 }

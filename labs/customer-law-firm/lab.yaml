@@ -1,0 +1,199 @@
+format: faultline/lab/1
+id: customer-law-firm
+revision: 1
+title: "Final exam: a law firm with a branch office"
+about: "Build a design for a customer's requirements, without instructions. Simulated failures grade the result."
+language: en
+minutes: 45
+level: 3
+concepts: [advice.choice-of-technology]
+blueprint: blueprint.yaml
+windows: 2025
+modes: [exam]
+interactiveConsole: true
+allow: { deny: [Set-VMLoad], why: "The workload is part of the requirements." }
+
+params:
+  hostRtoMinutes: { pick: [8, 10, 12] }
+  diskSize: { number: [30, 60], step: 10 }
+  rpoMinutes: { pick: [20, 25, 30] }
+  siteRtoMinutes: { pick: [20, 30] }
+set:
+  "vms.CASES.disk": "{{diskSize}}GB"
+
+steps:
+  - { id: build, text: text/10-build.md }
+
+checks:
+  - id: failover-clustering
+    step: build
+    points: 16
+    why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
+    acceptance:
+      - title: CASES, BILLING and ARCHIVE are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
+        points: 16
+        perVm: &vms { of: "['CASES', 'BILLING', 'ARCHIVE']", count: 3 }
+        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+          - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
+          - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
+          - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
+          - +2m
+          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - +1m
+          - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
+          - +3m
+          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - Invoke-Fault -PowerLoss {{item}}
+          - +{{hostRtoMinutes}}m
+        condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
+        pass: Each host lost power in turn, and another one restarted its VMs in time.
+        fail: >-
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
+          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+  - id: quorum
+    step: build
+    points: 14
+    why: "Three nodes keep a majority of the votes when one fails. Two nodes need a witness."
+    acceptance:
+      - title: The other hosts carry on when any one fails.
+        forEach: *nodes
+        script:
+          - { expect: "cluster.up && ['CASES', 'BILLING', 'ARCHIVE'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+          - Invoke-Fault -PowerLoss {{item}}
+          - +5m
+        condition: "cluster.up"
+        pass: Each host lost power in turn, and the cluster kept quorum.
+        fail: "{{item}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}."
+  - id: live-migration
+    step: build
+    points: 12
+    why: "A drain live migrates the clustered VMs whose files the other nodes can reach."
+    acceptance:
+      - title: CASES, BILLING and ARCHIVE stay online when their host is emptied.
+        points: 12
+        perVm: *vms
+        forEach: "cluster.members.size() > 0 ? [cluster.members[0]] : ['HV01']" # The next check tests the other processors.
+        script:
+          - *online
+          - *clustered
+          - *stop
+          - +2m
+          - *move
+          - +1m
+          - *start
+          - +3m
+          - *placed
+          - Suspend-ClusterNode {{item}} -Cluster {{nodes[item].cluster}} -Drain
+          - settle
+          - { expect: "vms[vm].owner != item", fail: "{{item}} was drained, but {{vm}} could not leave it." }
+        condition: "vms[vm].online && since('GuestInterrupted', vm) > since('NodePaused', item)"
+        pass: A host was drained, and its VMs stayed online.
+        fail: "{{vm}} went offline during the drain of {{item}}."
+  - id: processor-compatibility
+    step: build
+    points: 12
+    why: "A running VM cannot move between Intel and AMD, even in compatibility mode, so the nodes need one manufacturer."
+    acceptance:
+      - title: CASES, BILLING and ARCHIVE can move between any of their hosts while they run.
+        points: 12
+        perVm: *vms
+        forEach: "cluster.members.size() > 0 ? [cluster.members[cluster.members.size() - 1]] : ['HV01']" # The hosts with the other processor are last.
+        script:
+          - *online
+          - *clustered
+          - *stop
+          - +2m
+          - *move
+          - +1m
+          - *start
+          - +3m
+          - *placed
+          - Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members[0]}} -MigrationType Live
+          - settle
+        condition: "vms[vm].online && vms[vm].owner != item"
+        pass: "The VMs were started on {{cluster.members[cluster.members.size() - 1]}}, and live migrated to {{cluster.members[0]}}."
+        fail: "{{vm}} was started on {{item}}, and could not be live migrated to {{cluster.members[0]}}."
+  - id: storage-spaces-direct
+    step: build
+    points: 12
+    why: "A mirrored volume keeps copies of all data on different hosts."
+    acceptance:
+      - title: CASES, BILLING and ARCHIVE stay online when a data drive fails.
+        points: 12
+        perVm: *vms
+        forEach: "['HV01-1', 'HV02-4']"
+        script:
+          - *online
+          - { expect: "vms[vm].config.diskVolumes.all(volume, volume in virtualDisks)", fail: "{{vm}} was not stored on the data drives." }
+          - Invoke-Fault -Drive {{item}}
+          - +5m
+        condition: "vms[vm].online && !happened('GuestInterrupted', vm)"
+        pass: A data drive failed, and the VMs stayed online.
+        fail: "{{vm}} went offline when the drive {{item}} failed."
+  - id: storage-migration
+    step: build
+    points: 12
+    why: "A VM has configuration files as well as virtual hard disks, and needs both."
+    acceptance:
+      - title: CASES, BILLING and ARCHIVE run without the worn D drives.
+        points: 12
+        perVm: *vms
+        script:
+          - *online
+        condition: "(vms[vm].config.diskVolumes + [vms[vm].volume]).all(volume, !(volume in ['HV01-D', 'HV02-D', 'HV03-D']))"
+        pass: No VM had files on the worn drives.
+        fail: "{{vm}} still had files on a worn D: drive."
+  - id: hyper-v-replica
+    step: build
+    points: 22
+    why: "The replication frequency must be shorter than the RPO, and a replica is not connected to a virtual switch until you connect it."
+    acceptance:
+      - title: NOTARY loses at most {{rpoMinutes}} minutes of data when Thun is lost.
+        points: 11
+        script:
+          - &atHome { expect: "vms['NOTARY'].online && vms['NOTARY'].owner == 'HV11'", fail: "NOTARY was not online in Thun before the test." }
+          - &copied { expect: "'NOTARY' in replications && replications['NOTARY'].from == 'HV11'", fail: "Thun was lost, and no other site had a copy of NOTARY." }
+          # The site fails when a whole cycle of changes has not arrived yet.
+          - { waitUntil: "replications['NOTARY'].wouldLose >= replications['NOTARY'].interval", limit: 16m }
+          - Invoke-Fault -Site Thun
+          - &failOver Start-VMFailover -VMName NOTARY -ComputerName {{replications['NOTARY'].to}}
+          - &failedOver { expect: "replications['NOTARY'].failedOver", fail: "Thun was lost, and NOTARY had no complete copy to fail over to." }
+        condition: "replications['NOTARY'].lost <= rpoMinutes * 60"
+        pass: &lost "Thun was lost; NOTARY lost {{int(replications['NOTARY'].lost) / 60}} min {{int(replications['NOTARY'].lost) % 60}} s of data, with an RPO of {{rpoMinutes}} min."
+        fail: *lost
+      - title: Users reach NOTARY at another site within {{siteRtoMinutes}} minutes.
+        points: 11
+        script:
+          - *atHome
+          - *copied
+          - Invoke-Fault -Site Thun
+          - +10m
+          - *failOver
+          - *failedOver
+          - Start-VM NOTARY -ComputerName {{replications['NOTARY'].to}}
+          - { waitUntil: "replications['NOTARY'].replicaOnline || elapsed >= siteRtoMinutes * 60", limit: 20m }
+          - { expect: "replications['NOTARY'].replicaOnline", fail: "NOTARY failed over, but did not start on {{replications['NOTARY'].to}} in time." }
+        condition: "[vms[replications['NOTARY'].replica]].all(copy, copy.networkConnected && copy.config.vlan == 0)"
+        pass: "Users reached NOTARY on {{replications['NOTARY'].to}} after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
+        fail: "NOTARY started on {{replications['NOTARY'].to}}, but was not connected to the users' network."
+
+guards:
+  - id: no-outage
+    rule: Keep every VM online. You may simulate failures.
+    never: outage
+    except: [{ by: fault }]
+    effect: -15
+
+equallyValid:
+  - { choice: New-Volume -Size, why: "Any volume that holds the VMs meets the requirements." }
+  - { choice: Enable-VMReplication -ReplicationFrequencySec, why: "Any frequency that meets the RPO is correct." }
+  - { choice: Set-VMReplicationServer -AllowedAuthenticationType, why: "No authentication type is required." }
+  - { choice: New-VMReplicationAuthorizationEntry -TrustGroup, why: "The trust group can have any name." }
+
+essential:
+  - { goal: "CASES, BILLING and ARCHIVE survive the failures that the law firm names.", checks: [failover-clustering, quorum, storage-spaces-direct] }
+  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, processor-compatibility, storage-migration] }
+  - { goal: "NOTARY survives the loss of Thun, within the limits for data loss and downtime.", checks: [hyper-v-replica] }
+
+scoring: { rules: 7, pass: 60 }

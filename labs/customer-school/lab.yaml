@@ -1,0 +1,147 @@
+format: faultline/lab/1
+id: customer-school
+revision: 1
+title: "Final exam: a school with two server rooms"
+about: "Build a design for a customer's requirements, without instructions. Simulated failures grade the result."
+language: en
+minutes: 45
+level: 3
+concepts: [advice.choice-of-technology]
+blueprint: blueprint.yaml
+windows: 2025
+modes: [exam]
+interactiveConsole: true
+allow: { deny: [Set-VMLoad], why: "The workload is part of the requirements." }
+
+params:
+  hostRtoMinutes: { pick: [8, 10, 12] }
+  diskSize: { number: [30, 60], step: 10 }
+  share: { pick: [{ good: FS1, bad: FS2 }, { good: FS2, bad: FS1 }] }
+set:
+  "vms.GRADES.disk": "{{diskSize}}GB"
+
+steps:
+  - { id: build, text: text/10-build.md }
+
+checks:
+  - id: failover-clustering
+    step: build
+    points: 30
+    why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
+    acceptance:
+      - title: GRADES, MAIL, FILES and LIBRARY are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
+        points: 30
+        perVm: &vms { of: "['GRADES', 'MAIL', 'FILES', 'LIBRARY']", count: 4 }
+        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+          - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
+          - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
+          - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
+          - +2m
+          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - +1m
+          - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
+          - +3m
+          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - Invoke-Fault -PowerLoss {{item}}
+          - +{{hostRtoMinutes}}m
+        condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
+        pass: Each host lost power in turn, and another one restarted its VMs in time.
+        fail: >-
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
+          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+  - id: quorum
+    step: build
+    points: 22
+    why: "When half of the nodes fail at once, the others need the vote of a witness that does not fail with them."
+    acceptance:
+      - title: GRADES, MAIL, FILES and LIBRARY are online within {{hostRtoMinutes}} minutes if both hosts of either server room lose power at once.
+        forEach: "['HV01', 'HV03']"
+        script:
+          - { expect: "cluster.up && ['GRADES', 'MAIL', 'FILES', 'LIBRARY'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+          - { if: "item == 'HV01' && (cluster.witness.kind == 'Cloud' || cluster.witness.name.matches('(?i)' + share.bad))", run: Invoke-Fault -Witness }
+          - "Invoke-Fault -PowerLoss {{item}}, {{item == 'HV01' ? 'HV02' : 'HV04'}}"
+          - +{{hostRtoMinutes}}m
+          - { expect: "cluster.up", fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
+        condition: "['GRADES', 'MAIL', 'FILES', 'LIBRARY'].all(name, vms[name].online)"
+        pass: Each server room lost power in turn, and all VMs were back in time.
+        fail: >-
+          {{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster kept quorum, but {{['GRADES', 'MAIL', 'FILES', 'LIBRARY'].filter(name, !vms[name].online)[0]}} stayed down{{csvs.all(volume, csvs[volume].online) ? '' : ', because a volume was offline'}}.
+  - id: live-migration
+    step: build
+    points: 16
+    why: "A drain live migrates the clustered VMs whose files the other nodes can reach."
+    acceptance:
+      - title: GRADES, MAIL, FILES and LIBRARY stay online when their host is emptied.
+        points: 16
+        perVm: *vms
+        forEach: "cluster.members.size() > 0 ? [cluster.members[0]] : ['HV01']" # The next check tests the other processors.
+        script:
+          - *online
+          - *clustered
+          - *stop
+          - +2m
+          - *move
+          - +1m
+          - *start
+          - +3m
+          - *placed
+          - Suspend-ClusterNode {{item}} -Cluster {{nodes[item].cluster}} -Drain
+          - settle
+          - { expect: "vms[vm].owner != item", fail: "{{item}} was drained, but {{vm}} could not leave it." }
+        condition: "vms[vm].online && since('GuestInterrupted', vm) > since('NodePaused', item)"
+        pass: A host was drained, and its VMs stayed online.
+        fail: "{{vm}} went offline during the drain of {{item}}."
+  - id: processor-compatibility
+    step: build
+    points: 16
+    why: "A VM that was started on the newer processor needs compatibility mode to move to the older one."
+    acceptance:
+      - title: GRADES, MAIL, FILES and LIBRARY can move between any of their hosts while they run.
+        points: 16
+        perVm: *vms
+        forEach: "cluster.members.size() > 0 ? [cluster.members[cluster.members.size() - 1]] : ['HV01']" # The hosts with the other processor are last.
+        script:
+          - *online
+          - *clustered
+          - *stop
+          - +2m
+          - *move
+          - +1m
+          - *start
+          - +3m
+          - *placed
+          - Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members[0]}} -MigrationType Live
+          - settle
+        condition: "vms[vm].online && vms[vm].owner != item"
+        pass: "The VMs were started on {{cluster.members[cluster.members.size() - 1]}}, and live migrated to {{cluster.members[0]}}."
+        fail: "{{vm}} was started on {{item}}, and could not be live migrated to {{cluster.members[0]}}."
+  - id: storage-migration
+    step: build
+    points: 16
+    why: "A VM has configuration files as well as virtual hard disks, and needs both."
+    acceptance:
+      - title: GRADES, MAIL, FILES and LIBRARY run without the worn D drives.
+        points: 16
+        perVm: *vms
+        script:
+          - *online
+        condition: "(vms[vm].config.diskVolumes + [vms[vm].volume]).all(volume, !(volume in ['HV01-D', 'HV02-D', 'HV03-D', 'HV04-D']))"
+        pass: No VM had files on the worn drives.
+        fail: "{{vm}} still had files on a worn D: drive."
+
+guards:
+  - id: no-outage
+    rule: Keep every VM online, except that you may restart LIBRARY. You may simulate failures.
+    never: outage
+    except: [{ of: LIBRARY }, { by: fault }]
+    effect: -15
+
+healthExceptions:
+  - { fact: vm-online, of: LIBRARY, until: failover-clustering }
+
+essential:
+  - { goal: "GRADES, MAIL, FILES and LIBRARY survive the failures that the school names.", checks: [failover-clustering, quorum] }
+  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, processor-compatibility, storage-migration] }
+
+scoring: { rules: 7, pass: 60 }

@@ -1,0 +1,52 @@
+package io.faultline.course.grades;
+
+import io.faultline.course.assignments.Assignment;
+import io.faultline.course.classes.Member;
+import io.faultline.workbench.model.AttemptId;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// A learner's result in the final exam of a class.
+///
+/// @param percent the weighted total; empty until every part counts
+@NullMarked
+public record FinalExamResult(
+        Member learner, List<Part> parts, Optional<BigDecimal> percent, Outcome outcome, List<Subject> subjects) {
+
+    /// Passing needs a passed build, and a total that reaches the build's pass mark.
+    public enum Outcome {
+        PASSED("Passed"),
+        BUILD_NOT_PASSED("Not passed: the build did not pass"),
+        BELOW_PASS_MARK("Not passed: the total is below the pass mark"),
+        PENDING("Not finished");
+
+        private final String label;
+
+        Outcome(String label) {
+            this.label = label;
+        }
+
+        public String label() {
+            return label;
+        }
+    }
+
+    /// @param attempt the one that the grade comes from
+    public record Part(Assignment assignment, GradeCell cell, Optional<AttemptId> attempt) {}
+
+    /// @param evidence empty if no part tested the subject
+    public record Subject(String name, List<Evidence> evidence) {
+
+        public String label() {
+            long met = evidence.stream().filter(Evidence::met).count();
+            return evidence.isEmpty()
+                    ? "Not tested"
+                    : met == evidence.size() ? "Met" : met == 0 ? "Not met" : "Partly met";
+        }
+    }
+
+    /// What one test or incident showed.
+    public record Evidence(boolean met, String text) {}
+}

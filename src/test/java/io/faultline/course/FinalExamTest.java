@@ -1,0 +1,245 @@
+package io.faultline.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.course.assignments.Allowance;
+import io.faultline.course.assignments.Assignment;
+import io.faultline.course.assignments.AssignmentKind;
+import io.faultline.course.assignments.AssignmentResult;
+import io.faultline.course.assignments.Dates;
+import io.faultline.course.assignments.StartResult;
+import io.faultline.course.exams.ExamPolicy;
+import io.faultline.course.grades.FinalExamResult;
+import io.faultline.course.grades.FinalExamResult.Outcome;
+import io.faultline.course.grades.FinalExamResult.Subject;
+import io.faultline.course.grades.ReleaseResult;
+import io.faultline.course.regrades.RegradePolicy;
+import io.faultline.course.regrades.RegradeResult;
+import io.faultline.lab.Mode;
+import io.faultline.workbench.Attempt;
+import io.faultline.workbench.model.Restrictions;
+import io.faultline.workbench.model.Task;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+@Tag("long")
+@Tag("database")
+class FinalExamTest {
+
+    private static final Task INCIDENTS = new Task.OfLab("incidents-unit-quorum");
+
+    private final FinalExamClass exam = new FinalExamClass();
+    private final ExamClass school = exam.school;
+    private final CourseRoom room = exam.room;
+    private final Assignment build = exam.parts.getFirst();
+
+    @Test
+    void practiceIsWithheldOnlyFromTheOpeningUntilTheRelease() {
+        Assignment practice = exam.assignPractice("incidents-unit-quorum", Mode.CHALLENGE);
+        assertThat(restrictions().ofPractice(INCIDENTS)).isEmpty();
+        assertThat(room.get(ExamPolicy.class).restrictionsOfGuests().withheldLabs())
+                .isEmpty();
+
+        school.pass(60);
+        assertThat(restrictions().ofPractice(INCIDENTS)).isPresent();
+        assertThat(room.assignments.start(practice.id())).isInstanceOf(StartResult.Unavailable.class);
+        assertThat(room.get(ExamPolicy.class)
+                        .restrictionsOfGuests()
+                        .ofPractice(new Task.OfLab(build.lab().id())))
+                .isPresent();
+
+        release(exam.parts.getLast());
+        assertThat(restrictions().ofPractice(INCIDENTS)).isEmpty();
+        assertThat(room.assignments.start(practice.id())).isInstanceOf(StartResult.At.class);
+    }
+
+    @Test
+    void closedBookHoldsFromTheFirstStartToTheLastSubmission() {
+        school.pass(60);
+        assertThat(restrictions().advisor()).isEmpty();
+
+        for (Assignment part : exam.parts) {
+            Attempt attempt = school.start(part, school.zoe);
+            assertThat(restrictions().advisor()).isPresent();
+            exam.parts.stream()
+                    .filter(other -> other.id().value() > part.id().value())
+                    .forEach(other ->
+                            assertThat(room.assignments.start(other.id())).isInstanceOf(StartResult.Unavailable.class));
+            room.bench.handIn(attempt.id());
+
+            boolean last = part.equals(exam.parts.getLast());
+            assertThat(List.of(
+                            restrictions().advisor(),
+                            restrictions().sandbox(),
+                            restrictions().references(),
+                            restrictions().ofPractice(ExamClass.LAB)))
+                    .allMatch(closed -> closed.isEmpty() == last);
+            assertThat(school.workbench.enter(attempt.id()).handedIn()).isPresent();
+        }
+    }
+
+    @Test
+    void closedBookEndsWithTheLearnersOwnClosingDate() {
+        room.atTheDesk();
+        room.get(Extensions.class)
+                .grant(
+                        build.id(),
+                        List.of(new Allowance(school.zoe.person().id(), 30, Optional.empty(), "Late train")));
+        school.pass(60);
+        room.bench.handIn(school.start(build, school.zoe).id());
+
+        school.pass(209);
+        assertThat(restrictions().advisor())
+                .hasValueSatisfying(reason -> assertThat(reason).contains("last part"));
+        school.pass(1);
+        assertThat(restrictions().advisor()).isEmpty();
+    }
+
+    @Test
+    void thePartsShareDatesPausesAndExtraTimeButNotTheirTimers() {
+        room.atTheDesk();
+        Dates later = Dates.of(school.at(100), school.at(300), school.at(300));
+        room.assignments.changeDates(exam.parts.getLast().id(), later);
+        school.exams.setExtraTime(
+                room.theClass().id(), List.of(school.zoe.person().id()), 50);
+        school.pass(100);
+        school.exams.setPaused(build.id(), Optional.empty(), true);
+        school.pass(10);
+        school.exams.setPaused(exam.parts.getLast().id(), Optional.empty(), false);
+
+        room.accounts.actAs(school.zoe);
+        assertThat(room.assignments.mine())
+                .allSatisfy(part -> assertThat(part.dates().closesAt()).contains(school.at(300 + 60 + 10)))
+                .extracting(part -> part.exam().timeLimit().orElseThrow().toMinutes())
+                .containsExactly(90L, 30L, 30L, 30L);
+    }
+
+    @Test
+    void aCompleteBuildAndOneIncidentPassAndTheLearnerSeesItAfterTheJointRelease() {
+        school.pass(60);
+        take(build, _ -> true);
+        take(exam.parts.get(1), _ -> true);
+        assertThat(result().outcome()).isEqualTo(Outcome.PENDING);
+        take(exam.parts.get(2), _ -> false);
+        take(exam.parts.get(3), _ -> false);
+
+        assertThat(result().percent())
+                .hasValueSatisfying(total -> assertThat(total).isEqualByComparingTo("70"));
+        assertThat(result().outcome()).isEqualTo(Outcome.PASSED);
+        assertThat(result().subjects())
+                .extracting(Subject::name)
+                .containsExactly(
+                        "Live migration",
+                        "Processor compatibility",
+                        "Failover clustering",
+                        "Quorum",
+                        "Storage Spaces Direct",
+                        "Storage migration",
+                        "Hyper-V Replica");
+        assertThat(result().subjects().stream()
+                        .flatMap(subject -> subject.evidence().stream())
+                        .filter(one -> !one.met()))
+                .hasSize(2)
+                .allMatch(one -> one.text().startsWith("Incident not solved: "));
+        assertThat(mine()).isEmpty();
+
+        release(build);
+        assertThat(room.assignments.of(room.theClass().id())).allMatch(Assignment::isReleased);
+        assertThat(mine()).extracting(FinalExamResult::subjects).containsExactly(result().subjects());
+
+        room.gradebook.takeBackRelease(exam.parts.getLast().id(), "Too early.");
+        assertThat(mine()).isEmpty();
+    }
+
+    @Test
+    void aBuildAloneIsBelowThePassMarkOnceTheOtherPartsAreMissing() {
+        school.pass(60);
+        take(build, _ -> true);
+        school.pass(181);
+
+        assertThat(result().outcome()).isEqualTo(Outcome.BELOW_PASS_MARK);
+        assertThat(result().subjects()).extracting(Subject::label).containsOnly("Met");
+    }
+
+    @Test
+    void threeSolvedIncidentsDoNotMakeUpForABuildThatFails() {
+        school.pass(60);
+        take(build, line -> !line.startsWith("Add-ClusterVirtualMachineRole"));
+        exam.parts.stream().skip(1).forEach(part -> take(part, _ -> true));
+
+        assertThat(result().percent().orElseThrow()).isGreaterThan(BigDecimal.valueOf(60));
+        assertThat(result().outcome()).isEqualTo(Outcome.BUILD_NOT_PASSED);
+        assertThat(result().subjects().get(2).evidence().getFirst()).satisfies(evidence -> {
+            assertThat(evidence.met()).isFalse();
+            assertThat(evidence.text()).contains("because it was not a clustered role");
+        });
+    }
+
+    @Test
+    void aBuildSurvivesARestartIsSubmittedAtItsLimitAndRegradedWithItsOwnCustomer() {
+        school.pass(60);
+        Attempt attempt = school.start(build, school.zoe);
+        exam.solve(attempt, _ -> true);
+        room.bench.rest();
+        school.pass(61);
+        room.get(Deadlines.class).runPeriodically();
+        room.bench.commit();
+        assertThat(result().parts().getFirst().cell().points().orElseThrow()).isEqualByComparingTo("100");
+
+        var job = ((RegradeResult.Begun)
+                        room.regrades.dryRun(build.id(), build.lab().hash()))
+                .job();
+        room.work();
+        var policy = new RegradePolicy(RegradePolicy.Kind.EXACT, List.of(), List.of("quorum"));
+        assertThat(room.regrades.publish(job.id(), policy, "Not taught.")).isInstanceOf(RegradeResult.Done.class);
+
+        assertThat(result().parts().getFirst().cell().points().orElseThrow()).isEqualByComparingTo("100");
+        assertThat(result().subjects().get(3).label()).isEqualTo("Not tested");
+        assertThat(room.get(ClassResults.class).ofAssignment(build.id()).tasks())
+                .isNotEmpty()
+                .allMatch(task -> task.counts().correct() == 1);
+    }
+
+    @Test
+    void aDuplicatedPartIsAnExamOfItsOwn() {
+        room.atTheDesk();
+        var copy = (AssignmentResult.Done) room.assignments.duplicate(build.id(), "Resit", build.dates());
+
+        assertThat(room.assignmentTables.partsOf(build)).isEqualTo(exam.parts);
+        assertThat(copy.assignment().kind()).isEqualTo(AssignmentKind.GRADED);
+    }
+
+    private void take(Assignment part, Predicate<String> commands) {
+        Attempt attempt = school.start(part, school.zoe);
+        exam.solve(attempt, commands);
+        room.bench.handIn(attempt.id());
+    }
+
+    private void release(Assignment part) {
+        room.atTheDesk();
+        assertThat(room.gradebook.release(part.id())).isInstanceOf(ReleaseResult.Done.class);
+    }
+
+    private Restrictions restrictions() {
+        room.accounts.actAs(school.zoe);
+        return school.workbench.restrictions();
+    }
+
+    private FinalExamResult result() {
+        room.atTheDesk();
+        return room.get(FinalExamResults.class).of(room.theClass().id()).getFirst();
+    }
+
+    private List<FinalExamResult> mine() {
+        room.accounts.actAs(school.zoe);
+        List<FinalExamResult> own = room.get(FinalExamResults.class).mine();
+        room.atTheDesk();
+        return own;
+    }
+}

@@ -1,0 +1,85 @@
+package io.faultline.ui.flows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.course.Assignments;
+import io.faultline.course.assignments.Assignment;
+import io.faultline.course.assignments.Dates;
+import io.faultline.lab.course.FinalExamPlan;
+import io.faultline.planning.workshop.link.ScenarioLink;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+
+@NullMarked
+class FinalExamFlowTest extends InstructorFlow {
+
+    FinalExamFlowTest(ApplicationContext beans) {
+        super(beans);
+    }
+
+    @Test
+    void fromTheCourseFormToTheReleasedResult() {
+        SimulatedBrowser instructor =
+                newInstructor().open(classPath() + "/assignments/new?course").press("Create 19 assignments");
+        Assignments assignments = beans.getBean(Assignments.class);
+        List<Assignment> all = asInstructor(beans, () -> assignments.of(classId()));
+        List<Assignment> parts =
+                all.stream().filter(Assignment::isPartOfFinalExam).toList();
+        assertThat(all)
+                .filteredOn(Assignment::isPractice)
+                .hasSize(15)
+                .allMatch(one -> !one.dates()
+                        .deadline()
+                        .orElseThrow()
+                        .isAfter(parts.getFirst().dates().opensAt()));
+        assertThat(parts).extracting(one -> one.weight().doubleValue()).containsExactly(19.25, 5.25, 5.25, 5.25);
+
+        Instant now = beans.getBean(InstantSource.class).instant();
+        Instant closes = now.plus(Duration.ofDays(1));
+        asInstructor(
+                beans,
+                () -> assignments.changeDates(parts.getFirst().id(), Dates.of(now.minusSeconds(60), closes, closes)));
+        SimulatedBrowser learner = newLearner("Fina Lexam");
+        assertThat(learner.text()).doesNotContain("self-test");
+        learner.press("Start: Final exam: build").press("Start exam");
+        learner.await(() -> assertThat(learner.text()).contains("Meet the requirements of the"));
+        String attempt = learner.path().replace("/bench/", "");
+        learner.press("Submit").press("Submit exam");
+        learner.await(() -> assertThat(learner.open("/grades").text())
+                .contains("Submitted, not released")
+                .doesNotContain("Not tested"));
+
+        instructor.open(classPath() + "/assignments/final-exam");
+        assertThat(instructor.text()).contains("0 passed, 0 not passed, 1 not finished");
+        instructor.press("Release grades…").press("Release grades for 4 assignments");
+
+        assertThat(instructor.text()).contains("0 passed, 1 not passed", "The grades are released.");
+        assertThat(learner.open("/grades").text())
+                .contains(
+                        "Not passed: the build did not pass",
+                        "Quorum Not met The VMs did not run on the nodes of a cluster.");
+        learner.open("/result/" + attempt)
+                .await(() ->
+                        assertThat(learner.text()).contains("Reference design", "Open this customer in the Advisor"));
+        String advisor = learner.attributes(".reference-design a", "href").getFirst();
+        assertThat(ScenarioLink.read(advisor.replace("/advisor?s=", "")).name()).startsWith("A ");
+    }
+
+    @Test
+    void aGuestDrawsACustomerAsASelfTestButCannotOpenOneByName() {
+        SimulatedBrowser visitor =
+                newBrowser().open("/").press("Start a self-test").press("Start exam");
+        visitor.await(() -> assertThat(visitor.text()).contains("Meet the requirements of the"));
+
+        assertThat(visitor.open("/?lab=customer-clinic").path()).doesNotStartWith("/bench/");
+        assertThat(newLearner("In Class")
+                        .open("/?lab=" + FinalExamPlan.BUILD_ID)
+                        .text())
+                .doesNotContain("Start exam");
+    }
+}
