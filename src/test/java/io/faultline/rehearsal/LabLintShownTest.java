@@ -99,6 +99,17 @@ class LabLintShownTest {
         assertThat(examFindings("rules: 5", text)).isEmpty();
     }
 
+    @Test
+    void aHiddenPanelToWhichAnExamWouldReferBeforeAQuestionIsW033() {
+        String text = "The **Timeline** shows the answer.";
+        DraftLab withQuestion = asking("guards:", "scoring: { rules: 6 }\nguards:")
+                .with("text/move.md", "1. ::task", text + "\n\n1. ::task");
+
+        assertThat(codes(withQuestion)).contains("W033");
+        assertThat(codes(withQuestion.with("text/move.md", text, ":::explanation\n" + text + "\n:::")))
+                .doesNotContain("W033");
+    }
+
     private List<Finding> examFindings(String rules, String text) {
         DraftLab draft = DraftLab.in(folder)
                 .with("lab.yaml", "guards:", "scoring: { " + rules + " }\nguards:")
