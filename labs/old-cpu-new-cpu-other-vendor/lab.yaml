@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: old-cpu-new-cpu-other-vendor
-revision: 11
+revision: 12
 title: Live migration and processor compatibility mode
 about: "Move VMs between hosts with different processor generations and manufacturers. Learn when processor compatibility mode is required and what its limits are."
 language: en

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: patch-the-whole-cluster
-revision: 9
+revision: 10
 title: "Patch a cluster with Cluster-Aware Updating"
 about: "Update all nodes with Cluster-Aware Updating (CAU). See how VM priority affects a drain, and how an updating run handles a failed update."
 language: en

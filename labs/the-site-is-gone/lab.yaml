@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-site-is-gone
-revision: 9
+revision: 10
 title: Unplanned failover with Hyper-V Replica
 about: "Enable Hyper-V Replica, run an unplanned failover after a site failure, and fail back with a planned failover. Relate the data loss and downtime to RPO and RTO."
 language: en

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: the-vm-that-would-not-settle
-revision: 9
+revision: 10
 title: Tune live migration for a busy VM
 about: "Live migrate a VM that modifies memory faster than the network can copy it. Compare compression, SMB with RDMA, network order and quick migration."
 language: en
@@ -55,7 +55,7 @@ checks:
     answer:
       kind: number
       unit: s
-      ask: "APP01 has {{plain}} GB of memory and a low memory change rate. The live migration network runs at 1 Gbit/s. How many seconds does the live migration of APP01 take?"
+      ask: "APP01 has {{plain}} GB of memory and a low memory change rate. The live migration network runs at 1 Gbit/s, and the hosts do not use compression. How many seconds does the live migration of APP01 take?"
       lockBefore: { event: LiveMigrationStarted, where: "vm == 'APP01'" }
     truth: "since('LiveMigrationStarted', 'APP01') - since('LiveMigrationCompleted', 'APP01')"
     score: { full: 15, zero: 60 }

@@ -72,40 +72,12 @@ final class Grades {
 
         /// As it would be if the machine said something else.
         Basis with(AutomaticResult other) {
-            return new Basis(
-                    attempt,
-                    standing,
-                    late,
-                    new GradeInputs(
-                            other.checks(),
-                            other.deductions(),
-                            other.voided(),
-                            inputs.marks(),
-                            inputs.overrides(),
-                            inputs.number(),
-                            inputs.worth(),
-                            inputs.late(),
-                            other.health(),
-                            inputs.completion()));
+            return new Basis(attempt, standing, late, inputs.with(other));
         }
 
         /// As the machine alone would have it.
         Basis withoutPeople() {
-            return new Basis(
-                    attempt,
-                    standing,
-                    late,
-                    new GradeInputs(
-                            inputs.checks(),
-                            inputs.deductions(),
-                            inputs.voided(),
-                            List.of(),
-                            List.of(),
-                            inputs.number(),
-                            inputs.worth(),
-                            inputs.late(),
-                            inputs.health(),
-                            inputs.completion()));
+            return new Basis(attempt, standing, late, inputs.withoutManualChanges());
         }
 
         AutomaticResult automatic() {

@@ -28,6 +28,7 @@
             "rehearsal",
             "grading",
             "lab",
+            "lab :: command",
             "lab :: course",
             "lab :: incident",
             "lab :: reader",

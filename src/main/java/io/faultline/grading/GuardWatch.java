@@ -1,13 +1,23 @@
 package io.faultline.grading;
 
 import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.kernel.SimTime;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Past;
 import io.faultline.lab.Variant;
+import io.faultline.lab.view.LabView;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Watches the constraints of a lab from the start of an attempt to its end.
 final class GuardWatch {
@@ -64,5 +74,84 @@ final class GuardWatch {
 
     boolean voidsAttempt() {
         return guards.stream().anyMatch(guard -> guard.voids() && broken.containsKey(guard.id()));
+    }
+
+    /// Finds the VMs that the learner takes offline, for the constraints with an [OutageRule].
+    ///
+    /// A VM and its replica count as one. A VM that the learner created has no users.
+    private static final class OutageWatch {
+
+        private static final int MAX_NAMED = 4;
+
+        /// @param cause empty unless the command does not explain it
+        private record Outage(SimTime at, String clock, String cause) {}
+
+        private final Guard guard;
+        private final Variant variant;
+        private final Set<String> withUsers;
+        private final SequencedMap<String, Outage> charged = new LinkedHashMap<>();
+
+        private final Set<String> failedHosts = new TreeSet<>();
+
+        OutageWatch(Guard guard, Variant variant, FabricState start) {
+            this.guard = guard;
+            this.variant = variant;
+            this.withUsers = start.vms().stream().map(vm -> vm.id().title()).collect(Collectors.toSet());
+        }
+
+        /// Returns the violation if the moment adds a VM to it.
+        ///
+        /// @param byFault whether the moment follows from a simulated failure or its repair
+        @SuppressWarnings("ReferenceEquality") // unchanged parts of the state are shared
+        Optional<Verdict> see(Moment moment, FabricState before, boolean byFault, Predicate<String> isReached) {
+            FabricState after = moment.state();
+            if (!moment.byLearner() || (before.residents() == after.residents() && before.hosts() == after.hosts())) {
+                return Optional.empty();
+            }
+            int known = charged.size();
+            Set<String> served = after.vms().stream()
+                    .filter(vm -> LabView.servesUsers(after, vm))
+                    .map(vm -> vm.id().title())
+                    .collect(Collectors.toSet());
+            for (Vm vm : before.vms()) {
+                String name = vm.id().title();
+                if (!served.contains(name)
+                        && withUsers.contains(name)
+                        && LabView.servesUsers(before, vm)
+                        && after.vms().stream()
+                                .anyMatch(
+                                        now -> now.id().index() == vm.id().index() && !LabView.servesUsers(after, now))
+                        && !guard.outage().orElseThrow().permits(vm, byFault, isReached, variant)) {
+                    String cause = Guests.explainDrain(after, vm.id())
+                            .map(reason -> ", because " + reason)
+                            .orElse("");
+                    charged.putIfAbsent(name, new Outage(moment.at(), moment.clock(), cause));
+                    if (!after.host(vm.owner()).isRunning()) {
+                        failedHosts.add(vm.owner().name());
+                    }
+                }
+            }
+            return charged.size() > known ? Optional.of(violation()) : Optional.empty();
+        }
+
+        private Verdict violation() {
+            Outage first = charged.firstEntry().getValue();
+            List<String> vms = List.copyOf(charged.keySet());
+            String named = vms.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                    + (vms.size() > MAX_NAMED ? " and others" : "");
+            String seen = vms.size() == 1
+                    ? "At " + first.clock() + ", " + named + " went offline" + first.cause() + "."
+                    : "From " + first.clock() + ", " + vms.size() + " VMs went offline: " + named + ".";
+            return new Verdict(
+                    guard.id(),
+                    Verdict.State.FAILED,
+                    seen,
+                    first.at(),
+                    -guard.penalty() * vms.size(),
+                    variant.text(guard.rule()),
+                    "",
+                    null,
+                    Stream.concat(vms.stream(), failedHosts.stream()).toList());
+        }
     }
 }

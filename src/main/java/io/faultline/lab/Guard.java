@@ -1,6 +1,9 @@
 package io.faultline.lab;
 
+import io.faultline.fabric.vm.Vm;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// A house rule, told beforehand: collateral damage that costs points in any step, or voids the attempt.
 ///
@@ -20,5 +23,30 @@ public record Guard(
         int line) {
     Guard filled(Variant variant) {
         return new Guard(id, variant.text(rule), never, fail, penalty, voids, outage, line);
+    }
+
+    /// The constraint `never: outage`, which charges for each VM that the learner takes offline.
+    public record OutageRule(List<Permitted> permitted) {
+
+        /// An outage that costs nothing.
+        ///
+        /// @param names of VMs or their hosts, which can contain drawn values; empty for all VMs
+        /// @param onlyByFault whether it must follow from a simulated failure
+        /// @param fromStep the step that the learner must have reached
+        public record Permitted(List<String> names, boolean onlyByFault, Optional<String> fromStep) {}
+
+        /// Returns whether an outage of a VM costs nothing.
+        public boolean permits(Vm vm, boolean byFault, Predicate<String> isReached, Variant variant) {
+            return permitted.stream()
+                    .anyMatch(one -> (byFault || !one.onlyByFault())
+                            && one.fromStep().stream().allMatch(isReached)
+                            && (one.names().isEmpty()
+                                    || one.names().stream()
+                                            .map(variant::text)
+                                            .anyMatch(name -> name.equalsIgnoreCase(
+                                                            vm.id().title())
+                                                    || name.equalsIgnoreCase(
+                                                            vm.owner().name()))));
+        }
     }
 }

@@ -70,6 +70,25 @@ public record GradeInputs(
                 checks.stream().filter(one -> !ids.contains(one.check())).toList());
     }
 
+    public GradeInputs with(AutomaticResult other) {
+        return new GradeInputs(
+                other.checks(),
+                other.deductions(),
+                other.voided(),
+                marks,
+                overrides,
+                number,
+                worth,
+                late,
+                other.health(),
+                completion);
+    }
+
+    public GradeInputs withoutManualChanges() {
+        return new GradeInputs(
+                checks, deductions, voided, List.of(), List.of(), number, worth, late, health, completion);
+    }
+
     GradeInputs withChecks(List<CheckResult> others) {
         return new GradeInputs(others, deductions, voided, marks, overrides, number, worth, late, health, completion);
     }

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -121,7 +122,9 @@ public final class CustomerSeries {
         Lab first = Collections.min(customers, Comparator.comparing(Lab::id));
         List<String> subjects = files.getOrDefault(SUBJECTS_FILE, "").lines().toList();
         var text = new StringBuilder("# Build\n\n");
-        var definition = new StringBuilder("""
+        var definition = new StringBuilder(String.format(
+                Locale.ROOT,
+                """
                 format: %s
                 id: build
                 revision: 1
@@ -133,18 +136,18 @@ public final class CustomerSeries {
                 scoring: { rules: 7, pass: %s }
                 steps: [{ id: build, text: build.md }]
                 checks:
-                """.formatted(
-                        LabReader.FORMAT,
-                        TITLE,
-                        first.minutes(),
-                        first.level(),
-                        first.scoring().pass()));
+                """,
+                LabReader.FORMAT,
+                TITLE,
+                first.minutes(),
+                first.level(),
+                first.scoring().pass()));
         for (int i = 0; i < subjects.size(); i++) {
             String[] subject = subjects.get(i).split(" ", 2);
-            text.append("1. ::task[%s]{checks=%s}\n".formatted(subject[1], subject[0]));
+            text.append("1. ::task[" + subject[1] + "]{checks=" + subject[0] + "}\n");
             definition.append(
-                    "  - { id: %s, step: build, points: %s, acceptance: [{ title: Tested, condition: 'false', fail: No customer was drawn. }] }\n"
-                            .formatted(subject[0], (first.points() + i) / subjects.size()));
+                    "  - { id: " + subject[0] + ", step: build, points: " + (first.points() + i) / subjects.size()
+                            + ", acceptance: [{ title: Tested, condition: 'false', fail: No customer was drawn. }] }\n");
         }
         var reader =
                 new LabReader(LabFolder.held("build", new TreeMap<>(Map.of("build.md", text.toString()))), "build");

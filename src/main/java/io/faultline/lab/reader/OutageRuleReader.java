@@ -1,6 +1,6 @@
 package io.faultline.lab.reader;
 
-import io.faultline.lab.OutageRule;
+import io.faultline.lab.Guard.OutageRule;
 import io.faultline.source.YamlNode;
 import java.util.List;
 import java.util.Optional;

@@ -42,7 +42,7 @@ class SubmitSummaryTest {
         quorum.type("Stop-VM SQL01 -TurnOff -Force").settle();
 
         assertThat(text(quorum, Mode.GUIDED, HealthResult.NONE))
-                .containsSubsequence("This constraint was violated", "Do not turn off");
+                .containsSubsequence("This constraint was violated", "Keep every VM online");
         assertThat(text(quorum, Mode.EXAM, HealthResult.NONE)).doesNotContain("violated");
     }
 

@@ -17,7 +17,6 @@ import io.faultline.ui.form.FormFields;
 import io.faultline.ui.form.FormPanel;
 import io.faultline.ui.form.FormSpec;
 import io.faultline.ui.form.FormValues;
-import io.faultline.workbench.model.Restrictions;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -85,7 +84,7 @@ final class CourseForm extends Div {
                         .flatMap(Dates::fault)
                         .or(() -> describeClosed(values))
                         .orElseGet(() -> (dates.past().warning("first due date") + "\n"
-                                        + describeOverlap(context.withholding()))
+                                        + selection.describeOverlap(context.withholding()))
                                 .strip()));
         List<FieldSpec<?>> fields = new ArrayList<>(List.of(DATES, INTERVAL, STAGGERED, notice));
         fields.addAll(finalExam.fields());
@@ -196,21 +195,5 @@ final class CourseForm extends Div {
                     item.unit().isPresent() ? AssignmentKind.PRACTICE : AssignmentKind.GRADED));
         }
         return plans;
-    }
-
-    /// Incident series share their causes, so any of them can give an incident exam away.
-    private String describeOverlap(List<Assignment> withholding) {
-        List<String> selected =
-                selection.selected().stream().map(item -> item.lab().id()).toList();
-        String titles = withholding.stream()
-                .filter(other -> selected.stream()
-                        .anyMatch(
-                                id -> Restrictions.closeTogether(id, other.lab().id())))
-                .map(other -> "“" + other.title() + "”")
-                .collect(Collectors.joining(", "));
-        return titles.isEmpty()
-                ? ""
-                : "Incidents are withheld from practice for " + titles + ". Learners can still work on the incidents "
-                        + "that you assign here and read their debriefs, except while they sit an exam.";
     }
 }

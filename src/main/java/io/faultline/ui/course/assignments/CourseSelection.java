@@ -4,6 +4,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.course.assignments.Assignment;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.assignments.CourseOutline.Group;
 import io.faultline.ui.course.assignments.CourseOutline.Item;
@@ -15,6 +16,7 @@ import io.faultline.ui.form.FormPanel;
 import io.faultline.ui.form.FormSpec;
 import io.faultline.ui.form.FormValues;
 import io.faultline.units.Plural;
+import io.faultline.workbench.model.Restrictions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// The check boxes of the labs and incidents to assign, under a summary. The core course is selected at first.
 final class CourseSelection extends NativeDetails {
@@ -136,5 +139,20 @@ final class CourseSelection extends NativeDetails {
                 ? "Core course: " + content
                 : "Rest of the core course: " + content + " (" + (core.size() - remaining.size())
                         + " already assigned)";
+    }
+
+    /// Incident series share their causes, so any of them can give an incident exam away.
+    String describeOverlap(List<Assignment> withholding) {
+        List<String> selected = selected().stream().map(item -> item.lab().id()).toList();
+        String titles = withholding.stream()
+                .filter(other -> selected.stream()
+                        .anyMatch(
+                                id -> Restrictions.closeTogether(id, other.lab().id())))
+                .map(other -> "“" + other.title() + "”")
+                .collect(Collectors.joining(", "));
+        return titles.isEmpty()
+                ? ""
+                : "Incidents are withheld from practice for " + titles + ". Learners can still work on the incidents "
+                        + "that you assign here and read their debriefs, except while they sit an exam.";
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 /// The services behind the Learners tab of an assignment.
 @NullMarked
 @SpringComponent
-record AssignmentServices(
+public record AssignmentServices(
         Desk desk,
         Assignments assignments,
         Gradebook gradebook,

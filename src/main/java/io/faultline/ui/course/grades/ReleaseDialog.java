@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Asks which grades of a class to release, says what that does, and releases them all or none.
-final class ReleaseDialog {
+public final class ReleaseDialog {
 
     private final Gradebook gradebook;
     private final Exams exams;
@@ -42,7 +42,7 @@ final class ReleaseDialog {
     ///
     /// @param assignments all assignments of the class; at least one is not released
     /// @param preselected says which are selected at first; they lead the list, so that they are in view
-    ReleaseDialog(
+    public ReleaseDialog(
             Gradebook gradebook,
             Exams exams,
             List<Assignment> assignments,
@@ -73,7 +73,7 @@ final class ReleaseDialog {
     }
 
     /// Opens it with the list of assignments shown only on request.
-    void openCollapsed() {
+    public void openCollapsed() {
         open(unreleased.size() > 1 ? new Div(new NativeDetails("Release other assignments too", list())) : new Div());
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RegradeWarningsTest {
 
     @Test
-    void anExclusionReportsLaterSubmissionsAndIsSelectedInTheNextPreview() {
+    void anExclusionOfAnEarlierReleaseReportsLaterSubmissionsAndIsSelectedInTheNextPreview() {
         var course = new CourseRoom().started();
         var assignment = course.assign(course.plan());
         var first = (RegradeResult.Begun)
@@ -41,6 +41,12 @@ class RegradeWarningsTest {
         assertThat(history.get()).contains("Excluded: Install the update").doesNotContain("Warning");
 
         course.judged(assignment, course.learners("Ada").getFirst(), 1, List.of());
+        assertThat(history.get()).doesNotContain("Warning");
+        course.accounts
+                .database
+                .sql()
+                .sql("update regrade_job set lasting = false")
+                .update();
         assertThat(history.get()).contains("do not apply to 1 attempt submitted later");
 
         var second = (RegradeResult.Begun)

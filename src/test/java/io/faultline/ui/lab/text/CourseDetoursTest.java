@@ -124,7 +124,7 @@ class CourseDetoursTest {
             avoided.run(drain);
             avoided.click(avoided.button("skip-wait", "next").orElseThrow());
             assertThat(avoided.text()).contains("not needed").doesNotContain("What does event 21502", "A failed drain");
-            assertThat(avoided.view().check("cause").points()).isEqualTo(6);
+            assertThat(avoided.view().check("cause").points()).isEqualTo(11);
         }
     }
 

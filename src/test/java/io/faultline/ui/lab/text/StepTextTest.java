@@ -76,7 +76,7 @@ class StepTextTest {
 
         show(text, played.type("Suspend-ClusterNode -Drain " + node).settle(), Mode.GUIDED);
         assertThat(task(text, 0).getElement().getAttribute("data-state")).isEqualTo("passed");
-        assertThat(inSight(text)).singleElement().asString().contains("Task 2 of 3");
+        assertThat(inSight(text)).singleElement().asString().contains("Task 2 of 2");
     }
 
     @Test

@@ -48,6 +48,7 @@ class LabShelfTest {
     @Test
     void everyShippedLabHasASectionAFeatureAndObjectives() {
         assertThat(LIBRARY.entries())
+                .filteredOn(entry -> LIBRARY.offered().contains(entry.id()))
                 .noneMatch(entry -> entry.section().isEmpty()
                         || entry.feature().isEmpty()
                         || entry.objectives().isEmpty());

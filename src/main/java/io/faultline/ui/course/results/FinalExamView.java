@@ -1,4 +1,4 @@
-package io.faultline.ui.course.grades;
+package io.faultline.ui.course.results;
 
 import static io.faultline.ui.course.SubjectTable.heading;
 
@@ -32,6 +32,8 @@ import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.DeskLayout;
 import io.faultline.ui.course.Nothing;
 import io.faultline.ui.course.SubjectTable;
+import io.faultline.ui.course.grades.AssignmentServices;
+import io.faultline.ui.course.grades.ReleaseDialog;
 import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
